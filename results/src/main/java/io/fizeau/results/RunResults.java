@@ -41,8 +41,8 @@ public final class RunResults {
     }
 
     /**
-     * Reads a run folder, with the user's metrics and threshold for comparisons. The other methods throw if no row has
-     * a requested metric.
+     * Reads a run folder, with the user's metrics and threshold for comparisons. If no row has a requested metric, the
+     * methods that evaluate the run throw an exception.
      */
     public static RunResults read(final Path folder, final ComparisonOptions options) {
         return new RunResults(RunReader.read(folder), options);
@@ -53,14 +53,14 @@ public final class RunResults {
      *
      * @throws ResultsException if the folder cannot be read or contains no fork.
      */
-    public static RunEvaluation interim(final Path folder, final ComparisonOptions options) {
+    public static RunEvaluation evaluateInterim(final Path folder, final ComparisonOptions options) {
         return RunEvaluation.of(RunReader.readInterim(folder), "", options);
     }
 
     /** Returns the text that {@code fizeau show} prints, ending in a line break. */
     public String summaryText() {
         final CommandOutput output = isSweep() ? SweepTable.of(run) : new RunTable(RunEvaluation.of(run, "", options));
-        return OutputFormat.TEXT.write(output, true);
+        return OutputFormat.TEXT.render(output, true);
     }
 
     /** Returns whether all rows are valid. The rates at which a sweep failed do not count. */

@@ -6,6 +6,6 @@ import java.util.List;
 /**
  * An HTML report on disk.
  *
- * @param problems one line for each input that could not be read and is missing from the report.
+ * @param errors one line for each input that could not be read and is missing from the report.
  */
-public record WrittenReport(Path file, List<String> problems) {}
+public record WrittenReport(Path file, List<String> errors) {}

@@ -191,7 +191,7 @@ public final class RunFolderBuilder {
 
     /**
      * Adds an open-loop fork. Messages without a response that are not lost count as unsent. A negative schedule lag is
-     * written as the max, without a p99.
+     * written as the maximum, without a p99.
      */
     public RunFolderBuilder openLoop(
             final int round,

@@ -21,27 +21,27 @@ import org.openjdk.jmh.util.SampleBuffer;
  */
 public record Allocation(long bytes, long messages) {
     /**
-     * The detection limit per iteration. JMH's latches, control messages and the JVM (linking, deoptimisation) allocate a few objects
-     * on the measured threads, however many messages there are.
+     * The detection limit per iteration. JMH's latches, control messages and the JVM (linking, deoptimization) allocate
+     * a few objects on the measured threads, regardless of the number of messages.
      */
     static final int DETECTION_LIMIT_BYTES = 4 << 10;
 
     private static final int MIN_OBJECT_BYTES = 16;
-    private static final AtomicReference<@Nullable Allocation> CLIENT = new AtomicReference<>();
+    private static final AtomicReference<@Nullable Allocation> CLIENT_ALLOCATION = new AtomicReference<>();
 
     /** Publishes this as the client's allocation in the current iteration, for {@link LatencyProfiler}. Any thread may call it. */
     public void publishForClient() {
-        CLIENT.set(this);
+        CLIENT_ALLOCATION.set(this);
     }
 
     /** Returns and clears the published allocation of the client. */
     static Optional<Allocation> takeForClient() {
-        return Optional.ofNullable(CLIENT.getAndSet(null));
+        return Optional.ofNullable(CLIENT_ALLOCATION.getAndSet(null));
     }
 
     /**
-     * Returns bytes per message. A total within the detection limit gives 0. It gives no result if there were so few messages that
-     * each could have allocated an object.
+     * Returns the bytes allocated per message. A total within the detection limit is reported as 0, unless there were
+     * so few messages that each could have allocated an object; in that case the result is empty.
      */
     Optional<IntervalResult> perMessage(final String label) {
         final boolean isDetected = bytes > DETECTION_LIMIT_BYTES;
@@ -52,34 +52,35 @@ public record Allocation(long bytes, long messages) {
                 new IntervalResult(label, isDetected ? (double) bytes / messages : 0, "B/op", AggregationPolicy.AVG));
     }
 
-    /** Subtracts JMH's histogram of each iteration of an interval. */
-    Allocation withoutSampleBuffers(final List<Result<?>> primaries, final TimeUnit unit) {
-        Allocation rest = this;
-        for (final Result<?> primary : primaries) {
-            rest = rest.withoutSampleBuffer(primary, unit);
+    /** Subtracts the allocation of JMH's sample buffers, one for each iteration of an interval. */
+    Allocation withoutSampleBuffers(final List<Result<?>> primaryResults, final TimeUnit unit) {
+        Allocation remainder = this;
+        for (final Result<?> primaryResult : primaryResults) {
+            remainder = remainder.withoutSampleBuffer(primaryResult, unit);
         }
-        return rest;
+        return remainder;
     }
 
     /**
-     * Subtracts the histogram that JMH's sample mode grows on the benchmark thread. Its size depends on the spread of the latencies,
-     * so this method measures it by replaying the samples.
+     * Subtracts the allocation of the sample buffer that JMH's sample mode grows on the benchmark thread. The buffer's
+     * size depends on the spread of the latencies, so this method measures the allocation by replaying the samples.
      */
-    Allocation withoutSampleBuffer(final Result<?> primary, final TimeUnit unit) {
-        if (!(primary instanceof SampleTimeResult)) {
+    Allocation withoutSampleBuffer(final Result<?> primaryResult, final TimeUnit unit) {
+        if (!(primaryResult instanceof SampleTimeResult)) {
             return this;
         }
         final LongStream.Builder samples = LongStream.builder();
-        primary.getStatistics()
+        primaryResult
+                .getStatistics()
                 .getRawData()
                 .forEachRemaining(sample -> samples.add(Math.round(sample.getKey() * unit.toNanos(1))));
         final long[] samplesNs = samples.build().toArray();
         final ThreadMXBean bean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        final long beforeBytes = bean.getCurrentThreadAllocatedBytes();
-        final SampleBuffer replay = new SampleBuffer();
+        final long startAllocatedBytes = bean.getCurrentThreadAllocatedBytes();
+        final SampleBuffer replayBuffer = new SampleBuffer();
         for (final long sampleNs : samplesNs) {
-            replay.add(sampleNs);
+            replayBuffer.add(sampleNs);
         }
-        return new Allocation(bytes - (bean.getCurrentThreadAllocatedBytes() - beforeBytes), messages);
+        return new Allocation(bytes - (bean.getCurrentThreadAllocatedBytes() - startAllocatedBytes), messages);
     }
 }

@@ -15,10 +15,10 @@ public final class BenchmarksMain {
      * @throws IOException if JMH's main throws it.
      */
     public static void main(final String[] args) throws IOException {
-        final List<String> all = new ArrayList<>(List.of(args));
-        if (all.stream().noneMatch(arg -> arg.startsWith(LatencyProfiler.class.getName()))) {
-            all.addAll(List.of("-prof", LatencyProfiler.class.getName()));
+        final List<String> jmhArgs = new ArrayList<>(List.of(args));
+        if (jmhArgs.stream().noneMatch(arg -> arg.startsWith(LatencyProfiler.class.getName()))) {
+            jmhArgs.addAll(List.of("-prof", LatencyProfiler.class.getName()));
         }
-        org.openjdk.jmh.Main.main(all.toArray(String[]::new));
+        org.openjdk.jmh.Main.main(jmhArgs.toArray(String[]::new));
     }
 }

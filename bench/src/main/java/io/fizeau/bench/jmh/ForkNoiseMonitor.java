@@ -15,20 +15,20 @@ public final class ForkNoiseMonitor {
 
     private static @Nullable NoiseMeter meter; // guarded by this class
     private static boolean isActive; // guarded by this class
-    private static String server = NO_SERVER; // guarded by this class
+    private static String serverNoise = NO_SERVER; // guarded by this class
 
     private ForkNoiseMonitor() {}
 
     /**
      * Marks the start of the timed section; call it immediately before.
      *
-     * @param peer the benchmark's server, whose noise is recorded too.
+     * @param server the benchmark's server, whose noise is recorded too.
      */
-    public static synchronized void startTiming(final BenchmarkServer peer) {
+    public static synchronized void startTiming(final BenchmarkServer server) {
         if (isActive && meter != null) {
-            peer.startNoiseMeasurement();
+            server.startNoiseMeasurement();
             if (SliceSettings.ofThisProcess().isPresent()) {
-                // Since the iteration began, this fork has waited for the others of its group to warm up.
+                // Since the iteration began, this fork has waited for the other interleaved forks to warm up.
                 meter.begin();
             }
             meter.startTiming();
@@ -36,31 +36,31 @@ public final class ForkNoiseMonitor {
     }
 
     /** Marks the end of the timed section; call it immediately afterwards. */
-    public static synchronized void stopTiming(final BenchmarkServer peer) {
+    public static synchronized void stopTiming(final BenchmarkServer server) {
         if (isActive && meter != null) {
             meter.stopTiming();
-            server = peer.stopNoiseMeasurement();
+            serverNoise = server.stopNoiseMeasurement();
         }
     }
 
     /** Starts an iteration. The caller must not be pinned, because the meter's thread inherits its CPU affinity. */
-    static synchronized void begin() {
+    static synchronized void beginIteration() {
         if (meter == null) {
             meter = new NoiseMeter(HostFiles.ofThisHost());
         }
-        server = NO_SERVER;
+        serverNoise = NO_SERVER;
         if (SliceSettings.ofThisProcess().isEmpty()) {
             meter.begin();
         }
         isActive = true;
     }
 
-    /** Ends the iteration, and returns the noise since {@link #begin()}. */
-    static synchronized IterationNoiseReport end() {
+    /** Ends the iteration, and returns the noise since {@link #beginIteration()}. */
+    static synchronized IterationNoiseReport endIteration() {
         isActive = false;
         if (meter == null) {
-            throw new IllegalStateException("end() was called before begin()");
+            throw new IllegalStateException("endIteration() was called before beginIteration()");
         }
-        return new IterationNoiseReport(meter.end(), server);
+        return new IterationNoiseReport(meter.end(), serverNoise);
     }
 }

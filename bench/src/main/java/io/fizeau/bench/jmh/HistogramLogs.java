@@ -25,16 +25,16 @@ import org.HdrHistogram.HistogramLogWriter;
  */
 final class HistogramLogs {
     private static final double MS_PER_SECOND = 1_000.0;
-    /** Scales the max value column to milliseconds, as HdrHistogram's tools expect. */
+    /** Scales the maximum value column to milliseconds, as HdrHistogram's tools expect. */
     private static final double NS_PER_MS = 1e6;
 
     private final Path directory;
     private final String prefix;
     private final String description;
     private final Map<String, List<Histogram>> intervals = new LinkedHashMap<>();
-    private final StringBuilder slowest = new StringBuilder("iteration,intendedEpochNs,latencyNs\n");
-    private int iterations;
-    private boolean hasFailed; // written by add
+    private final StringBuilder slowestCsv = new StringBuilder("iteration,intendedEpochNs,latencyNs\n");
+    private int iterationCount;
+    private boolean hasFailed; // set by add() after a failed write
 
     /**
      * Creates the logs of a fork without writing anything.
@@ -51,7 +51,7 @@ final class HistogramLogs {
 
     /** Adds an iteration and rewrites the files. */
     void add(final IterationMetrics metrics, final long startEpochMs, final long endEpochMs) {
-        iterations++;
+        iterationCount++;
         if (hasFailed) {
             return;
         }
@@ -65,13 +65,13 @@ final class HistogramLogs {
                 final List<Histogram> histograms =
                         intervals.computeIfAbsent(entry.getKey(), label -> new ArrayList<>());
                 histograms.add(interval);
-                AtomicFile.write(logFile(entry.getKey()), log(entry.getKey(), histograms));
+                AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms));
             }
             addSlowest(metrics.slowest());
         } catch (final IOException e) {
             hasFailed = true;
-            intervals.keySet().forEach(label -> remove(logFile(label)));
-            remove(slowestFile());
+            intervals.keySet().forEach(label -> deleteIncomplete(logFile(label)));
+            deleteIncomplete(slowestFile());
             System.err.println("cannot write the histograms of this fork to " + directory + ": " + e);
         }
     }
@@ -85,7 +85,7 @@ final class HistogramLogs {
     }
 
     /** Deletes a log that lacks its last iterations, so that it is not mistaken for a complete one. */
-    private static void remove(final Path file) {
+    private static void deleteIncomplete(final Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (final IOException e) {
@@ -97,14 +97,15 @@ final class HistogramLogs {
         if (messages.isEmpty()) {
             return;
         }
-        final long epochNs = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
-        for (final SlowMessage slow : messages) {
-            slowest.append(iterations + "," + (epochNs + slow.intendedSendNs()) + ',' + slow.latencyNs() + '\n');
+        final long epochOffsetNs = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
+        for (final SlowMessage message : messages) {
+            slowestCsv.append(iterationCount + "," + (epochOffsetNs + message.intendedSendNs()) + ','
+                    + message.latencyNs() + '\n');
         }
-        AtomicFile.write(slowestFile(), slowest.toString().getBytes(StandardCharsets.UTF_8));
+        AtomicFile.write(slowestFile(), slowestCsv.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private byte[] log(final String label, final List<Histogram> histograms) {
+    private byte[] formatLog(final String label, final List<Histogram> histograms) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final HistogramLogWriter writer = new HistogramLogWriter(bytes);
         writer.outputComment("[" + label + " in nanoseconds; " + description + "]");

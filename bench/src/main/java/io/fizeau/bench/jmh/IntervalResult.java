@@ -10,7 +10,7 @@ import org.openjdk.jmh.util.Statistics;
 
 /**
  * A scalar secondary result that only some iterations have, such as the last slice of an interval. JMH's
- * {@code ScalarResult} would count as zero in all others. Immutable.
+ * {@code ScalarResult} would be counted as zero in all other iterations. Immutable.
  */
 public final class IntervalResult extends Result<IntervalResult> {
     private static final long serialVersionUID = 1L;

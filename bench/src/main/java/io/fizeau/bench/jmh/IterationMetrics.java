@@ -50,7 +50,7 @@ public record IterationMetrics(
     /** The label of the flight time: from acceptance by the transport to the response. */
     public static final String FLIGHT = "flight";
 
-    private static final AtomicReference<@Nullable IterationMetrics> LAST = new AtomicReference<>();
+    private static final AtomicReference<@Nullable IterationMetrics> LAST_PUBLISHED = new AtomicReference<>();
 
     /** Copies the collections. */
     public IterationMetrics {
@@ -60,10 +60,10 @@ public record IterationMetrics(
     }
 
     /** Returns a copy with scalar metrics appended. */
-    public IterationMetrics with(final List<SecondaryMetric> additional) {
-        final List<SecondaryMetric> all = new ArrayList<>(scalars);
-        all.addAll(additional);
-        return new IterationMetrics(distributions, counts, slowest, all);
+    public IterationMetrics with(final List<SecondaryMetric> additionalScalars) {
+        final List<SecondaryMetric> allScalars = new ArrayList<>(scalars);
+        allScalars.addAll(additionalScalars);
+        return new IterationMetrics(distributions, counts, slowest, allScalars);
     }
 
     /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
@@ -71,20 +71,20 @@ public record IterationMetrics(
         if (distribution.count() == 0) {
             return this;
         }
-        final Map<String, LatencyDistribution> all = new LinkedHashMap<>(distributions);
-        all.put(label, distribution);
-        return new IterationMetrics(all, counts, slowest, scalars);
+        final Map<String, LatencyDistribution> allDistributions = new LinkedHashMap<>(distributions);
+        allDistributions.put(label, distribution);
+        return new IterationMetrics(allDistributions, counts, slowest, scalars);
     }
 
     /** Returns the metrics of an open loop. */
     public static IterationMetrics ofOpenLoop(final PhaseReport report, final List<SecondaryMetric> costMetrics) {
         final Map<String, LatencyDistribution> distributions = new LinkedHashMap<>();
-        distributions.put(RESPONSE, report.response());
-        distributions.put(SERVICE, report.service());
+        distributions.put(RESPONSE, report.responseTime());
+        distributions.put(SERVICE, report.serviceTime());
         distributions.put(SCHEDULE_LAG, report.scheduleLag());
         distributions.put(SEND_LAG, report.sendLag());
-        distributions.put(FLIGHT, report.flight());
-        return new IterationMetrics(distributions, report.counts(), report.slowest(), costMetrics);
+        distributions.put(FLIGHT, report.flightTime());
+        return new IterationMetrics(distributions, report.counts(), report.slowestMessages(), costMetrics);
     }
 
     /**
@@ -102,17 +102,17 @@ public record IterationMetrics(
     }
 
     /** Returns the metrics of a load that records no latencies. */
-    public static IterationMetrics ofCost(final List<SecondaryMetric> costMetrics) {
+    public static IterationMetrics ofCostMetrics(final List<SecondaryMetric> costMetrics) {
         return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, List.of(), costMetrics);
     }
 
     /** Publishes these as the metrics of the iteration that has just ended. */
     public void publish() {
-        LAST.set(this);
+        LAST_PUBLISHED.set(this);
     }
 
     /** Returns and clears the published metrics; null if there are none. */
     static @Nullable IterationMetrics take() {
-        return LAST.getAndSet(null);
+        return LAST_PUBLISHED.getAndSet(null);
     }
 }

@@ -6,7 +6,7 @@ import io.fizeau.bench.server.BenchmarkServer;
 /**
  * The noise of one iteration.
  *
- * @param local the noise of the fork and its host.
- * @param server the result of {@link BenchmarkServer#stopNoiseMeasurement()}.
+ * @param localNoise the noise of the fork and its host.
+ * @param serverNoise the server's noise, as returned by {@link BenchmarkServer#stopNoiseMeasurement()}.
  */
-record IterationNoiseReport(NoiseReport local, String server) {}
+record IterationNoiseReport(NoiseReport localNoise, String serverNoise) {}

@@ -22,23 +22,23 @@ import org.openjdk.jmh.runner.IterationType;
 
 /**
  * A JMH profiler that reports the latencies and message counters of each measurement iteration as secondary results:
- * {@code response}, {@code service}, {@code lateness} (schedule lag), {@code send} and {@code flight} with their
- * percentiles ({@link LatencyResult}), and {@code messages:*}. It adds nothing for a benchmark that publishes no
+ * {@code response}, {@code service}, {@code scheduleLag}, {@code send} and {@code flight} with their percentiles
+ * ({@link LatencyResult}), and {@code messages:*}. It adds nothing for a benchmark that publishes no
  * {@link IterationMetrics}.
  *
  * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:hlog=DIR;prefix=TEXT} also writes each fork's histogram logs. The
  * default prefix is the benchmark name and the fork's PID.
  */
 public final class LatencyProfiler implements InternalProfiler {
-    private static final String HLOG = "hlog=";
-    private static final String PREFIX = "prefix=";
+    private static final String HLOG_OPTION = "hlog=";
+    private static final String PREFIX_OPTION = "prefix=";
 
     private final @Nullable Path directory;
     private final String prefix;
     private @Nullable HistogramLogs logs; // this and the following fields are confined to JMH's thread
-    private final List<Result<?>> primaries = new ArrayList<>(); // of the current interval
+    private final List<Result<?>> primaryResults = new ArrayList<>(); // the primary results of the current interval
     private int iteration;
-    private long jitAtStartMs;
+    private long startCompilationTimeMs;
     private long startEpochMs;
 
     /**
@@ -56,19 +56,19 @@ public final class LatencyProfiler implements InternalProfiler {
      * @throws ProfilerException if an option is unknown.
      */
     public LatencyProfiler(final String options) throws ProfilerException {
-        Path hlog = null;
+        Path hlogDirectory = null;
         String prefixOption = "";
         for (final String option : options.split(";", -1)) {
-            if (option.startsWith(HLOG)) {
-                hlog = Path.of(option.substring(HLOG.length()));
-            } else if (option.startsWith(PREFIX)) {
-                prefixOption = option.substring(PREFIX.length());
+            if (option.startsWith(HLOG_OPTION)) {
+                hlogDirectory = Path.of(option.substring(HLOG_OPTION.length()));
+            } else if (option.startsWith(PREFIX_OPTION)) {
+                prefixOption = option.substring(PREFIX_OPTION.length());
             } else if (!option.isEmpty()) {
                 throw new ProfilerException(
                         "unknown option '" + option + "': the known ones are hlog=DIR and prefix=TEXT");
             }
         }
-        this.directory = hlog;
+        this.directory = hlogDirectory;
         this.prefix = prefixOption;
     }
 
@@ -85,10 +85,10 @@ public final class LatencyProfiler implements InternalProfiler {
                 .isPresent()) {
             return;
         }
-        primaries.clear();
+        primaryResults.clear();
         IterationMetrics.take();
         Allocation.takeForClient();
-        jitAtStartMs = jitMs();
+        startCompilationTimeMs = compilationTimeMs();
         startEpochMs = System.currentTimeMillis();
     }
 
@@ -97,23 +97,23 @@ public final class LatencyProfiler implements InternalProfiler {
             final BenchmarkParams benchmarkParams,
             final IterationParams iterationParams,
             final IterationResult result) {
-        for (final Result<?> primary : result.getRawPrimaryResults()) {
-            primaries.add(primary);
+        for (final Result<?> primaryResult : result.getRawPrimaryResults()) {
+            primaryResults.add(primaryResult);
         }
         final IterationMetrics metrics = IterationMetrics.take();
         if (metrics == null || iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
-        final double jitFraction =
-                (double) (jitMs() - jitAtStartMs) / Math.max(1, System.currentTimeMillis() - startEpochMs);
+        final double jitFraction = (double) (compilationTimeMs() - startCompilationTimeMs)
+                / Math.max(1, System.currentTimeMillis() - startEpochMs);
         if (directory != null) {
-            logs(benchmarkParams, directory).add(metrics, startEpochMs, System.currentTimeMillis());
+            getOrCreateLogs(benchmarkParams, directory).add(metrics, startEpochMs, System.currentTimeMillis());
         }
         final List<Result<?>> results = new ArrayList<>();
         metrics.distributions().forEach((label, distribution) -> results.add(new LatencyResult(label, distribution)));
         addMessageCounters(results, metrics.counts());
         if (metrics.scalars().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
-            // Suites without a fixture must also be marked if they have not settled.
+            // Report JIT activity for benchmarks without a fixture too, so that an incomplete warm-up is flagged.
             results.add(new IntervalResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
         }
         for (final SecondaryMetric scalar : metrics.scalars()) {
@@ -124,13 +124,13 @@ public final class LatencyProfiler implements InternalProfiler {
         // JMH also calls profilers after a failed iteration, which has no primary result.
         Allocation.takeForClient()
                 .filter(allocation -> !result.getRawPrimaryResults().isEmpty())
-                .map(allocation -> allocation.withoutSampleBuffers(primaries, benchmarkParams.getTimeUnit()))
+                .map(allocation -> allocation.withoutSampleBuffers(primaryResults, benchmarkParams.getTimeUnit()))
                 .flatMap(allocation -> allocation.perMessage(IterationMetrics.CLIENT_ALLOCATION))
                 .ifPresent(results::add);
         return results;
     }
 
-    private static long jitMs() {
+    private static long compilationTimeMs() {
         final CompilationMXBean jit = ManagementFactory.getCompilationMXBean();
         return jit != null && jit.isCompilationTimeMonitoringSupported() ? jit.getTotalCompilationTime() : 0;
     }
@@ -139,40 +139,40 @@ public final class LatencyProfiler implements InternalProfiler {
         if (counts.scheduled() == 0) {
             return;
         }
-        add(results, "scheduled", counts.scheduled());
-        add(results, "accepted", counts.accepted());
-        add(results, "unsent", counts.unsent());
-        add(results, "onTime", counts.onTime());
-        add(results, "late", counts.late());
-        add(results, "lost", counts.lost());
-        add(results, "duplicated", counts.duplicated());
-        add(results, "reordered", counts.reordered());
-        add(results, "corrupt", counts.corrupt());
-        add(results, "backPressured", counts.backPressured());
-        add(results, "stale", counts.stale());
-        add(results, "backlog", counts.backlog());
+        addMessageCounter(results, "scheduled", counts.scheduled());
+        addMessageCounter(results, "accepted", counts.accepted());
+        addMessageCounter(results, "unsent", counts.unsent());
+        addMessageCounter(results, "onTime", counts.onTime());
+        addMessageCounter(results, "late", counts.late());
+        addMessageCounter(results, "lost", counts.lost());
+        addMessageCounter(results, "duplicated", counts.duplicated());
+        addMessageCounter(results, "reordered", counts.reordered());
+        addMessageCounter(results, "corrupt", counts.corrupt());
+        addMessageCounter(results, "backPressured", counts.backPressured());
+        addMessageCounter(results, "stale", counts.stale());
+        addMessageCounter(results, "backlog", counts.backlog());
     }
 
-    private static void add(final List<Result<?>> results, final String name, final long count) {
+    private static void addMessageCounter(final List<Result<?>> results, final String name, final long count) {
         results.add(new IntervalResult("messages:" + name, count, "#", AggregationPolicy.SUM));
     }
 
-    private HistogramLogs logs(final BenchmarkParams params, final Path logDirectory) {
+    private HistogramLogs getOrCreateLogs(final BenchmarkParams params, final Path logDirectory) {
         HistogramLogs current = logs;
         if (current == null) {
-            current = new HistogramLogs(logDirectory, name(params), describe(params));
+            current = new HistogramLogs(logDirectory, filePrefix(params), describe(params));
             logs = current;
         }
         return current;
     }
 
-    private String name(final BenchmarkParams params) {
+    private String filePrefix(final BenchmarkParams params) {
         if (!prefix.isEmpty()) {
             return prefix;
         }
         final String benchmark = params.getBenchmark();
-        final int method = benchmark.lastIndexOf('.');
-        return benchmark.substring(benchmark.lastIndexOf('.', method - 1) + 1)
+        final int methodSeparatorIndex = benchmark.lastIndexOf('.');
+        return benchmark.substring(benchmark.lastIndexOf('.', methodSeparatorIndex - 1) + 1)
                 + '-'
                 + ProcessHandle.current().pid();
     }

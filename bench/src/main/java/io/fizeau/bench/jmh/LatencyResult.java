@@ -52,7 +52,8 @@ public final class LatencyResult extends Result<LatencyResult> {
         final List<Result<?>> results = new ArrayList<>();
         for (final double percentile : PERCENTILES) {
             if (distribution.isSupported(percentile)) {
-                results.add(derivativeResult(name(percentile), (double) distribution.percentileNs(percentile)));
+                results.add(
+                        derivativeResult(percentileName(percentile), (double) distribution.percentileNs(percentile)));
             }
         }
         results.add(derivativeResult("max", (double) distribution.maxNs()));
@@ -63,15 +64,15 @@ public final class LatencyResult extends Result<LatencyResult> {
         return new ScalarDerivativeResult(label + ':' + name, valueNs, UNIT, AggregationPolicy.AVG);
     }
 
-    static String name(final double percentile) {
+    static String percentileName(final double percentile) {
         return percentile == Math.rint(percentile) ? "p" + (long) percentile : "p" + percentile;
     }
 
-    private static LatencyResult merge(final Collection<LatencyResult> parts) {
-        final String label = parts.iterator().next().getLabel();
+    private static LatencyResult merge(final Collection<LatencyResult> results) {
+        final String label = results.iterator().next().getLabel();
         return new LatencyResult(
                 label,
                 LatencyDistribution.merge(
-                        parts.stream().map(LatencyResult::distribution).toList()));
+                        results.stream().map(LatencyResult::distribution).toList()));
     }
 }

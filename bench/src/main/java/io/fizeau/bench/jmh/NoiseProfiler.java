@@ -25,15 +25,16 @@ import org.openjdk.jmh.runner.IterationType;
 /**
  * A JMH profiler that reports the system noise of each measurement iteration as secondary results: {@code noise:*} for
  * the fork and its host, and {@code noise:server.*} for the server process. Unavailable metrics are omitted; the full
- * report, with the reasons, is written next to the fork's notes. Noise only flags results; it never changes them.
+ * report, which states why they are unavailable, is written to {@link ForkFiles#noiseFile}. Noise only flags results; it
+ * never changes them.
  *
- * <p>Specify {@code -prof io.fizeau.bench.jmh.NoiseProfiler} before {@code -prof gc}, or its allocation at the
- * iteration boundaries counts as the benchmark's.
+ * <p>Specify {@code -prof io.fizeau.bench.jmh.NoiseProfiler} before {@code -prof gc}; otherwise this profiler's
+ * allocation at the iteration boundaries is attributed to the benchmark.
  */
 public final class NoiseProfiler implements InternalProfiler {
     private static final double NS_PER_MS = 1e6;
 
-    private final List<Map<String, Object>> iterations = new ArrayList<>();
+    private final List<Map<String, Object>> iterationReports = new ArrayList<>();
     private int iteration; // confined to JMH's thread
 
     @Override
@@ -44,7 +45,7 @@ public final class NoiseProfiler implements InternalProfiler {
     @Override
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
         if (startsInterval()) {
-            ForkNoiseMonitor.begin();
+            ForkNoiseMonitor.beginIteration();
         }
     }
 
@@ -57,24 +58,28 @@ public final class NoiseProfiler implements InternalProfiler {
         if (!startsInterval()) {
             return List.of();
         }
-        final IterationNoiseReport noise = ForkNoiseMonitor.end();
+        final IterationNoiseReport noise = ForkNoiseMonitor.endIteration();
         if (iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
-        final Optional<NoiseReport> server = ServerNoise.parse(noise.server());
+        final Optional<NoiseReport> serverNoise = ServerNoise.parse(noise.serverNoise());
         final Map<String, Object> metrics = new LinkedHashMap<>();
-        metrics.put("iteration", iterations.size() + 1);
-        metrics.put("durationMs", noise.local().durationNs() / NS_PER_MS);
-        metrics.put("fork", json(noise.local(), NoiseScope.PROCESS));
+        metrics.put("iteration", iterationReports.size() + 1);
+        metrics.put("durationMs", noise.localNoise().durationNs() / NS_PER_MS);
+        metrics.put("fork", toJsonMap(noise.localNoise(), NoiseScope.PROCESS));
         metrics.put(
                 "server",
-                server.<Object>map(report -> json(report, NoiseScope.PROCESS)).orElse(noise.server()));
-        metrics.put("host", json(noise.local(), NoiseScope.HOST));
-        iterations.add(metrics);
-        BenchProperties.read().notesFile().ifPresent(path -> ForkFiles.write(ForkFiles.noise(path), iterations));
+                serverNoise
+                        .<Object>map(report -> toJsonMap(report, NoiseScope.PROCESS))
+                        .orElse(noise.serverNoise()));
+        metrics.put("host", toJsonMap(noise.localNoise(), NoiseScope.HOST));
+        iterationReports.add(metrics);
+        BenchProperties.read()
+                .notesFile()
+                .ifPresent(path -> ForkFiles.write(ForkFiles.noiseFile(path), iterationReports));
         final List<Result<?>> results = new ArrayList<>();
-        noise.local().values().forEach((metric, value) -> addResult(results, "noise:", metric, value));
-        server.ifPresent(report -> report.of(NoiseScope.PROCESS)
+        noise.localNoise().values().forEach((metric, value) -> addResult(results, "noise:", metric, value));
+        serverNoise.ifPresent(report -> report.valuesIn(NoiseScope.PROCESS)
                 .forEach((metric, value) -> addResult(results, "noise:server.", metric, value)));
         return results;
     }
@@ -86,9 +91,9 @@ public final class NoiseProfiler implements InternalProfiler {
     }
 
     /** Maps each metric to its value, or to the reason why it is unavailable. */
-    private static Map<String, Object> json(final NoiseReport report, final NoiseScope scope) {
+    private static Map<String, Object> toJsonMap(final NoiseReport report, final NoiseScope scope) {
         final Map<String, Object> metrics = new LinkedHashMap<>();
-        report.of(scope)
+        report.valuesIn(scope)
                 .forEach((metric, value) ->
                         metrics.put(metric.label(), value.isKnown() ? (Object) value.value() : value.text()));
         return metrics;

@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ServerStatisticsHolder {
-    private static final AtomicReference<@Nullable ServerStatistics> LAST = new AtomicReference<>();
+    private static final AtomicReference<@Nullable ServerStatistics> LAST_PUBLISHED = new AtomicReference<>();
 
     private ServerStatisticsHolder() {}
 
     /** Publishes the statistics of the iteration that has just ended. */
     public static void publish(final ServerStatistics statistics) {
-        LAST.set(statistics);
+        LAST_PUBLISHED.set(statistics);
     }
 
     /** Returns and clears the published statistics; null if there are none. */
     static @Nullable ServerStatistics take() {
-        return LAST.getAndSet(null);
+        return LAST_PUBLISHED.getAndSet(null);
     }
 }

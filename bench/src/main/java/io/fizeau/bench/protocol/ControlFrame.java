@@ -6,10 +6,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A flyweight for the in-band control messages of a benchmark: begin a phase, query its progress, and the response to
+ * A flyweight for the in-band control messages of a benchmark: BEGIN, QUERY, and PROGRESS, the response to
  * both. They use the transport under test, so a remote server needs no separate control channel.
  *
- * <p>A control frame is a {@link BenchmarkFrame} with the reserved run {@link #CONTROL_RUN}. Its sequence number identifies the
+ * <p>A control frame is a {@link BenchmarkFrame} with the reserved run ID {@link #CONTROL_RUN}. Its sequence number identifies the
  * client's request, and the response repeats it. The header is followed by:
  *
  * <pre>{@code
@@ -48,14 +48,14 @@ public final class ControlFrame {
     /** Returns whether a message is a control frame. */
     public static boolean isControl(final DirectBuffer buffer, final int offset, final int length) {
         return length == FRAME_BYTES
-                && BenchmarkFrame.run(buffer, offset) == CONTROL_RUN
-                && BenchmarkFrame.phase(buffer, offset) >= 0
-                && BenchmarkFrame.phase(buffer, offset) < TYPES.length;
+                && BenchmarkFrame.runId(buffer, offset) == CONTROL_RUN
+                && BenchmarkFrame.phaseId(buffer, offset) >= 0
+                && BenchmarkFrame.phaseId(buffer, offset) < TYPES.length;
     }
 
     /** Returns the type of a control frame. */
     public static ControlFrameType type(final DirectBuffer buffer, final int offset) {
-        return TYPES[BenchmarkFrame.phase(buffer, offset)];
+        return TYPES[BenchmarkFrame.phaseId(buffer, offset)];
     }
 
     /**
@@ -67,24 +67,27 @@ public final class ControlFrame {
     public static void writeBegin(
             final MutableDirectBuffer buffer,
             final long requestId,
-            final int run,
+            final int runId,
             final int phase,
-            final int role,
+            final int roleBits,
             final int messageBytes,
             final long creditInterval) {
-        writeCommonFields(buffer, ControlFrameType.BEGIN, requestId, run, phase);
-        putInt(buffer, ROLE_OFFSET, role);
+        writeCommonFields(buffer, ControlFrameType.BEGIN, requestId, runId, phase);
+        putInt(buffer, ROLE_OFFSET, roleBits);
         putInt(buffer, MESSAGE_LENGTH_OFFSET, messageBytes);
         putLong(buffer, COUNT_OFFSET, creditInterval);
     }
 
     /** Writes a request for the progress of a phase. */
     public static void writeQuery(
-            final MutableDirectBuffer buffer, final long requestId, final int run, final int phase) {
-        writeCommonFields(buffer, ControlFrameType.QUERY, requestId, run, phase);
+            final MutableDirectBuffer buffer, final long requestId, final int runId, final int phase) {
+        writeCommonFields(buffer, ControlFrameType.QUERY, requestId, runId, phase);
     }
 
-    /** Marks the request at offset 0 as sent between two time slices, when the server's costs do not count. */
+    /**
+     * Marks the request at offset 0 as sent between two time slices, when the server's CPU time and allocation are not
+     * counted.
+     */
     public static void markPaused(final MutableDirectBuffer buffer) {
         putLong(buffer, NEXT_SEQUENCE_OFFSET, 1);
     }
@@ -97,7 +100,7 @@ public final class ControlFrame {
     /**
      * Writes the progress of a phase.
      *
-     * @param requestId the ID of the request that this responds to, or -1 for a credit.
+     * @param requestId the ID of the request being responded to, or -1 for a credit.
      * @param nextSequence the highest sequence number received, plus 1.
      * @param invalidCount the number of messages with an invalid length, phase or content.
      * @param outOfOrderCount the number of duplicate or reordered messages.
@@ -105,20 +108,20 @@ public final class ControlFrame {
     public static void writeProgress(
             final MutableDirectBuffer buffer,
             final long requestId,
-            final int run,
+            final int runId,
             final int phase,
             final long receivedCount,
             final long nextSequence,
             final long invalidCount,
             final long outOfOrderCount) {
-        writeCommonFields(buffer, ControlFrameType.PROGRESS, requestId, run, phase);
+        writeCommonFields(buffer, ControlFrameType.PROGRESS, requestId, runId, phase);
         putLong(buffer, COUNT_OFFSET, receivedCount);
         putLong(buffer, NEXT_SEQUENCE_OFFSET, nextSequence);
         putLong(buffer, INVALID_COUNT_OFFSET, invalidCount);
         putLong(buffer, OUT_OF_ORDER_COUNT_OFFSET, outOfOrderCount);
     }
 
-    /** Returns the run that the frame refers to. */
+    /** Returns the ID of the run that the frame refers to. */
     public static int targetRun(final DirectBuffer buffer, final int offset) {
         return buffer.getInt(offset + TARGET_RUN_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
@@ -128,8 +131,8 @@ public final class ControlFrame {
         return buffer.getInt(offset + TARGET_PHASE_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Returns the server role of a request. */
-    public static int role(final DirectBuffer buffer, final int offset) {
+    /** Returns the bits of a request that select the server role and the payload check. */
+    public static int roleBits(final DirectBuffer buffer, final int offset) {
         return buffer.getInt(offset + ROLE_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
@@ -167,11 +170,11 @@ public final class ControlFrame {
             final MutableDirectBuffer buffer,
             final ControlFrameType type,
             final long requestId,
-            final int run,
+            final int runId,
             final int phase) {
         buffer.setMemory(0, FRAME_BYTES, (byte) 0);
         BenchmarkFrame.writeHeader(buffer, 0, CONTROL_RUN, type.code, requestId, 0, FRAME_BYTES);
-        putInt(buffer, TARGET_RUN_OFFSET, run);
+        putInt(buffer, TARGET_RUN_OFFSET, runId);
         putInt(buffer, TARGET_PHASE_OFFSET, phase);
     }
 

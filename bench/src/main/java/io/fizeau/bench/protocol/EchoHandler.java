@@ -26,8 +26,8 @@ import org.openjdk.jmh.annotations.CompilerControl;
  * requests with {@link ControlFrame}s. Before the first request, it echoes and counts every message.
  *
  * <p>Callbacks run on the threads that drive the connections, serially per connection. {@link #counts()} is
- * thread-safe. It reflects each connection's last control frame, credit or close, which keeps shared writes off the hot
- * path.
+ * thread-safe. A connection updates the shared counters only on a control frame, a credit or its close, which keeps
+ * shared writes off the hot path.
  */
 public final class EchoHandler implements ConnectionHandler {
     private static final int SINK_BIT = 1;
@@ -37,46 +37,52 @@ public final class EchoHandler implements ConnectionHandler {
     /** A sentinel that matches no phase, because it has the run ID of control frames. */
     private static final long NOT_JOINED = ControlFrame.CONTROL_RUN & 0xffffffffL;
 
-    private final boolean isFlushedInCallback;
-    private final boolean handlesControlFrames;
+    private final boolean shouldFlushInCallback;
+    private final boolean isControlEnabled;
     private final ServiceTime serviceTime;
     private final boolean hasServiceTime;
-    private final List<EchoSession> pendingFlush = new ArrayList<>();
-    private volatile boolean hasClosed; // set by any thread
+    private final List<EchoSession> pendingFlushSessions = new ArrayList<>();
+    private volatile boolean hasClosedConnection; // set by any thread
     private volatile EchoSession[] receivers = {}; // copy-on-write, guarded by this
     private final AtomicInteger openCount = new AtomicInteger();
     private final Set<Connection> openConnections = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable Connection newest;
+    private volatile @Nullable Connection newestConnection;
     private final LongAdder messages = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private final LongAdder corrupt = new LongAdder();
     private volatile Consumer<Boolean> pauseListener = isPaused -> {};
-    private StallDetector stalls = StallDetector.DISABLED; // written by the only delivering thread
+    private StallDetector stallDetector = StallDetector.DISABLED; // written by the sole delivery thread
 
     /**
      * Creates a handler for the listeners of one node.
      *
-     * @param isFlushedInCallback true to flush each response immediately; false if one thread polls the node and calls
+     * @param shouldFlushInCallback true to flush each response immediately; false if one thread polls the node and calls
      *     {@link #flush()} whenever it goes idle.
      * @param serviceTime the simulated work per message before the echo.
-     * @param handlesControlFrames whether control frames are interpreted; false for transports without message boundaries, where
-     *     everything is echoed.
+     * @param isControlEnabled whether control frames are interpreted; false for transports without message
+     *     boundaries, where everything is echoed.
      */
     public EchoHandler(
-            final boolean isFlushedInCallback, final ServiceTime serviceTime, final boolean handlesControlFrames) {
-        this.isFlushedInCallback = isFlushedInCallback;
+            final boolean shouldFlushInCallback, final ServiceTime serviceTime, final boolean isControlEnabled) {
+        this.shouldFlushInCallback = shouldFlushInCallback;
         this.serviceTime = serviceTime;
         this.hasServiceTime = serviceTime.isEnabled();
-        this.handlesControlFrames = handlesControlFrames;
+        this.isControlEnabled = isControlEnabled;
     }
 
-    /** Emits a heartbeat after each echo, because one poll can deliver a long backlog. For the only delivering thread. */
-    public void emitHeartbeats(final StallDetector detector) {
-        stalls = detector;
+    /**
+     * Sets the stall detector that receives a heartbeat after each echo, because one poll can deliver a long backlog.
+     * Only valid if a single thread delivers all messages, and must be called by that thread.
+     */
+    public void setStallDetector(final StallDetector detector) {
+        stallDetector = detector;
     }
 
-    /** Sets the listener that each request notifies, on the delivering thread, of whether the client is between slices. */
-    public void onPause(final Consumer<Boolean> listener) {
+    /**
+     * Sets the listener that is notified whether the client is between time slices. It is called on the delivery thread
+     * for each control request.
+     */
+    public void setPauseListener(final Consumer<Boolean> listener) {
         pauseListener = listener;
     }
 
@@ -105,19 +111,19 @@ public final class EchoHandler implements ConnectionHandler {
      * node.
      */
     public @Nullable Connection onlyConnection() {
-        final Connection connection = newest;
+        final Connection connection = newestConnection;
         return connection != null && openCount.get() == 1 && connection.state() == ConnectionState.OPEN
                 ? connection
                 : null;
     }
 
-    /** Flushes the responses that the callbacks sent. The polling thread calls it whenever it goes idle. */
+    /** Flushes the responses that the callbacks sent. The polling thread calls this method whenever it goes idle. */
     public void flush() {
-        for (int i = pendingFlush.size() - 1; i >= 0; i--) {
-            final EchoSession session = pendingFlush.get(i);
+        for (int i = pendingFlushSessions.size() - 1; i >= 0; i--) {
+            final EchoSession session = pendingFlushSessions.get(i);
             if (session.connection.flush() != SendStatus.BACK_PRESSURED) {
                 session.isFlushPending = false;
-                pendingFlush.remove(i);
+                pendingFlushSessions.remove(i);
             }
         }
     }
@@ -139,7 +145,7 @@ public final class EchoHandler implements ConnectionHandler {
     @Override
     public void onOpen(final Connection connection) {
         openCount.incrementAndGet();
-        newest = connection;
+        newestConnection = connection;
         openConnections.add(connection);
         connection.attach(new EchoSession(connection));
     }
@@ -147,13 +153,13 @@ public final class EchoHandler implements ConnectionHandler {
     @Override
     public void onClosed(final Connection connection, final CloseReason reason) {
         openConnections.remove(connection);
-        hasClosed = true;
+        hasClosedConnection = true;
         if (connection.attachment() instanceof EchoSession session) {
-            session.publish();
-            session.join(false);
+            session.publishCounts();
+            session.setFanOutReceiver(false);
             openCount.decrementAndGet();
-            if (connection == newest) {
-                newest = null;
+            if (connection == newestConnection) {
+                newestConnection = null;
             }
         }
     }
@@ -171,22 +177,25 @@ public final class EchoHandler implements ConnectionHandler {
                 : session.onUnexpected(buffer, offset, length);
     }
 
-    /** A busy server does not flush, and must not retain connections whose buffers have left the memory budget. */
-    private void dropClosed() {
-        if (hasClosed) {
-            hasClosed = false;
-            pendingFlush.removeIf(session -> session.connection.state() == ConnectionState.CLOSED);
+    /**
+     * Removes closed connections from the flush list. A busy server never flushes, and would otherwise retain buffers
+     * that the memory budget no longer accounts for.
+     */
+    private void removeClosedSessions() {
+        if (hasClosedConnection) {
+            hasClosedConnection = false;
+            pendingFlushSessions.removeIf(session -> session.connection.state() == ConnectionState.CLOSED);
         }
     }
 
-    private synchronized void joinOrLeave(final EchoSession session, final boolean joins) {
-        final List<EchoSession> updated = new ArrayList<>(List.of(receivers));
-        if (joins) {
-            updated.add(session);
+    private synchronized void updateReceivers(final EchoSession session, final boolean isJoining) {
+        final List<EchoSession> updatedReceivers = new ArrayList<>(List.of(receivers));
+        if (isJoining) {
+            updatedReceivers.add(session);
         } else {
-            updated.remove(session);
+            updatedReceivers.remove(session);
         }
-        receivers = updated.toArray(new EchoSession[0]);
+        receivers = updatedReceivers.toArray(new EchoSession[0]);
     }
 
     /** The phase state of one connection. Confined to the thread that drives the connection. */
@@ -205,12 +214,12 @@ public final class EchoHandler implements ConnectionHandler {
         private long messagesPerCredit;
         private long messagesUntilCredit;
 
-        private long received;
+        private long receivedCount;
         private long nextSequence;
         private long corruptCount;
-        private long outOfOrder;
-        private long publishedReceived;
-        private long publishedCorrupt;
+        private long outOfOrderCount;
+        private long publishedReceivedCount;
+        private long publishedCorruptCount;
         private boolean isFlushPending;
         private long lastServedSequence = -1;
         private EchoSession @Nullable [] fanOutSnapshot; // snapshot of the receivers of a back-pressured fan-out
@@ -240,13 +249,13 @@ public final class EchoHandler implements ConnectionHandler {
             }
             final long sequence = BenchmarkFrame.sequence(buffer, offset);
             if (sequence < nextSequence) {
-                outOfOrder++;
+                outOfOrderCount++;
             } else {
                 nextSequence = sequence + 1;
-                received++;
+                receivedCount++;
             }
             if (isEcho) {
-                stalls.heartbeat();
+                stallDetector.heartbeat();
             } else if (isSink && --messagesUntilCredit <= 0) {
                 sendCredit();
             }
@@ -263,12 +272,12 @@ public final class EchoHandler implements ConnectionHandler {
             if (!isFanOut) {
                 return true;
             }
-            final EchoSession[] all = fanOutSnapshot == null ? receivers : fanOutSnapshot;
-            for (; fanOutIndex < all.length; fanOutIndex++) {
-                final EchoSession receiver = all[fanOutIndex];
+            final EchoSession[] currentReceivers = fanOutSnapshot == null ? receivers : fanOutSnapshot;
+            for (; fanOutIndex < currentReceivers.length; fanOutIndex++) {
+                final EchoSession receiver = currentReceivers[fanOutIndex];
                 if (receiver.joinedPhase == runAndPhase
                         && receiver.sendSynchronized(buffer, offset, length) == SendStatus.BACK_PRESSURED) {
-                    fanOutSnapshot = all;
+                    fanOutSnapshot = currentReceivers;
                     return false;
                 }
             }
@@ -277,18 +286,18 @@ public final class EchoHandler implements ConnectionHandler {
             return true;
         }
 
-        /** Serialises sends, because the thread of any connection may fan out to this one. */
+        /** Serializes sends, because the thread of any connection may fan out to this connection. */
         private synchronized SendStatus sendSynchronized(
                 final DirectBuffer buffer, final int offset, final int length) {
             return send(buffer, offset, length);
         }
 
         /** Adds this session to the fan-out receivers, or removes it. */
-        void join(final boolean isReceiver) {
+        void setFanOutReceiver(final boolean isReceiver) {
             final boolean hadJoined = joinedPhase != NOT_JOINED;
             joinedPhase = isReceiver ? runAndPhase : NOT_JOINED;
             if (isReceiver != hadJoined) {
-                joinOrLeave(this, isReceiver);
+                updateReceivers(this, isReceiver);
             }
         }
 
@@ -302,7 +311,7 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         Delivery onUnexpected(final DirectBuffer buffer, final int offset, final int length) {
-            if (handlesControlFrames && ControlFrame.isControl(buffer, offset, length)) {
+            if (isControlEnabled && ControlFrame.isControl(buffer, offset, length)) {
                 return onControl(buffer, offset);
             }
             if (messageBytes >= 0) {
@@ -316,22 +325,22 @@ public final class EchoHandler implements ConnectionHandler {
             return Delivery.CONSUMED;
         }
 
-        @CompilerControl(CompilerControl.Mode.DONT_INLINE) // its rare branches must not deoptimise the echo
+        @CompilerControl(CompilerControl.Mode.DONT_INLINE) // its rare branches must not deoptimize the echo path
         private Delivery onControl(final DirectBuffer buffer, final int offset) {
-            final ControlFrameType kind = ControlFrame.type(buffer, offset);
-            if (kind == ControlFrameType.PROGRESS) {
+            final ControlFrameType type = ControlFrame.type(buffer, offset);
+            if (type == ControlFrameType.PROGRESS) {
                 corruptCount++;
                 return Delivery.CONSUMED;
             }
-            final int requestedRun = ControlFrame.targetRun(buffer, offset);
+            final int requestedRunId = ControlFrame.targetRun(buffer, offset);
             final int requestedPhase = ControlFrame.targetPhase(buffer, offset);
-            final boolean isCurrent = messageBytes >= 0 && requestedRun == runId && requestedPhase == phase;
-            // Ignore a retransmitted BEGIN: resetting the counters would lose the messages received since the first
-            // one.
-            if (kind == ControlFrameType.BEGIN && !isCurrent) {
-                begin(requestedRun, requestedPhase, buffer, offset);
+            final boolean isCurrent = messageBytes >= 0 && requestedRunId == runId && requestedPhase == phase;
+            // Ignore a retransmitted BEGIN: resetting the counters would lose the messages received since the original
+            // BEGIN.
+            if (type == ControlFrameType.BEGIN && !isCurrent) {
+                begin(requestedRunId, requestedPhase, buffer, offset);
             }
-            publish();
+            publishCounts();
             pauseListener.accept(ControlFrame.isPaused(buffer, offset));
             return sendProgress(BenchmarkFrame.sequence(buffer, offset)) == SendStatus.BACK_PRESSURED
                     ? Delivery.RETRY
@@ -339,15 +348,15 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         private void begin(
-                final int requestedRun, final int requestedPhase, final DirectBuffer buffer, final int offset) {
-            publish();
-            runId = requestedRun;
+                final int requestedRunId, final int requestedPhase, final DirectBuffer buffer, final int offset) {
+            publishCounts();
+            runId = requestedRunId;
             phase = requestedPhase;
             // Packs run and phase as in the header's first eight bytes, so that one comparison checks both.
             BenchmarkFrame.writeHeader(responseBuffer, 0, runId, phase, 0, 0, 0);
             runAndPhase = BenchmarkFrame.runAndPhase(responseBuffer, 0);
             messageBytes = ControlFrame.messageBytes(buffer, offset);
-            final int role = ControlFrame.role(buffer, offset);
+            final int role = ControlFrame.roleBits(buffer, offset);
             isSink = (role & SINK_BIT) != 0;
             isFanOut = (role & FAN_OUT_BIT) != 0;
             isEcho = !isSink && !isFanOut;
@@ -357,24 +366,31 @@ public final class EchoHandler implements ConnectionHandler {
             lastServedSequence = -1;
             fanOutSnapshot = null;
             fanOutIndex = 0;
-            join(isFanOut);
-            received = 0;
+            setFanOutReceiver(isFanOut);
+            receivedCount = 0;
             nextSequence = 0;
             corruptCount = 0;
-            outOfOrder = 0;
-            publishedReceived = 0;
-            publishedCorrupt = 0;
+            outOfOrderCount = 0;
+            publishedReceivedCount = 0;
+            publishedCorruptCount = 0;
         }
 
         private void sendCredit() {
-            publish();
+            publishCounts();
             // Under back pressure, retry with the next message or on the client's request.
             messagesUntilCredit = sendProgress(-1) == SendStatus.BACK_PRESSURED ? 1 : messagesPerCredit;
         }
 
-        private SendStatus sendProgress(final long request) {
+        private SendStatus sendProgress(final long requestId) {
             ControlFrame.writeProgress(
-                    responseBuffer, request, runId, phase, received, nextSequence, corruptCount, outOfOrder);
+                    responseBuffer,
+                    requestId,
+                    runId,
+                    phase,
+                    receivedCount,
+                    nextSequence,
+                    corruptCount,
+                    outOfOrderCount);
             final SendStatus status = isFanOut
                     ? sendSynchronized(responseBuffer, 0, ControlFrame.FRAME_BYTES)
                     : send(responseBuffer, 0, ControlFrame.FRAME_BYTES);
@@ -386,25 +402,25 @@ public final class EchoHandler implements ConnectionHandler {
 
         private SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
             final SendStatus status = connection.send(buffer, offset, length);
-            if (isFlushedInCallback) {
+            if (shouldFlushInCallback) {
                 connection.flush();
             } else if (!isFlushPending) {
                 isFlushPending = true;
-                pendingFlush.add(this);
-                dropClosed();
+                pendingFlushSessions.add(this);
+                removeClosedSessions();
             }
             return status;
         }
 
-        void publish() {
-            final long newMessages = received - publishedReceived;
+        void publishCounts() {
+            final long newMessages = receivedCount - publishedReceivedCount;
             if (newMessages > 0) {
                 messages.add(newMessages);
                 bytes.add(newMessages * messageBytes);
             }
-            corrupt.add(corruptCount - publishedCorrupt);
-            publishedReceived = received;
-            publishedCorrupt = corruptCount;
+            corrupt.add(corruptCount - publishedCorruptCount);
+            publishedReceivedCount = receivedCount;
+            publishedCorruptCount = corruptCount;
         }
     }
 }

@@ -4,20 +4,23 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The files that a fork writes for the coordinator: its notes, at a given path, and two sibling files. Thread-safe. */
+/**
+ * The files that a fork writes for the coordinator: the notes file, which holds the fork's metadata, and two sibling
+ * files. Thread-safe.
+ */
 public final class ForkFiles {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private ForkFiles() {}
 
     /** Returns the sibling file with the noise of each measurement iteration. */
-    public static Path noise(final Path notes) {
-        return notes.resolveSibling(String.valueOf(notes.getFileName()).replace("notes", "noise"));
+    public static Path noiseFile(final Path notesFile) {
+        return notesFile.resolveSibling(String.valueOf(notesFile.getFileName()).replace("notes", "noise"));
     }
 
     /** Returns the sibling file with the server's manifest. If it exists, a fork need not fetch the manifest again. */
-    public static Path server(final Path notes) {
-        return notes.resolveSibling("server.json");
+    public static Path serverManifestFile(final Path notesFile) {
+        return notesFile.resolveSibling("server.json");
     }
 
     /** Writes an object as JSON. A failure is only printed to JMH's log, because it must not fail a measured fork. */

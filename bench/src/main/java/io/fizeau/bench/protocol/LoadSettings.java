@@ -10,11 +10,12 @@ import java.util.concurrent.TimeUnit;
  * The settings common to all load generators.
  *
  * @param messageBytes the message length, including the header; at least {@link BenchmarkFrame#HEADER_BYTES}.
- * @param guarantees the transport's guarantees; a loss is counted if it is unreliable, and fails the run otherwise.
- * @param idle the idle mode after an empty poll.
- * @param timeoutNs the time without a response after which the run fails.
+ * @param guarantees the transport's guarantees. A lost message is counted if the transport is unreliable, and fails the
+ *     benchmark otherwise.
+ * @param idleMode the idle mode after an empty poll.
+ * @param timeoutNs the time without a response after which the benchmark fails.
  */
-public record LoadSettings(int messageBytes, Guarantees guarantees, IdleMode idle, long timeoutNs) {
+public record LoadSettings(int messageBytes, Guarantees guarantees, IdleMode idleMode, long timeoutNs) {
     /** Checks the length against the transport's limit. */
     public LoadSettings {
         final int maxMessageBytes = guarantees.maxMessageBytes();

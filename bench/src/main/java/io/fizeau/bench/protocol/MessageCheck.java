@@ -2,8 +2,8 @@ package io.fizeau.bench.protocol;
 
 /** How client and server validate each message of a phase. */
 public enum MessageCheck {
-    /** Length, run, phase and sequence: cheap enough for timed phases. */
+    /** Checks the length, run ID, phase and sequence number, which is cheap enough for timed phases. */
     SEQUENCE,
-    /** The full payload and its checksum: for untimed phases. */
+    /** Checks the full payload and its checksum. Used in untimed phases. */
     CONTENT
 }

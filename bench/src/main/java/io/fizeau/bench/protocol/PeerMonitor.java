@@ -19,13 +19,13 @@ public interface PeerMonitor {
      * Returns a one-line description of the server's error, or an empty string. May block for a few hundred
      * milliseconds.
      */
-    default String diagnosis() {
+    default String serverError() {
         return "";
     }
 
-    /** Returns an error message with the server's diagnosis appended, if there is one. */
-    default String explain(final String message) {
-        final String diagnosis = diagnosis();
-        return diagnosis.isEmpty() ? message : message + "; " + diagnosis;
+    /** Returns an error message with the server's error appended, if there is one. */
+    default String appendServerError(final String message) {
+        final String serverError = serverError();
+        return serverError.isEmpty() ? message : message + "; " + serverError;
     }
 }

@@ -6,13 +6,13 @@ import io.fizeau.core.settings.Option;
 import java.time.Duration;
 
 /**
- * The simulated service time of the server per message, for comparing measurements with queueing models. The delivering
+ * The simulated service time of the server per message, for comparing measurements with queueing models. The delivery
  * thread spins for that time, so messages are served one at a time. Immutable.
  *
  * <ul> <li>{@code none}: responds immediately.
  *   <li>{@code constant:1ms}: a fixed time.
  *   <li>{@code exponential:1ms}: exponentially distributed with this mean.
- *   <li>{@code bimodal:1ms/10ms}: the second time for a random 10% of the messages.
+ *   <li>{@code bimodal:1ms/10ms}: 10 ms for a random 10% of the messages, and 1 ms for the rest.
  *   <li>{@code stall:200ms/1200ms}: responds immediately, except during the last 200 ms of every 1200 ms. </ul>
  *
  * <p>Random times are deterministic per sequence number.
@@ -23,14 +23,14 @@ public final class ServiceTime {
 
     private static final String KNOWN_FORMS =
             "none, constant:1ms, exponential:1ms, bimodal:1ms/10ms, stall:200ms/1200ms";
-    private static final Option<Duration> TIME = Option.duration(
+    private static final Option<Duration> DURATION_OPTION = Option.duration(
             "service",
             Duration.ofMillis(1),
             Duration.ofNanos(1),
             Duration.ofSeconds(10),
             "a duration within a service time");
 
-    /** In a bimodal distribution, one in this many messages takes the second time. */
+    /** In a bimodal distribution, one in this many messages has the second of the two service times. */
     private static final int BIMODAL_ONE_IN = 10;
 
     private enum Distribution {
@@ -43,7 +43,7 @@ public final class ServiceTime {
 
     private final Distribution distribution;
     private final long timeNs;
-    private final long periodNs; // for a bimodal distribution, the second time
+    private final long periodNs; // for a bimodal distribution, the second service time
     private final long startNs = System.nanoTime();
 
     private ServiceTime(final Distribution distribution, final long timeNs, final long periodNs) {
@@ -62,14 +62,14 @@ public final class ServiceTime {
         if (text.equals("none")) {
             return NONE;
         }
-        final int colon = text.indexOf(':');
-        final String times = text.substring(colon + 1);
-        return switch (colon < 0 ? "" : text.substring(0, colon)) {
-            case "constant" -> new ServiceTime(Distribution.CONSTANT, timeNs(times), 0);
-            case "exponential" -> new ServiceTime(Distribution.EXPONENTIAL, timeNs(times), 0);
-            case "bimodal" -> parsePair(Distribution.BIMODAL, text, times);
-            case "stall" -> parsePair(Distribution.STALL, text, times);
-            default -> throw unknown(text);
+        final int colonIndex = text.indexOf(':');
+        final String durations = text.substring(colonIndex + 1);
+        return switch (colonIndex < 0 ? "" : text.substring(0, colonIndex)) {
+            case "constant" -> new ServiceTime(Distribution.CONSTANT, parseNs(durations), 0);
+            case "exponential" -> new ServiceTime(Distribution.EXPONENTIAL, parseNs(durations), 0);
+            case "bimodal" -> parsePair(Distribution.BIMODAL, text, durations);
+            case "stall" -> parsePair(Distribution.STALL, text, durations);
+            default -> throw unknownFormError(text);
         };
     }
 
@@ -100,36 +100,36 @@ public final class ServiceTime {
     /** Busy-spins for the service time of a message. */
     void spin(final long sequence) {
         final long nowNs = System.nanoTime();
-        final long untilNs;
+        final long deadlineNs;
         if (distribution == Distribution.STALL) {
-            final long inPeriodNs = (nowNs - startNs) % periodNs;
-            untilNs = inPeriodNs < periodNs - timeNs ? nowNs : nowNs + periodNs - inPeriodNs;
+            final long periodOffsetNs = (nowNs - startNs) % periodNs;
+            deadlineNs = periodOffsetNs < periodNs - timeNs ? nowNs : nowNs + periodNs - periodOffsetNs;
         } else {
-            untilNs = nowNs + serviceTimeNs(sequence);
+            deadlineNs = nowNs + serviceTimeNs(sequence);
         }
-        while (System.nanoTime() - untilNs < 0) {
+        while (System.nanoTime() - deadlineNs < 0) {
             Thread.onSpinWait();
         }
     }
 
-    private static ServiceTime parsePair(final Distribution distribution, final String text, final String times) {
-        final int slash = times.indexOf('/');
-        if (slash < 0) {
-            throw unknown(text);
+    private static ServiceTime parsePair(final Distribution distribution, final String text, final String durations) {
+        final int slashIndex = durations.indexOf('/');
+        if (slashIndex < 0) {
+            throw unknownFormError(text);
         }
-        final long firstNs = timeNs(times.substring(0, slash));
-        final long secondNs = timeNs(times.substring(slash + 1));
+        final long firstNs = parseNs(durations.substring(0, slashIndex));
+        final long secondNs = parseNs(durations.substring(slashIndex + 1));
         if (distribution == Distribution.STALL && firstNs >= secondNs) {
             throw TransportException.badRequest("service=" + text + ": a stall must be shorter than its period");
         }
         return new ServiceTime(distribution, firstNs, secondNs);
     }
 
-    private static long timeNs(final String text) {
-        return TIME.parse(text).toNanos();
+    private static long parseNs(final String text) {
+        return DURATION_OPTION.parse(text).toNanos();
     }
 
-    private static TransportException unknown(final String text) {
+    private static TransportException unknownFormError(final String text) {
         return TransportException.badRequest("service=" + text + " is unknown: the known ones are " + KNOWN_FORMS);
     }
 }

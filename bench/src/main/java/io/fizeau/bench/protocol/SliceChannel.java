@@ -22,22 +22,31 @@ public final class SliceChannel implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Sends a fork's notice, and blocks until its next turn. Throws an {@link IOException} if the coordinator has exited. */
+    /**
+     * Reports that the fork is ready, and blocks until the coordinator schedules it again. Throws an
+     * {@link IOException} if the coordinator has exited.
+     */
     public SliceTurn awaitTurn(final SliceReady ready) throws IOException {
-        frame.clear().putLong(ready.iteration()).putLong(ready.slice()).putLong(ready.leadInNs());
+        frame.clear()
+                .putLong(ready.iterationCount())
+                .putLong(ready.sliceCount())
+                .putLong(ready.leadInStartNs());
         frame.putLong(ready.startNs()).putLong(ready.endNs()).putLong(ready.medianNs());
         write();
         read(1);
         return frame.get() == 0 ? SliceTurn.PROCEED : SliceTurn.KEEP_ALIVE;
     }
 
-    /** Sends a turn to the fork. */
+    /** Allows the fork to run until its next {@link SliceReady}. */
     public void grant(final SliceTurn turn) throws IOException {
         frame.clear().put((byte) (turn == SliceTurn.PROCEED ? 0 : 1));
         write();
     }
 
-    /** Blocks until the fork's next notice. Throws an {@link IOException} if the fork has closed the connection. */
+    /**
+     * Blocks until the fork reports that it is ready. Throws an {@link IOException} if the fork has closed the
+     * connection.
+     */
     public SliceReady awaitReady() throws IOException {
         read(READY_BYTES);
         return new SliceReady(

@@ -1,13 +1,14 @@
 package io.fizeau.bench.protocol;
 
 /**
- * A fork's notice that it has no messages in flight and may be stopped. It describes the fork's last slice.
+ * A fork's notification that it has no messages in flight and may be suspended. It describes the fork's last slice.
  *
- * @param iteration the number of JMH iterations that the fork has begun, including the warm-up.
- * @param slice the number of measured slices that have ended.
- * @param leadInNs when the slice's unrecorded traffic started.
- * @param startNs when its measurement started.
- * @param endNs when its measurement ended.
- * @param medianNs its median latency; 0 if it has none.
+ * @param iterationCount the number of JMH iterations that the fork has begun, including the warm-up.
+ * @param sliceCount the number of measured slices that have ended.
+ * @param leadInStartNs when the slice's lead-in, the unrecorded traffic before the measurement, started.
+ * @param startNs when the slice's measurement started.
+ * @param endNs when the slice's measurement ended.
+ * @param medianNs the slice's median latency; 0 if it recorded no latencies.
  */
-public record SliceReady(long iteration, long slice, long leadInNs, long startNs, long endNs, long medianNs) {}
+public record SliceReady(
+        long iterationCount, long sliceCount, long leadInStartNs, long startNs, long endNs, long medianNs) {}

@@ -4,6 +4,6 @@ package io.fizeau.bench.protocol;
 public enum SliceTurn {
     /** The fork runs its next slice, or writes its results after the last one. */
     PROCEED,
-    /** The fork only serves its transport's timers. */
+    /** The fork only polls its transport, so that the transport's timers fire. */
     KEEP_ALIVE
 }

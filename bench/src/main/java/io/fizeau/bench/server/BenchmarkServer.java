@@ -55,7 +55,10 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return "unavailable: the server shares the fork's process";
     }
 
-    /** Makes the server run its periodic duties at a high rate, so that they are compiled before the measurement. May block. */
+    /**
+     * Sets whether the server runs its periodic duties at a high rate, so that the JIT compiles them before the
+     * measurement. May block.
+     */
     default void setWarmingUp(final boolean isWarmingUp) {}
 
     /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */

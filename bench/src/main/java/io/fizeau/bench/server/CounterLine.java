@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 final class CounterLine {
     private CounterLine() {}
 
-    static String of(final Map<String, Long> counters) {
+    static String format(final Map<String, Long> counters) {
         return counters.entrySet().stream()
                 .map(entry -> entry.getKey() + '=' + entry.getValue())
                 .collect(Collectors.joining(" "));
@@ -17,9 +17,9 @@ final class CounterLine {
     static Map<String, Long> parse(final String line) {
         final Map<String, Long> counters = new LinkedHashMap<>();
         for (final String pair : line.strip().split(" ", -1)) {
-            final int equals = pair.indexOf('=');
-            if (equals > 0) {
-                counters.put(pair.substring(0, equals), Long.parseLong(pair.substring(equals + 1)));
+            final int equalsIndex = pair.indexOf('=');
+            if (equalsIndex > 0) {
+                counters.put(pair.substring(0, equalsIndex), Long.parseLong(pair.substring(equalsIndex + 1)));
             }
         }
         return counters;

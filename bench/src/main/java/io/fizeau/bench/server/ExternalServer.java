@@ -39,7 +39,7 @@ public record ExternalServer(Address address) implements BenchmarkServer {
     }
 
     @Override
-    public String diagnosis() {
+    public String serverError() {
         return "the server at " + address.text() + " was started elsewhere: check its output";
     }
 

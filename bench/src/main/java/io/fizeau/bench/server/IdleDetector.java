@@ -9,7 +9,7 @@ final class IdleDetector {
 
     private final LongSupplier clock;
     private boolean hasExpired = true;
-    private boolean isTiming = true;
+    private boolean isTimerRunning = true;
     private long idleSinceNs;
 
     IdleDetector(final LongSupplier clock) {
@@ -18,7 +18,7 @@ final class IdleDetector {
 
     /** Records client activity. Does not read the clock. */
     void reset() {
-        isTiming = false;
+        isTimerRunning = false;
         hasExpired = false;
     }
 
@@ -31,8 +31,8 @@ final class IdleDetector {
             return true;
         }
         final long nowNs = clock.getAsLong();
-        if (!isTiming) {
-            isTiming = true;
+        if (!isTimerRunning) {
+            isTimerRunning = true;
             idleSinceNs = nowNs;
         }
         hasExpired = nowNs - idleSinceNs >= IDLE_TIMEOUT_NS;

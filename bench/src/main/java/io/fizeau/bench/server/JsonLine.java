@@ -13,11 +13,11 @@ public final class JsonLine {
     private JsonLine() {}
 
     /** Returns the map as a JSON object without line breaks. */
-    public static String of(final Map<String, String> entries) {
+    public static String format(final Map<String, String> entries) {
         try {
             return JSON.writeValueAsString(entries);
         } catch (final JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise a string map to JSON", e);
+            throw new IllegalStateException("cannot serialize a string map to JSON", e);
         }
     }
 

@@ -72,9 +72,9 @@ public final class ServerControlProtocol {
                 yield "";
             }
             case NOISE_END -> noise.end();
-            case NOTES -> JsonLine.of(server.notes());
-            case MANIFEST -> JsonLine.of(JvmManifest.read());
-            case COUNTERS -> CounterLine.of(DatagramCounterSource.processTotals());
+            case NOTES -> JsonLine.format(server.notes());
+            case MANIFEST -> JsonLine.format(JvmManifest.read());
+            case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());
             case BEGIN_WARM_UP, END_WARM_UP -> {
                 server.setWarmingUp(command.equals(BEGIN_WARM_UP));
                 yield "";
@@ -90,17 +90,17 @@ public final class ServerControlProtocol {
         final Map<String, Long> values = new LinkedHashMap<>();
         values.put(HEAP_KEY, memory.heapBytes());
         memory.offHeapBytes().ifPresent(bytes -> values.put(OFF_HEAP_KEY, bytes));
-        return CounterLine.of(values);
+        return CounterLine.format(values);
     }
 
     static Optional<ProcessMemory> parseMemory(final String line) {
         final Map<String, Long> values = CounterLine.parse(line);
-        final Long heap = values.get(HEAP_KEY);
-        final Long offHeap = values.get(OFF_HEAP_KEY);
-        return heap == null
+        final Long heapBytes = values.get(HEAP_KEY);
+        final Long offHeapBytes = values.get(OFF_HEAP_KEY);
+        return heapBytes == null
                 ? Optional.empty()
-                : Optional.of(
-                        new ProcessMemory(heap, offHeap == null ? OptionalLong.empty() : OptionalLong.of(offHeap)));
+                : Optional.of(new ProcessMemory(
+                        heapBytes, offHeapBytes == null ? OptionalLong.empty() : OptionalLong.of(offHeapBytes)));
     }
 
     /** Reports a startup failure to the parent. Line breaks in the reason are replaced with spaces. */
@@ -108,8 +108,8 @@ public final class ServerControlProtocol {
         writeLine(out, FAILED + reason.replace('\n', ' '));
     }
 
-    private static void writeLine(final PrintStream out, final String format) {
-        out.println(PREFIX + format);
+    private static void writeLine(final PrintStream out, final String line) {
+        out.println(PREFIX + line);
         out.flush();
     }
 }

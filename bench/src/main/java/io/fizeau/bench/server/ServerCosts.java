@@ -10,10 +10,10 @@ import java.util.Set;
 final class ServerCosts {
     private final PinnedThreads threads;
     private final Set<PollCounter> pollCounters = new HashSet<>();
-    private final PollCounter retired = new PollCounter();
+    private final PollCounter retiredCounter = new PollCounter();
     private volatile boolean isPaused;
 
-    // While paused these are the totals; otherwise the totals minus the current readings. Guarded by this.
+    // While paused, these fields hold the totals; otherwise the totals minus the current readings. Guarded by this.
     private long cpuNs;
     private long allocatedBytes;
     private long polls;
@@ -33,7 +33,7 @@ final class ServerCosts {
     /** Retains the counts of a terminating thread. */
     synchronized void retire(final PollCounter counter) {
         pollCounters.remove(counter);
-        retired.add(counter.polls(), counter.usefulPolls());
+        retiredCounter.add(counter.polls(), counter.usefulPolls());
     }
 
     boolean isPaused() {
@@ -54,8 +54,8 @@ final class ServerCosts {
 
     private void addReadings(final int sign) {
         cpuNs += sign * threads.cpuNs();
-        polls += sign * retired.polls();
-        usefulPolls += sign * retired.usefulPolls();
+        polls += sign * retiredCounter.polls();
+        usefulPolls += sign * retiredCounter.usefulPolls();
         for (final PollCounter counter : pollCounters) {
             polls += sign * counter.polls();
             usefulPolls += sign * counter.usefulPolls();
@@ -64,24 +64,24 @@ final class ServerCosts {
 
     /** Returns the totals, together with the given message counters. */
     synchronized ServerStatistics statistics(
-            final long messages, final long bytes, final long invalid, final long errors) {
+            final long messages, final long bytes, final long invalidMessages, final long errors) {
         final int sign = isPaused ? 0 : 1;
         return new ServerStatistics(
                 messages,
                 bytes,
-                invalid,
+                invalidMessages,
                 errors,
                 cpuNs + sign * threads.cpuNs(),
                 allocatedBytes + sign * threads.allocatedBytes(),
                 polls
                         + sign
-                                * (retired.polls()
+                                * (retiredCounter.polls()
                                         + pollCounters.stream()
                                                 .mapToLong(PollCounter::polls)
                                                 .sum()),
                 usefulPolls
                         + sign
-                                * (retired.usefulPolls()
+                                * (retiredCounter.usefulPolls()
                                         + pollCounters.stream()
                                                 .mapToLong(PollCounter::usefulPolls)
                                                 .sum()));

@@ -100,7 +100,7 @@ public final class ServerMain {
         return List.of(
                 CpuPlacement.text(serverSettings.cpu()),
                 serverSettings.allowedCpus().toString(),
-                serverSettings.idle().name(),
+                serverSettings.idleMode().name(),
                 serverSettings.serviceTime());
     }
 
@@ -110,28 +110,29 @@ public final class ServerMain {
      *
      * @param cpu the serving thread's CPU or {@code none}; on a remote host also {@code auto}.
      * @param allowedCpuList the allowed CPUs; empty if the client runs on another host and cannot know them.
-     * @param idle the idle mode.
+     * @param idleMode the idle mode.
      * @param serviceTime the service time.
      */
     public static ServerSettings parseSettings(
-            final String cpu, final String allowedCpuList, final String idle, final String serviceTime) {
+            final String cpu, final String allowedCpuList, final String idleMode, final String serviceTime) {
         if (allowedCpuList.isEmpty()) {
             final CpuSet localCpus = CpuAffinity.allowed();
-            final IdleMode preferred = IdleMode.valueOf(idle) == IdleMode.SPIN ? IdleMode.SPIN : IdleMode.YIELD;
+            final IdleMode preferredIdleMode =
+                    IdleMode.valueOf(idleMode) == IdleMode.SPIN ? IdleMode.SPIN : IdleMode.YIELD;
             final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, localCpus);
-            return ServerSettings.forMeasurement(placement.server(), localCpus, preferred)
+            return ServerSettings.forMeasurement(placement.server(), localCpus, preferredIdleMode)
                     .withServiceTime(serviceTime)
                     .withSpareCpus(placement.serverSpareCpus(localCpus));
         }
-        final CpuSet allowed = CpuSet.parse(allowedCpuList);
+        final CpuSet allowedCpus = CpuSet.parse(allowedCpuList);
         // The thread that started this process may have been pinned. New threads must not inherit its affinity.
-        final String error = CpuAffinity.set(allowed);
+        final String error = CpuAffinity.set(allowedCpus);
         if (!error.isEmpty()) {
             System.err.println("cannot set the CPU affinity of the server's threads: " + error);
         }
-        final OptionalInt pinned =
+        final OptionalInt pinnedCpu =
                 cpu.equals(CpuPlacement.NONE) ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(cpu));
-        return new ServerSettings(pinned, allowed, IdleMode.valueOf(idle), serviceTime);
+        return new ServerSettings(pinnedCpu, allowedCpus, IdleMode.valueOf(idleMode), serviceTime);
     }
 
     /** Prints the reason to standard error, which the parent reads, and exits. */

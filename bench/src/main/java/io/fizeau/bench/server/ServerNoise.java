@@ -25,7 +25,7 @@ public final class ServerNoise {
     String end() {
         return meter == null
                 ? HostFiles.UNAVAILABLE + "the noise measurement was not started"
-                : JsonLine.of(meter.end().toStringMap());
+                : JsonLine.format(meter.end().toStringMap());
     }
 
     /** Parses the result of {@link BenchmarkServer#stopNoiseMeasurement()}. Returns empty if the measurement is unavailable. */

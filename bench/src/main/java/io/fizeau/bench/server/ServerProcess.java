@@ -5,7 +5,7 @@ import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.datagram.trace.Trace;
 import io.fizeau.transports.link.JvmCommand;
@@ -44,30 +44,31 @@ public final class ServerProcess implements BenchmarkServer {
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long POLL_INTERVAL_MS = 500;
     /**
-     * Max wait for the exit status of a killed process. On a busy host, it arrives well after the sockets have closed.
+     * The maximum wait for the exit status of a killed process. On a busy host, the status arrives well after the
+     * sockets have closed.
      */
     private static final long EXIT_DETECTION_TIMEOUT_MS = 2_000;
 
     private static final int MAX_ERROR_LINES = 20;
 
     private final Process process;
-    private final Writer commands;
+    private final Writer commandWriter;
     private final LinkedBlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final Map<String, String> notes = new ConcurrentSkipListMap<>();
-    private final Deque<String> lastErrors = new ArrayDeque<>();
+    private final Deque<String> lastErrorLines = new ArrayDeque<>();
     private final Address address;
 
     private final boolean isLocal;
 
-    private ServerProcess(final Process process, final Optional<LinkClient> network) {
+    private ServerProcess(final Process process, final Optional<LinkClient> linkClient) {
         this.process = process;
-        this.isLocal = network.isEmpty();
-        this.commands = process.outputWriter(StandardCharsets.UTF_8);
+        this.isLocal = linkClient.isEmpty();
+        this.commandWriter = process.outputWriter(StandardCharsets.UTF_8);
         startReader("server-out", process.getInputStream(), this::onLine);
         startReader("server-err", process.getErrorStream(), this::onErrorLine);
         try {
-            final Address reported = awaitAddress();
-            this.address = network.map(link -> link.routeTo(reported)).orElse(reported);
+            final Address reportedAddress = awaitAddress();
+            this.address = linkClient.map(link -> link.routeTo(reportedAddress)).orElse(reportedAddress);
         } catch (final RuntimeException e) {
             close();
             throw e;
@@ -93,10 +94,10 @@ public final class ServerProcess implements BenchmarkServer {
      * @throws TransportException if it does not start.
      */
     public static ServerProcess startRemote(
-            final LinkClient network, final String spec, final String cpu, final ServerSettings settings) {
-        final List<String> parameters = List.of(settings.idle().name(), settings.serviceTime(), cpu);
+            final LinkClient linkClient, final String spec, final String cpu, final ServerSettings settings) {
+        final List<String> parameters = List.of(settings.idleMode().name(), settings.serviceTime(), cpu);
         return new ServerProcess(
-                network.start(new LaunchRequest(LaunchRole.SERVER, 1, spec, parameters)), Optional.of(network));
+                linkClient.start(new LaunchRequest(LaunchRole.SERVER, 1, spec, parameters)), Optional.of(linkClient));
     }
 
     /**
@@ -105,13 +106,13 @@ public final class ServerProcess implements BenchmarkServer {
      * @return the server, which the caller closes.
      * @throws TransportException if it fails to start.
      */
-    public static ServerProcess start(final Class<?> main, final List<String> args) {
-        final List<String> command = JvmCommand.current().commandLine(main, args);
+    public static ServerProcess start(final Class<?> mainClass, final List<String> args) {
+        final List<String> command = JvmCommand.current().commandLine(mainClass, args);
         try {
             return new ServerProcess(new ProcessBuilder(command).start(), Optional.empty());
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.FAIL_RUN, "the server process cannot be started: " + e.getMessage(), e);
+                    RecoveryAction.FAIL_BENCHMARK, "the server process cannot be started: " + e.getMessage(), e);
         }
     }
 
@@ -190,8 +191,8 @@ public final class ServerProcess implements BenchmarkServer {
     private Optional<String> request(final String command) {
         responses.clear();
         try {
-            commands.write(command + '\n');
-            commands.flush();
+            commandWriter.write(command + '\n');
+            commandWriter.flush();
         } catch (final IOException e) {
             // The process has exited. Callers detect this through isAlive().
             return Optional.empty();
@@ -218,7 +219,7 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
-    public String diagnosis() {
+    public String serverError() {
         try {
             if (!process.waitFor(EXIT_DETECTION_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 final String error = lastError();
@@ -236,7 +237,7 @@ public final class ServerProcess implements BenchmarkServer {
     @Override
     public void close() {
         try {
-            commands.close();
+            commandWriter.close();
         } catch (final IOException e) {
             // The pipe is broken, so EOF cannot stop the process.
             process.destroy();
@@ -260,20 +261,20 @@ public final class ServerProcess implements BenchmarkServer {
             if (response == null) {
                 if (remainingMs <= 0 || (!process.isAlive() && responses.isEmpty())) {
                     throw new TransportException(
-                            NextStep.FAIL_RUN,
+                            RecoveryAction.FAIL_BENCHMARK,
                             "the server process did not start"
                                     + (remainingMs <= 0 ? " within " + START_TIMEOUT_MS + " ms" : "") + ": "
-                                    + diagnosis());
+                                    + serverError());
                 }
             } else if (response.startsWith(ServerControlProtocol.FAILED)) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN, response.substring(ServerControlProtocol.FAILED.length()));
+                        RecoveryAction.FAIL_BENCHMARK, response.substring(ServerControlProtocol.FAILED.length()));
             } else if (response.startsWith(ServerControlProtocol.LISTENING)) {
                 listenAddress = Address.parse(response.substring(ServerControlProtocol.LISTENING.length()));
             } else if (response.startsWith(ServerControlProtocol.NOTE)) {
                 final String note = response.substring(ServerControlProtocol.NOTE.length());
-                final int equals = note.indexOf('=');
-                notes.put(note.substring(0, equals), note.substring(equals + 1));
+                final int equalsIndex = note.indexOf('=');
+                notes.put(note.substring(0, equalsIndex), note.substring(equalsIndex + 1));
             } else if (response.equals(ServerControlProtocol.READY) && listenAddress != null) {
                 return listenAddress;
             }
@@ -285,7 +286,8 @@ public final class ServerProcess implements BenchmarkServer {
             return responses.poll(Math.max(0, timeoutMs), TimeUnit.MILLISECONDS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(NextStep.FAIL_RUN, "interrupted while waiting for the server process", e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "interrupted while waiting for the server process", e);
         }
     }
 
@@ -301,18 +303,18 @@ public final class ServerProcess implements BenchmarkServer {
     private void onErrorLine(final String line) {
         // Keep only the first line of a stack trace.
         if (BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
-            synchronized (lastErrors) {
-                if (lastErrors.size() == MAX_ERROR_LINES) {
-                    lastErrors.removeFirst();
+            synchronized (lastErrorLines) {
+                if (lastErrorLines.size() == MAX_ERROR_LINES) {
+                    lastErrorLines.removeFirst();
                 }
-                lastErrors.addLast(line.strip());
+                lastErrorLines.addLast(line.strip());
             }
         }
     }
 
     private String lastError() {
-        synchronized (lastErrors) {
-            return lastErrors.isEmpty() ? "" : lastErrors.getLast();
+        synchronized (lastErrorLines) {
+            return lastErrorLines.isEmpty() ? "" : lastErrorLines.getLast();
         }
     }
 

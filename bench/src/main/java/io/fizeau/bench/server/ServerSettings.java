@@ -12,43 +12,44 @@ import java.util.OptionalInt;
  *
  * @param cpu the CPU of the serving thread; empty if unpinned.
  * @param allowedCpus the affinity of all other threads, which replaces the inherited affinity.
- * @param idle the idle mode of the polling thread while a client is connected and for one second afterwards.
+ * @param idleMode the idle mode of the polling thread while a client is connected and for one second afterwards.
  * @param serviceTime the processing time per message, in the syntax of {@link io.fizeau.bench.protocol.ServiceTime}.
  * @param spareCpus the CPUs for the transport's driver threads, best first.
  */
 public record ServerSettings(
-        OptionalInt cpu, CpuSet allowedCpus, IdleMode idle, String serviceTime, List<Integer> spareCpus) {
+        OptionalInt cpu, CpuSet allowedCpus, IdleMode idleMode, String serviceTime, List<Integer> spareCpus) {
     private static final String NO_SERVICE_TIME = "none";
 
-    /** One each for client and server. With fewer CPUs, they cannot both spin. */
+    /** The number of spinning threads: one each for client and server. With fewer CPUs, they cannot both spin. */
     private static final int SPINNING_THREADS = 2;
 
     /** Creates settings that leave driver threads unpinned. */
     public ServerSettings(
-            final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idle, final String serviceTime) {
-        this(cpu, allowedCpus, idle, serviceTime, List.of());
+            final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode, final String serviceTime) {
+        this(cpu, allowedCpus, idleMode, serviceTime, List.of());
     }
 
     /** Creates settings with no service time. */
-    public ServerSettings(final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idle) {
-        this(cpu, allowedCpus, idle, NO_SERVICE_TIME);
+    public ServerSettings(final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode) {
+        this(cpu, allowedCpus, idleMode, NO_SERVICE_TIME);
     }
 
     /**
      * Returns the settings of a measured server, on this host or another.
      *
-     * @param idle the idle strategy if client and server have a CPU each; otherwise the server yields.
+     * @param idleMode the idle mode if client and server have a CPU each; otherwise the server yields.
      */
-    public static ServerSettings forMeasurement(final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idle) {
-        return new ServerSettings(cpu, allowedCpus, allowedCpus.size() >= SPINNING_THREADS ? idle : IdleMode.YIELD);
+    public static ServerSettings forMeasurement(
+            final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode) {
+        return new ServerSettings(cpu, allowedCpus, allowedCpus.size() >= SPINNING_THREADS ? idleMode : IdleMode.YIELD);
     }
 
     /**
-     * Returns the idle strategy of client and server if each has a CPU. Batched runs yield to the threads of a media driver.
-     * All others spin: on a busy host, each yield gives another process a whole scheduler time slice, which limits throughput
-     * to one flow-control window per slice.
+     * Returns the idle mode of client and server if each has a CPU. Batched runs yield to the threads of a media
+     * driver. All other runs spin: on a busy host, each yield gives another process a whole scheduler time slice, which
+     * limits throughput to one flow-control window per slice.
      */
-    public static IdleMode preferredIdle(final ConfiguredTransport transport, final SendMode sendMode) {
+    public static IdleMode preferredIdleMode(final ConfiguredTransport transport, final SendMode sendMode) {
         return sendMode == SendMode.BATCHED && transport.effectiveSettings().hasDriverThreads()
                 ? IdleMode.YIELD
                 : IdleMode.SPIN;
@@ -56,11 +57,11 @@ public record ServerSettings(
 
     /** Returns a copy with the given service time, in the syntax of {@link io.fizeau.bench.protocol.ServiceTime}. */
     public ServerSettings withServiceTime(final String newServiceTime) {
-        return new ServerSettings(cpu, allowedCpus, idle, newServiceTime, spareCpus);
+        return new ServerSettings(cpu, allowedCpus, idleMode, newServiceTime, spareCpus);
     }
 
     /** Returns these settings with CPUs for the transport's driver threads, best first. */
     public ServerSettings withSpareCpus(final List<Integer> cpus) {
-        return new ServerSettings(cpu, allowedCpus, idle, serviceTime, List.copyOf(cpus));
+        return new ServerSettings(cpu, allowedCpus, idleMode, serviceTime, List.copyOf(cpus));
     }
 }

@@ -36,7 +36,10 @@ public record ServerStatistics(
                 usefulPolls - earlier.usefulPolls);
     }
 
-    /** Returns these costs with the message counters of a later snapshot. */
+    /**
+     * Returns a copy that keeps the CPU time, allocation and poll counts, and takes the message and error counters from
+     * a later snapshot.
+     */
     public ServerStatistics withCountsOf(final ServerStatistics later) {
         return new ServerStatistics(
                 later.messages,

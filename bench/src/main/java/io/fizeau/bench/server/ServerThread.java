@@ -12,7 +12,7 @@ import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
@@ -43,13 +43,14 @@ import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server in this JVM: a listening node with an {@link EchoHandler} and, if caller-driven, a polling thread. A server
- * process wraps it in {@link ServerMain}.
+ * A server in this JVM: a listening node with an {@link EchoHandler} and, if the transport is caller-driven, a polling
+ * thread. {@link ServerMain} runs it in a separate process.
  */
 public final class ServerThread implements BenchmarkServer {
     private static final int POLL_LIMIT = 256;
     /**
-     * A single connection needs no fairness, so one poll drains a whole read. A remainder would have to be buffered.
+     * A single connection needs no fairness, so one poll may deliver all messages of a socket read. Undelivered
+     * messages would have to be buffered.
      */
     private static final int SINGLE_CONNECTION_POLL_LIMIT = 16 << 10;
 
@@ -68,12 +69,12 @@ public final class ServerThread implements BenchmarkServer {
     private final boolean supportsConcurrentSend;
     private final ErrorHandler errorHandler;
     private final Consumer<String> fatalErrorHandler;
-    private final AtomicLong errors = new AtomicLong();
+    private final AtomicLong errorCount = new AtomicLong();
     private final Node node;
     private final Listener listener;
     private final EchoHandler echoHandler;
     private final @Nullable Thread poller;
-    private final IdleMode transportIdle;
+    private final IdleMode transportIdleMode;
     private final ServerCosts costs;
 
     private final ConfiguredTransport transport;
@@ -107,7 +108,7 @@ public final class ServerThread implements BenchmarkServer {
         this.settings = settings;
         this.errorHandler = errorHandler;
         this.fatalErrorHandler = fatalErrorHandler;
-        this.transportIdle = transport.settings().get(CommonOptions.IDLE);
+        this.transportIdleMode = transport.settings().get(CommonOptions.IDLE);
         this.threads = new PinnedThreads(
                 "server",
                 usesInternalThreads ? servingCpus : settings.allowedCpus(),
@@ -121,7 +122,7 @@ public final class ServerThread implements BenchmarkServer {
                 usesInternalThreads || isPolledPerConnection,
                 ServiceTime.parse(settings.serviceTime()),
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
-        echoHandler.onPause(this::setPaused);
+        echoHandler.setPauseListener(this::setPaused);
         this.node = transport.open(new NodeContext("server", threads, this::onError));
         try {
             this.listener = node.listen(
@@ -165,7 +166,7 @@ public final class ServerThread implements BenchmarkServer {
                 counts.messages(),
                 counts.bytes(),
                 counts.corrupt(),
-                errors.get() + listener.rejectedCount() + listener.droppedCount()));
+                errorCount.get() + listener.rejectedCount() + listener.droppedCount()));
     }
 
     private void setPaused(final boolean isPaused) {
@@ -204,7 +205,7 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     @Override
-    public String diagnosis() {
+    public String serverError() {
         return firstError.isEmpty() ? "" : "the server reported: " + firstError;
     }
 
@@ -212,7 +213,7 @@ public final class ServerThread implements BenchmarkServer {
      * Stops accepting clients and delivers the pending responses. Call before {@link #close()} if clients are still
      * connected.
      *
-     * @param timeout the max time to wait for clients that do not read.
+     * @param timeout the maximum time to wait for clients that do not read.
      */
     public void drain(final Duration timeout) {
         listener.close();
@@ -243,13 +244,14 @@ public final class ServerThread implements BenchmarkServer {
         if (isBlocking) {
             return "blocks";
         }
-        return (poller == null ? transportIdle : settings.idle()).name().toLowerCase(Locale.ROOT);
+        return (poller == null ? transportIdleMode : settings.idleMode()).name().toLowerCase(Locale.ROOT);
     }
 
     private void onError(final Throwable error) {
         errorHandler.onError(error);
-        if (!(error instanceof TransportException transportError) || transportError.nextStep() != NextStep.CONTINUE) {
-            errors.incrementAndGet(); // else the listener has counted it
+        if (!(error instanceof TransportException transportError)
+                || transportError.recoveryAction() != RecoveryAction.CONTINUE) {
+            errorCount.incrementAndGet(); // otherwise the listener has already counted the error
         }
         if (firstError.isEmpty()) {
             firstError = TransportException.messageOf(error);
@@ -267,15 +269,16 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     private void serve() {
-        final IdleStrategy idleStrategy = settings.idle().newStrategy();
-        // A server without clients sleeps to free its CPU. The delay keeps it awake between frequent short connections.
+        final IdleStrategy idleStrategy = settings.idleMode().newStrategy();
+        // A server without clients sleeps to free its CPU. The idle timeout keeps it awake between frequent short
+        // connections.
         final IdleStrategy sleepStrategy = IdleMode.SLEEP.newStrategy();
         final IdleDetector idleDetector = new IdleDetector(System::nanoTime);
         final PollCounter counter = costs.newPollCounter();
-        final boolean isSpinning = settings.idle() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
+        final boolean isSpinning = settings.idleMode() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
         try (StallDetector detector = isSpinning ? StallDetector.open() : StallDetector.DISABLED) {
             stallDetector = detector;
-            echoHandler.emitHeartbeats(detector);
+            echoHandler.setStallDetector(detector);
             while (isRunning) {
                 final Connection soleConnection = isBlocking ? null : echoHandler.onlyConnection();
                 if (soleConnection != null) {
@@ -309,27 +312,27 @@ public final class ServerThread implements BenchmarkServer {
      */
     private void pollSingleConnection(
             final Connection soleConnection, final IdleStrategy idleStrategy, final PollCounter counter) {
-        int messages = 0;
-        int polls = 0;
-        int emptyPolls = 0;
+        int messageCount = 0;
+        int pollCount = 0;
+        int emptyPollCount = 0;
         final StallDetector detector = stallDetector;
         final int maxPolls = pollsPerNodePoll;
-        for (; polls < maxPolls && messages < MESSAGES_PER_NODE_POLL; polls++) {
-            final int count = soleConnection.poll(SINGLE_CONNECTION_POLL_LIMIT);
-            messages += count;
-            if (count == 0) {
+        for (; pollCount < maxPolls && messageCount < MESSAGES_PER_NODE_POLL; pollCount++) {
+            final int workCount = soleConnection.poll(SINGLE_CONNECTION_POLL_LIMIT);
+            messageCount += workCount;
+            if (workCount == 0) {
                 // This bookkeeping is on the idle path only.
-                emptyPolls++;
+                emptyPollCount++;
                 detector.onPoll();
                 echoHandler.flush();
                 if (soleConnection.state() != ConnectionState.OPEN) {
-                    polls++;
-                    break; // the next one may be waiting for the node's poll
+                    pollCount++;
+                    break; // the next connection may be waiting to be accepted by the node's poll
                 }
             }
-            idleStrategy.idle(count);
+            idleStrategy.idle(workCount);
         }
-        counter.add(polls, polls - emptyPolls);
+        counter.add(pollCount, pollCount - emptyPollCount);
     }
 
     /** Wraps the handler so that it starts a polling thread for each connection. */
@@ -356,14 +359,14 @@ public final class ServerThread implements BenchmarkServer {
 
     private void pollUntilClosed(final Connection connection) {
         final IdleStrategy idleStrategy =
-                isBlocking ? NoOpIdleStrategy.INSTANCE : settings.idle().newStrategy();
+                isBlocking ? NoOpIdleStrategy.INSTANCE : settings.idleMode().newStrategy();
         final PollCounter counter = costs.newPollCounter();
         while (isRunning && connection.state() != ConnectionState.CLOSED) {
-            final int count = connection.poll(POLL_LIMIT);
+            final int workCount = connection.poll(POLL_LIMIT);
             if (!isBlocking) {
-                counter.add(1, count == 0 ? 0 : 1);
+                counter.add(1, workCount == 0 ? 0 : 1);
             }
-            idleStrategy.idle(count);
+            idleStrategy.idle(workCount);
         }
         costs.retire(counter);
     }

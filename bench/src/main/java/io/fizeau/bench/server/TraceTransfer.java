@@ -45,7 +45,7 @@ final class TraceTransfer {
     static void readAndDelete(final Path directory, final Consumer<Trace> consumer) {
         // The server chooses the path, and it may run on another host.
         if (!String.valueOf(directory.getFileName()).startsWith(PREFIX) || !ScratchDirectory.exists(directory)) {
-            System.err.println("traces skipped: the server did not name a trace directory on this host");
+            System.err.println("traces skipped: the server's trace directory is not valid on this host");
             return;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, '*' + TraceFile.SUFFIX)) {

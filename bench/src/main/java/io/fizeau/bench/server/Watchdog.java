@@ -17,7 +17,7 @@ public final class Watchdog {
     /** The exit status of a halted process. */
     public static final int EXIT_STATUS = 1;
 
-    /** Comfortably more than the JVM needs to handle a signal. */
+    /** The size of the test allocation; comfortably more than the JVM needs to handle a signal. */
     private static final int MIN_FREE_HEAP_BYTES = 16 << 10;
 
     private static final byte[] OUT_OF_MEMORY_MESSAGE = ("The server is out of memory and exits. Increase its heap"
@@ -29,7 +29,7 @@ public final class Watchdog {
     private static final byte[] EMPTY = {};
 
     @SuppressWarnings("unused") // written so that the JIT cannot eliminate the allocation
-    private static volatile byte[] probe = EMPTY;
+    private static volatile byte[] testAllocation = EMPTY;
 
     private final CountDownLatch armed = new CountDownLatch(1);
     private final long shutdownTimeoutMs;
@@ -38,7 +38,7 @@ public final class Watchdog {
      * Starts the watchdog thread, which waits for {@link #arm()}. Also installs an uncaught exception handler that
      * halts the process on heap exhaustion.
      *
-     * @param shutdownTimeoutMs the max duration of the shutdown.
+     * @param shutdownTimeoutMs the maximum duration of the shutdown.
      */
     public Watchdog(final long shutdownTimeoutMs) {
         this.shutdownTimeoutMs = shutdownTimeoutMs;
@@ -66,8 +66,8 @@ public final class Watchdog {
     /** Halts the process with a message if a small test allocation fails. */
     public static void requireHeap() {
         try {
-            probe = new byte[MIN_FREE_HEAP_BYTES];
-            probe = EMPTY;
+            testAllocation = new byte[MIN_FREE_HEAP_BYTES];
+            testAllocation = EMPTY;
         } catch (final OutOfMemoryError e) {
             halt();
         }

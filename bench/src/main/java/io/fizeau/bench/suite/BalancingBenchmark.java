@@ -24,14 +24,14 @@ import org.openjdk.jmh.infra.IterationParams;
  * <p>Secondary results: {@code balancing:mean} is the latency from the intended send time. {@code balancing:expected}
  * is the latency that the queueing model predicts from this run's arrivals, routing decisions and service times.
  * {@code balancing:copies} is the number of duplicates per request. {@code balancing:moved} and {@code balancing:lost}
- * count the requests outstanding at a server when it died. {@code balancing:load} is the server utilisation, including
+ * count the requests outstanding at a server when it died. {@code balancing:load} is the server utilization, including
  * duplicates. {@code balancing:scheduleLag} is the servers' schedule lag (p99).
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 5)
 public class BalancingBenchmark extends SimulatedServersParams {
-    private static final Option<Duration> STALE = Option.duration(
+    private static final Option<Duration> STALE_OPTION = Option.duration(
             "stale",
             Duration.ZERO,
             Duration.ZERO,
@@ -44,7 +44,7 @@ public class BalancingBenchmark extends SimulatedServersParams {
     @Param({"random", "round-robin", "least-outstanding", "two-choices", "hedged", "tied"})
     public String policy;
 
-    /** The target server utilisation. */
+    /** The target server utilization. */
     @Param({"0.5", "0.9"})
     public double load;
 
@@ -52,7 +52,7 @@ public class BalancingBenchmark extends SimulatedServersParams {
     @Param("1")
     public int clients;
 
-    /** The max age of a client's count of outstanding requests. */
+    /** The maximum age of a client's count of outstanding requests. */
     @Param("0ms")
     public String stale;
 
@@ -62,7 +62,7 @@ public class BalancingBenchmark extends SimulatedServersParams {
     @Param("none")
     public String fault;
 
-    private long killAtNs;
+    private long killTimeNs;
 
     /** Starts the servers, and connects to each. */
     @Setup(Level.Trial)
@@ -70,14 +70,14 @@ public class BalancingBenchmark extends SimulatedServersParams {
         if (!List.of("none", "slow", "dies").contains(fault)) {
             throw TransportException.badRequest("fault=" + fault + " must be one of none, slow, dies");
         }
-        open(policy, clients, STALE.parse(stale).toNanos(), load, fault.equals("slow") ? SLOWDOWN_FACTOR : 1);
+        open(policy, clients, STALE_OPTION.parse(stale).toNanos(), load, fault.equals("slow") ? SLOWDOWN_FACTOR : 1);
     }
 
     /** Restarts the schedule. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
-        begin();
-        killAtNs = fault.equals("dies")
+        beginPhase();
+        killTimeNs = fault.equals("dies")
                 ? System.nanoTime() + params.getTime().convertTo(TimeUnit.NANOSECONDS) / KILL_TIME_DIVISOR
                 : Long.MAX_VALUE;
     }
@@ -85,21 +85,21 @@ public class BalancingBenchmark extends SimulatedServersParams {
     /** Waits for outstanding responses and publishes the metrics. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final BalancingResult outcome = loop.finish();
+        final BalancingResult result = loop.finish();
         publishMetrics(
-                outcome,
+                result,
                 List.of(
                         SecondaryMetric.mean(
-                                "balancing:copies", (double) outcome.duplicates() / outcome.requests(), "fraction"),
-                        SecondaryMetric.count("balancing:moved", (double) outcome.rerouted()),
-                        SecondaryMetric.count("balancing:lost", (double) outcome.lost())));
+                                "balancing:copies", (double) result.duplicates() / result.requests(), "fraction"),
+                        SecondaryMetric.count("balancing:moved", (double) result.rerouted()),
+                        SecondaryMetric.count("balancing:lost", (double) result.lost())));
     }
 
     /** Sends one request at its intended send time and returns its sequence number. */
     @Benchmark
     public long balanced() {
-        if (System.nanoTime() > killAtNs) {
-            killAtNs = Long.MAX_VALUE;
+        if (System.nanoTime() > killTimeNs) {
+            killTimeNs = Long.MAX_VALUE;
             loop.kill(0);
         }
         return loop.sendNext();

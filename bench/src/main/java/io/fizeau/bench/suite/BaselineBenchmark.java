@@ -43,30 +43,30 @@ public class BaselineBenchmark extends BaseBenchmark {
     @AuxCounters(AuxCounters.Type.OPERATIONS)
     public static class ClockTickCounters {
         /** Longer deltas are interruptions and do not reflect the clock's resolution. */
-        private static final int MAX_STEP_NS = 10_000;
+        private static final int MAX_DELTA_NS = 10_000;
 
-        private final int[] steps = new int[MAX_STEP_NS];
+        private final int[] deltaCounts = new int[MAX_DELTA_NS];
         private long startNs;
         private long lastNs;
 
         /** Resets the histogram. */
         @Setup(Level.Iteration)
         public void reset() {
-            Arrays.fill(steps, 0);
+            Arrays.fill(deltaCounts, 0);
             startNs = System.nanoTime();
             lastNs = startNs;
         }
 
         /** Returns the number of clock ticks in this iteration. JMH divides the iteration time by it. */
         public long tick() {
-            return Math.round((lastNs - startNs) / Math.max(1, ClockProbe.estimateTickNs(steps)));
+            return Math.round((lastNs - startNs) / Math.max(1, ClockProbe.estimateTickNs(deltaCounts)));
         }
 
         private long read() {
             final long nowNs = System.nanoTime();
-            final long stepNs = nowNs - lastNs;
-            if (stepNs > 0 && stepNs < MAX_STEP_NS) {
-                steps[(int) stepNs]++;
+            final long deltaNs = nowNs - lastNs;
+            if (deltaNs > 0 && deltaNs < MAX_DELTA_NS) {
+                deltaCounts[(int) deltaNs]++;
             }
             lastNs = nowNs;
             return nowNs;
@@ -119,13 +119,13 @@ public class BaselineBenchmark extends BaseBenchmark {
         @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})
         public String loop;
 
-        private RoundTripClient roundTrips;
+        private RoundTripClient roundTripClient;
         private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
 
         /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
-            roundTrips = connect(
+            roundTripClient = connect(
                     BaselineTrial.ofRoundTrips(BaselineType.parse(loop), messageBytes, clientCpu, serverCpu),
                     BaselineTrial::connectRoundTrips);
         }
@@ -138,9 +138,9 @@ public class BaselineBenchmark extends BaseBenchmark {
 
         @Override
         public void endIteration() {
-            final LatencyDistribution recorded = serviceTimes.drain();
-            if (recorded.count() > 0) {
-                IterationMetrics.ofClosedLoop(recorded, List.of()).publish();
+            final LatencyDistribution distribution = serviceTimes.drain();
+            if (distribution.count() > 0) {
+                IterationMetrics.ofClosedLoop(distribution, List.of()).publish();
             }
             super.endIteration();
         }
@@ -148,7 +148,7 @@ public class BaselineBenchmark extends BaseBenchmark {
         /** Records one round trip in the same way as {@link RoundTripBenchmark}. */
         private long recordedRoundTrip() {
             final long startNs = System.nanoTime();
-            final long sequence = roundTrips.roundTrip();
+            final long sequence = roundTripClient.roundTrip();
             serviceTimes.record(System.nanoTime() - startNs);
             return sequence;
         }
@@ -165,13 +165,13 @@ public class BaselineBenchmark extends BaseBenchmark {
         @Param({"each", "batched"})
         public String sends;
 
-        private ThroughputClient oneWay;
+        private ThroughputClient throughputClient;
 
         /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
             final SendMode sendMode = SendMode.valueOf(sends.toUpperCase(Locale.ROOT));
-            oneWay = connect(
+            throughputClient = connect(
                     BaselineTrial.ofOneWay(BaselineType.parse(loop), sendMode, messageBytes, clientCpu, serverCpu),
                     BaselineTrial::connectOneWay);
         }
@@ -179,7 +179,7 @@ public class BaselineBenchmark extends BaseBenchmark {
         /** Drains in-flight messages first, so that the next iteration starts empty. */
         @Override
         public void endIteration() {
-            oneWay.drain();
+            throughputClient.drain();
             super.endIteration();
         }
     }
@@ -199,16 +199,16 @@ public class BaselineBenchmark extends BaseBenchmark {
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long clockTick(final ClockTickCounters steps) {
-        return steps.read();
+    public long clockTick(final ClockTickCounters counters) {
+        return counters.read();
     }
 
     /** Measures the round-trip time of a hand-written loop. Returns the sequence number. */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long closed(final BaselineRoundTripState loop) {
-        return loop.recordedRoundTrip();
+    public long closed(final BaselineRoundTripState state) {
+        return state.recordedRoundTrip();
     }
 
     /**
@@ -219,20 +219,20 @@ public class BaselineBenchmark extends BaseBenchmark {
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
     @OperationsPerInvocation(BATCH_SIZE)
-    public long closedBatch(final BaselineRoundTripState loop) {
+    public long closedBatch(final BaselineRoundTripState state) {
         long sequence = 0;
         for (int i = 0; i < BATCH_SIZE; i++) {
-            sequence = loop.roundTrips.roundTrip();
+            sequence = state.roundTripClient.roundTrip();
         }
         return sequence;
     }
 
     /**
-     * Measures the max throughput of a hand-written loop. Returns the number of messages that the server has received.
+     * Measures the maximum throughput of a hand-written loop. Returns the number of messages that the server has received.
      */
     @Benchmark
     @OperationsPerInvocation(BATCH_SIZE)
-    public long oneWay(final BaselineThroughputState loop) {
-        return loop.oneWay.advance(BATCH_SIZE);
+    public long oneWay(final BaselineThroughputState state) {
+        return state.throughputClient.advance(BATCH_SIZE);
     }
 }

@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.BlackoutRecovery;
 import io.fizeau.bench.fork.fixture.BlackoutScheduler;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
-import io.fizeau.bench.fork.fixture.OutageRecovery;
 import io.fizeau.bench.fork.fixture.TracedOpenLoopTrial;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
@@ -34,8 +34,8 @@ import org.openjdk.jmh.infra.IterationParams;
  * for {@code blackout}. Deliveries are responses at the client, so both times include a round trip.
  * {@code blackout:first} is the time from the end of the blackout to the first delivery. {@code blackout:recovered} is
  * the time until the delivery rate over a 50 ms window after the blackout reaches 90% of the prior rate (see
- * {@link OutageRecovery}). {@code blackout:unrecovered} counts iterations that did not recover before the deadline. The
- * row's round-trip time is a lower bound for recovery.
+ * {@link BlackoutRecovery}). {@code blackout:unrecovered} counts iterations that did not recover before the deadline. The
+ * link's round-trip time is a lower bound for recovery.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
@@ -43,7 +43,7 @@ import org.openjdk.jmh.infra.IterationParams;
 public class BlackoutBenchmark extends ImpairedParams {
     private static final int START_TIME_DIVISOR = 3;
     private static final double NS_PER_MS = 1e6;
-    private static final Option<Duration> BLACKOUT = Option.duration(
+    private static final Option<Duration> BLACKOUT_OPTION = Option.duration(
             "blackout",
             Duration.ofMillis(300),
             Duration.ofMillis(1),
@@ -66,12 +66,12 @@ public class BlackoutBenchmark extends ImpairedParams {
     @Param("auto")
     public String clientThreads;
 
-    /** The max time that an iteration waits for outstanding responses. */
+    /** The maximum time that an iteration waits for outstanding responses. */
     @Param("10s")
     public String deadline;
 
     private TracedOpenLoopTrial trial;
-    private BlackoutScheduler outages;
+    private BlackoutScheduler blackoutScheduler;
 
     /**
      * Opens client and server, and verifies the full payload of a few messages.
@@ -80,10 +80,10 @@ public class BlackoutBenchmark extends ImpairedParams {
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final OpenLoopParams schedule = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
+        final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
         trial = TracedOpenLoopTrial.open(
-                impairedSettings(schedule.specFor(transport), SendMode.EACH, messageBytes),
-                schedule,
+                impairedSettings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes),
+                openLoopParams,
                 OpenLoopParams.maxIterationSeconds(params));
         final LinkClient link = trial.link().orElse(null);
         if (link == null) {
@@ -91,25 +91,28 @@ public class BlackoutBenchmark extends ImpairedParams {
             throw TransportException.badRequest("a blackout requires an emulated link: start it with ./fizeau run"
                     + " --impair ... --suites blackout");
         }
-        outages = new BlackoutScheduler(link, BLACKOUT.parse(blackout));
+        blackoutScheduler = new BlackoutScheduler(link, BLACKOUT_OPTION.parse(blackout));
     }
 
     /** Restarts the send schedule and schedules a blackout. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
         trial.beginIteration();
-        outages.schedule(Duration.ofMillis(params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
+        blackoutScheduler.schedule(
+                Duration.ofMillis(params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
     }
 
     /** Waits for in-flight messages and computes the recovery times. */
     @TearDown(Level.Iteration)
     public void endIteration() {
         final long[] responseTimestampsNs = trial.finish();
-        final Blackout interval = outages.await();
-        final OutageRecovery recovery = OutageRecovery.of(responseTimestampsNs, interval);
+        final Blackout blackoutInterval = blackoutScheduler.await();
+        final BlackoutRecovery recovery = BlackoutRecovery.of(responseTimestampsNs, blackoutInterval);
         trial.publish(metrics -> metrics.with(List.of(
                 SecondaryMetric.mean(
-                        "blackout:duration", (double) (interval.endNs() - interval.startNs()) / NS_PER_MS, "ms"),
+                        "blackout:duration",
+                        (double) (blackoutInterval.endNs() - blackoutInterval.startNs()) / NS_PER_MS,
+                        "ms"),
                 SecondaryMetric.mean(Metrics.FIRST_DELIVERY, toMillis(recovery.firstDeliveryNs())),
                 SecondaryMetric.mean(Metrics.RECOVERY_TIME, toMillis(recovery.recoveryNs())),
                 SecondaryMetric.mean("blackout:priorRate", recovery.baselinePerSecond(), "1/s"),

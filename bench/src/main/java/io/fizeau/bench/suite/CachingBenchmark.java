@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Warmup;
  *
  * <p>Requests have Poisson arrivals and Zipf-distributed keys. Cache hits do not reach a server. Secondary results:
  * {@code caching:hits} is the hit ratio, {@code caching:stale} the fraction of hits that were stale, and
- * {@code caching:load} the remaining server utilisation. {@code balancing:mean} is defined as in
+ * {@code caching:load} the remaining server utilization. {@code balancing:mean} is defined as in
  * {@link BalancingBenchmark}.
  */
 @State(Scope.Thread)
@@ -30,9 +30,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 1, time = 5)
 public class CachingBenchmark extends SimulatedServersParams {
     private static final int PERCENT = 100;
-    private static final Option<Duration> EXPIRY =
+    private static final Option<Duration> EXPIRY_OPTION =
             Option.duration("expiry", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "the TTL of an entry");
-    private static final Option<Duration> CHANGE =
+    private static final Option<Duration> CHANGE_OPTION =
             Option.duration("change", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "how often a value changes");
 
     /** The cache capacity, as a percentage of the keys. */
@@ -55,7 +55,7 @@ public class CachingBenchmark extends SimulatedServersParams {
     @Param("1s")
     public String change;
 
-    /** The server utilisation without a cache. */
+    /** The server utilization without a cache. */
     @Param("0.9")
     public double load;
 
@@ -68,8 +68,8 @@ public class CachingBenchmark extends SimulatedServersParams {
                 keys,
                 zipf,
                 (int) ((long) keys * cache / PERCENT),
-                EXPIRY.parse(expiry),
-                CHANGE.parse(change),
+                EXPIRY_OPTION.parse(expiry),
+                CHANGE_OPTION.parse(change),
                 System.nanoTime());
         open("random", 1, 0, load, 1);
         loop.setCache(clientCache);
@@ -78,17 +78,17 @@ public class CachingBenchmark extends SimulatedServersParams {
     /** Restarts the schedule without clearing the cache. */
     @Setup(Level.Iteration)
     public void beginIteration() {
-        begin();
+        beginPhase();
         clientCache.drainRatios();
     }
 
     /** Waits for outstanding responses and publishes the metrics. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final BalancingResult outcome = loop.finish();
+        final BalancingResult result = loop.finish();
         final CacheRatios ratios = clientCache.drainRatios();
         publishMetrics(
-                outcome,
+                result,
                 List.of(
                         SecondaryMetric.mean("caching:hits", ratios.hitRatio(), "fraction"),
                         SecondaryMetric.mean("caching:stale", ratios.staleRatio(), "fraction"),

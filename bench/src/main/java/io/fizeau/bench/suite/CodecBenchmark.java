@@ -50,7 +50,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     public String transport;
 
     private final Order[] orders = new Order[ORDER_COUNT];
-    private final UnsafeBuffer[] encoded = new UnsafeBuffer[ORDER_COUNT];
+    private final UnsafeBuffer[] encodedOrders = new UnsafeBuffer[ORDER_COUNT];
     /** Off-heap, like the loop's message buffers. */
     private final UnsafeBuffer scratch = new UnsafeBuffer(ByteBuffer.allocateDirect(4 << 10));
 
@@ -69,8 +69,8 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
         for (int i = 0; i < ORDER_COUNT; i++) {
             orders[i] = Order.of(i);
             final int length = codecInstance.encode(orders[i], scratch, 0);
-            encoded[i] = new UnsafeBuffer(new byte[length]);
-            encoded[i].putBytes(0, scratch, 0, length);
+            encodedOrders[i] = new UnsafeBuffer(new byte[length]);
+            encodedOrders[i].putBytes(0, scratch, 0, length);
             maxLength = Math.max(maxLength, length);
             totalLength += length;
         }
@@ -94,7 +94,8 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     private List<SecondaryMetric> timeStages() {
         loop.begin(MessageCheck.SEQUENCE);
         final PreEncodedPayload preEncoded = new PreEncodedPayload();
-        // An echo is slower after a pause. This order keeps the pauses as long as in the benchmark itself.
+        // An echo is slower after a pause. In this sequence of stages, the pauses are as long as in the benchmark
+        // itself.
         final double[] mediansNs = StageTimer.medianNs(
                 () -> encode(scratch, 0),
                 () -> roundTrip(preEncoded),
@@ -134,7 +135,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     }
 
     private long decodePreEncoded() {
-        final UnsafeBuffer order = encoded[nextOrderIndex()];
+        final UnsafeBuffer order = encodedOrders[nextOrderIndex()];
         return decode(order, order.capacity());
     }
 
@@ -152,7 +153,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
      * transfers.
      */
     private final class PreEncodedPayload implements PayloadCodec {
-        private final byte[] copy = new byte[scratch.capacity()];
+        private final byte[] responseCopy = new byte[scratch.capacity()];
 
         @Override
         public void write(final MutableDirectBuffer message, final int offset) {
@@ -161,7 +162,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
 
         @Override
         public void read(final DirectBuffer response, final int offset) {
-            response.getBytes(offset + Integer.BYTES, copy, 0, response.getInt(offset));
+            response.getBytes(offset + Integer.BYTES, responseCopy, 0, response.getInt(offset));
         }
     }
 
@@ -169,7 +170,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
      * Encodes into the message and decodes a copy of the echo. Decoding in place would include cross-core cache misses.
      */
     private final class EncodingPayload implements PayloadCodec {
-        private final UnsafeBuffer copy = new UnsafeBuffer(new byte[scratch.capacity()]);
+        private final UnsafeBuffer responseCopy = new UnsafeBuffer(new byte[scratch.capacity()]);
         private long digest;
 
         @Override
@@ -180,8 +181,8 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
         @Override
         public void read(final DirectBuffer response, final int offset) {
             final int length = response.getInt(offset);
-            response.getBytes(offset + Integer.BYTES, copy, 0, length);
-            digest = decode(copy, length);
+            response.getBytes(offset + Integer.BYTES, responseCopy, 0, length);
+            digest = decode(responseCopy, length);
         }
     }
 }

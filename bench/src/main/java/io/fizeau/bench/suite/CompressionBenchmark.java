@@ -43,13 +43,13 @@ import org.openjdk.jmh.runner.IterationType;
 /**
  * Finds the link bandwidth below which compression increases throughput.
  *
- * <p>The score is the throughput of compressed messages over the row's link. After each measurement iteration, the
- * benchmark searches for the bandwidth at which the transport has the same throughput without its layers:
- * {@code compression:breakEven}, in Mbit/s. {@code compression:predictedBreakEven} is the prediction from the layers' own speed:
- * the lower of the compression and decompression rates. {@code compression:latencyBreakEven} is the bandwidth below which
- * compression reduces the latency of a single message, that is, where size * (1 - 1/ratio) / bandwidth exceeds the sum
- * of compression and decompression time. {@code compression:ratio} is the ratio of payload bytes to wire bytes,
- * including all headers.
+ * <p>The score is the throughput of compressed messages over the link that {@link #impair} defines. After each
+ * measurement iteration, the benchmark searches for the bandwidth at which the transport has the same throughput with
+ * and without its layers: {@code compression:breakEven}, in Mbit/s. {@code compression:predictedBreakEven} is the
+ * prediction from the speed of the layers in isolation: the lower of the compression and decompression rates.
+ * {@code compression:latencyBreakEven} is the bandwidth below which compression reduces the latency of a single
+ * message, that is, where size * (1 - 1/ratio) / bandwidth exceeds the sum of compression and decompression time.
+ * {@code compression:ratio} is the ratio of payload bytes to wire bytes, including all headers.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
@@ -91,73 +91,75 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     public String impair;
 
     /** The TCP congestion control: reno, cubic, bbr, or host for the host's default. */
-    @Param(WireProtocol.HOST)
+    @Param(WireProtocol.HOST_DEFAULT)
     public String congestion;
 
-    private BenchmarkFixture plainFixture;
-    private CreditBasedStream plain;
-    private BenchmarkFixture fixture;
-    private CreditBasedStream compressed;
+    private BenchmarkFixture uncompressedFixture;
+    private CreditBasedStream uncompressedStream;
+    private BenchmarkFixture compressedFixture;
+    private CreditBasedStream compressedStream;
     private LinkClient link;
 
     /** Opens two client/server pairs, with and without the layers. */
     @Setup(Level.Trial)
     public void open() {
-        final ConfiguredTransport bare = Transports.installed()
+        final ConfiguredTransport baselineTransport = Transports.installed()
                 .baselineOf(Transports.installed().resolve(transport))
                 .orElseThrow(() -> TransportException.badRequest("transport=" + transport
                         + " has no compression layer: add one, such as " + transport + "+lz4"));
-        plainFixture = open(bare.spec().text());
+        uncompressedFixture = open(baselineTransport.spec().text());
         try {
-            fixture = open(transport);
-            link = fixture.link()
+            compressedFixture = open(transport);
+            link = compressedFixture
+                    .link()
                     .orElseThrow(() -> TransportException.badRequest("compression is measured over links of different"
                             + " bandwidth: start it with ./fizeau run --suites compression"));
-            plain = plainFixture.connectStream();
-            compressed = fixture.connectStream();
+            uncompressedStream = uncompressedFixture.connectStream();
+            compressedStream = compressedFixture.connectStream();
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
         }
-        plain.setContents(payloads(data, messageBytes));
-        compressed.setContents(payloads(data, messageBytes));
+        uncompressedStream.setContents(payloads(data, messageBytes));
+        compressedStream.setContents(payloads(data, messageBytes));
     }
 
     private static List<byte[]> payloads(final String data, final int bytes) {
         return IntStream.range(0, PAYLOAD_COUNT)
-                .mapToObj(seed -> SampleData.of(data, bytes, seed))
+                .mapToObj(seed -> SampleData.generate(data, bytes, seed))
                 .toList();
     }
 
     private BenchmarkFixture open(final String spec) {
         return new BenchmarkFixture(settings(spec, SendMode.BATCHED, messageBytes)
-                .withImpairment(TrialImpairment.parse(impair, congestion, WireProtocol.HOST)));
+                .withImpairment(TrialImpairment.parse(impair, congestion, WireProtocol.HOST_DEFAULT)));
     }
 
     /** Resets the counters. */
     @Setup(Level.Iteration)
     public void beginIteration() {
-        fixture.warmUpInOnePhase(() -> compressed.begin(MessageCheck.SEQUENCE), this::oneWay, compressed::endPhase);
-        compressed.begin(MessageCheck.SEQUENCE);
-        fixture.protocolCounters().begin();
-        fixture.beginIteration();
+        compressedFixture.warmUpInOnePhase(
+                () -> compressedStream.begin(MessageCheck.SEQUENCE), this::oneWay, compressedStream::endPhase);
+        compressedStream.begin(MessageCheck.SEQUENCE);
+        compressedFixture.protocolCounters().begin();
+        compressedFixture.beginIteration();
     }
 
     /** Waits for in-flight messages and, in measurement iterations, searches for the break-even bandwidth. */
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams params) {
-        final PhaseCounts counts = compressed.endPhase();
-        fixture.stopMeter();
-        final List<SecondaryMetric> cost = fixture.costMetrics(counts.received(), Double.NaN);
+        final PhaseCounts counts = compressedStream.endPhase();
+        compressedFixture.stopMeter();
+        final List<SecondaryMetric> costMetrics = compressedFixture.costMetrics(counts.received(), Double.NaN);
         final double ratio = (double) counts.received()
                 * messageBytes
-                / fixture.protocolCounters().end().wireBytes();
+                / compressedFixture.protocolCounters().end().wireBytes();
         final LayerTimes times = LayerTimes.measure(Transports.installed().resolve(transport), data, messageBytes);
         final double predictedMbit = toMbitPerSecond(messageBytes, Math.max(times.compressNs, times.decompressNs));
-        final double breakEven =
+        final double breakEvenMbit =
                 params.getType() == IterationType.MEASUREMENT ? findBreakEvenMbit(predictedMbit) : Double.NaN;
         link.apply(Impairment.parse(impair));
-        IterationMetrics.ofCost(cost)
+        IterationMetrics.ofCostMetrics(costMetrics)
                 .with(List.of(
                         SecondaryMetric.mean(Metrics.COMPRESSION_RATIO, ratio),
                         SecondaryMetric.mean(Metrics.COMPRESS_TIME, times.compressNs),
@@ -167,9 +169,9 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                                 "compression:latencyBreakEven",
                                 toMbitPerSecond(messageBytes * (1 - 1 / ratio), times.compressNs + times.decompressNs),
                                 "Mbit/s"),
-                        SecondaryMetric.mean(Metrics.BREAK_EVEN, breakEven)))
+                        SecondaryMetric.mean(Metrics.BREAK_EVEN, breakEvenMbit)))
                 .publish();
-        fixture.endIteration();
+        compressedFixture.endIteration();
     }
 
     private static double toMbitPerSecond(final double bytes, final double ns) {
@@ -179,35 +181,35 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     /** Closes both client/server pairs. */
     @TearDown(Level.Trial)
     public void close() {
-        if (fixture != null) {
-            fixture.close();
+        if (compressedFixture != null) {
+            compressedFixture.close();
         }
-        plainFixture.close();
+        uncompressedFixture.close();
     }
 
     /** Sends until one more message is acknowledged. Returns the number received in this iteration. */
     @Benchmark
     public long oneWay() {
-        return compressed.advance(1);
+        return compressedStream.advance(1);
     }
 
     /**
      * Returns the bandwidth in Mbit/s at which both streams have equal throughput, capped at 10,000, or NaN if the
      * search finds none.
      *
-     * @param predicted the starting point of the search, in Mbit/s.
+     * @param predictedMbit the starting point of the search, in Mbit/s.
      */
-    private double findBreakEvenMbit(final double predicted) {
-        double mbit = Math.min(MAX_MBIT, predicted);
+    private double findBreakEvenMbit(final double predictedMbit) {
+        double mbit = Math.min(MAX_MBIT, predictedMbit);
         double speedup = speedup(mbit);
         final double step = speedup > 1 ? SEARCH_STEP_FACTOR : 1 / SEARCH_STEP_FACTOR;
         for (int i = 0; i < MAX_SEARCH_STEPS && (step < 1 || mbit < MAX_MBIT); i++) {
-            final double next = mbit * step;
-            final double nextSpeedup = speedup(next);
+            final double nextMbit = mbit * step;
+            final double nextSpeedup = speedup(nextMbit);
             if (speedup > 1 != nextSpeedup > 1) {
                 return mbit * Math.pow(step, Math.log(speedup) / Math.log(speedup / nextSpeedup));
             }
-            mbit = next;
+            mbit = nextMbit;
             speedup = nextSpeedup;
         }
         return speedup > 1 ? MAX_MBIT : Double.NaN;
@@ -219,7 +221,8 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         final long queueBytes = Math.max(MIN_QUEUE_BYTES, (long) (bytesPerSecond * IN_FLIGHT_SECONDS));
         link.apply(Impairment.parse("rate=" + (long) (mbit * 1e6) + "bit:queue=" + queueBytes));
         final double messagesPerSecond = bytesPerSecond / messageBytes;
-        return measureThroughput(compressed, messagesPerSecond) / measureThroughput(plain, messagesPerSecond);
+        return measureThroughput(compressedStream, messagesPerSecond)
+                / measureThroughput(uncompressedStream, messagesPerSecond);
     }
 
     private static double measureThroughput(final CreditBasedStream stream, final double messagesPerSecond) {
@@ -281,7 +284,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         private static LayerTimes measure(
                 final List<Transform> layers, final List<byte[]> payloads, final int messageBytes) {
             UnsafeBuffer[] messages = payloads.stream().map(UnsafeBuffer::new).toArray(UnsafeBuffer[]::new);
-            final UnsafeBuffer target = new UnsafeBuffer(new byte[2 * messageBytes + HEADROOM_BYTES]);
+            final UnsafeBuffer encodeBuffer = new UnsafeBuffer(new byte[2 * messageBytes + HEADROOM_BYTES]);
             final DirectBuffer decoded = new UnsafeBuffer(new byte[0]);
             double compressNs = 0;
             double decompressNs = 0;
@@ -289,12 +292,13 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                 final UnsafeBuffer[] inputs = messages;
                 final UnsafeBuffer[] outputs = new UnsafeBuffer[inputs.length];
                 for (int i = 0; i < inputs.length; i++) {
-                    outputs[i] = new UnsafeBuffer(Arrays.copyOf(target.byteArray(), encode(layer, inputs[i], target)));
+                    outputs[i] = new UnsafeBuffer(
+                            Arrays.copyOf(encodeBuffer.byteArray(), encode(layer, inputs[i], encodeBuffer)));
                 }
-                final int[] next = new int[2];
+                final int[] nextIndices = new int[2];
                 final double[] timesNs = StageTimer.medianNs(
-                        () -> encode(layer, inputs[next[0]++ & PAYLOAD_COUNT - 1], target),
-                        () -> decode(layer, outputs[next[1]++ & PAYLOAD_COUNT - 1], decoded));
+                        () -> encode(layer, inputs[nextIndices[0]++ & PAYLOAD_COUNT - 1], encodeBuffer),
+                        () -> decode(layer, outputs[nextIndices[1]++ & PAYLOAD_COUNT - 1], decoded));
                 compressNs += timesNs[0];
                 decompressNs += timesNs[1];
                 messages = outputs;
@@ -302,8 +306,8 @@ public class CompressionBenchmark extends ClientServerBenchmark {
             return new LayerTimes(compressNs, decompressNs);
         }
 
-        private static int encode(final Transform layer, final DirectBuffer message, final UnsafeBuffer target) {
-            final int length = layer.encode(message, 0, message.capacity(), target);
+        private static int encode(final Transform layer, final DirectBuffer message, final UnsafeBuffer encodeBuffer) {
+            final int length = layer.encode(message, 0, message.capacity(), encodeBuffer);
             layer.onAccepted();
             return length;
         }

@@ -23,15 +23,15 @@ import org.openjdk.jmh.annotations.State;
  *
  * <p>{@link #setUp} measures the time from connect to the first response. {@link #handshakes} measures new connections
  * per second. {@link #echoed} measures throughput, latency and per-connection memory on both sides, with 1 to 10,000
- * connections in a closed loop each. {@link #fanOut} measures the time until a message reaches all receivers. The
+ * connections that each run a closed loop. {@link #fanOut} measures the time until a message reaches all receivers. The
  * transport determines the threading model: one selector, a thread per connection, or virtual threads.
  *
  * <p>The baseline of {@code echoed} is a single connection. For caller-driven transports ({@code tcp-nio}, {@code uds},
- * {@code tls-nio}), it equals the loop of {@link RoundTripBenchmark}. For transports that need a thread per connection
- * ({@code tcp-blocking}, also with virtual threads, and {@code tls-blocking}), all benchmarks except {@link #setUp} use
- * {@code threading=internal}: a transport thread receives each response and sends the next request, and {@code echoed}
- * checks progress every 200 us. Such a row differs from {@code RoundTripBenchmark} even with one connection, because
- * there the measuring thread itself blocks in the read.
+ * {@code tls-nio}), this baseline is the same loop as in {@link RoundTripBenchmark}. For transports that need a thread
+ * per connection ({@code tcp-blocking}, also with virtual threads, and {@code tls-blocking}), all benchmarks except
+ * {@link #setUp} use {@code threading=internal}: a transport thread receives each response and sends the next request,
+ * and {@code echoed} checks progress every 200 us. Such a result differs from {@code RoundTripBenchmark} even with one
+ * connection, because in that benchmark the measuring thread itself blocks in the read.
  */
 public class ConnectionBenchmark extends BaseBenchmark {
     private static final int BATCH_SIZE = 500;
@@ -152,7 +152,7 @@ public class ConnectionBenchmark extends BaseBenchmark {
 
     /**
      * Sends a message that the server fans out to all receivers. The secondary result {@code service} is the latency of
-     * the last copy, and {@code copy} that of each copy.
+     * the last copy, and {@code copy} is the latency of each copy.
      *
      * @return the sequence number.
      */

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 /**
  * Measures the cost of consensus. The server is a cluster that responds once a quorum has replicated the message.
  *
- * <p>The loops are those of {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
+ * <p>It uses the same loops as {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
  * transport without a cluster; {@code fizeau run} measures both in each round. {@code +copies} reproduces a cluster's
  * message flow without its protocol.
  */

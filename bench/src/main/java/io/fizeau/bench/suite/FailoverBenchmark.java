@@ -29,8 +29,9 @@ import org.openjdk.jmh.results.AggregationPolicy;
  *
  * <p>An open loop sends commands. Every 800 ms, one node fails for 400 ms. The secondary results are medians over an
  * iteration's faults: {@code failover:detection} is the time from the fault until another node starts an election,
- * {@code failover:election} from then until it is leader, and {@code failover:commit} from then until its first commit.
- * {@code failover:gap} is the max time between two responses, which is all that the client observes.
+ * {@code failover:election} the time from then until that node is leader, and {@code failover:commit} the time from
+ * then until its first commit. {@code failover:gap} is the maximum time between two responses, which is all that the
+ * client observes.
  *
  * <p>The cluster runs in the fork, which injects the faults, so this benchmark has no {@code server} parameter.
  */
@@ -99,24 +100,29 @@ public class FailoverBenchmark extends PinnedBenchmark {
                 .max()
                 .orElse(Double.NaN);
         trial.publish(metrics -> metrics.with(List.of(
-                median("detection", NodeFault::detectionNs),
-                median("election", NodeFault::electionNs),
-                median("commit", NodeFault::commitNs),
-                median("gap", nodeFault -> OptionalLong.of(gapNs(responseTimestampsNs, nodeFault))),
+                medianMetric("detection", NodeFault::detectionNs),
+                medianMetric("election", NodeFault::electionNs),
+                medianMetric("commit", NodeFault::commitNs),
+                medianMetric("gap", nodeFault -> OptionalLong.of(gapNs(responseTimestampsNs, nodeFault))),
                 new SecondaryMetric("failover:maxGap", maxGapNs, "ns", AggregationPolicy.MAX))));
     }
 
-    private SecondaryMetric median(final String name, final Function<NodeFault, OptionalLong> time) {
-        final double[] sorted = faults.stream()
-                .flatMapToLong(nodeFault -> time.apply(nodeFault).stream())
+    private SecondaryMetric medianMetric(final String name, final Function<NodeFault, OptionalLong> timeOfFault) {
+        final double[] sortedTimesNs = faults.stream()
+                .flatMapToLong(nodeFault -> timeOfFault.apply(nodeFault).stream())
                 .sorted()
                 .asDoubleStream()
                 .toArray();
         return SecondaryMetric.mean(
-                "failover:" + name, sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2], "ns");
+                "failover:" + name,
+                sortedTimesNs.length == 0 ? Double.NaN : sortedTimesNs[sortedTimesNs.length / 2],
+                "ns");
     }
 
-    /** Returns the longest raw gap between responses that overlaps the fault. Election timers also run during host stalls. */
+    /**
+     * Returns the longest gap between responses that overlaps the fault. The gap is not stall-corrected, because
+     * election timers also run during host stalls.
+     */
     private static long gapNs(final long[] responseTimestampsNs, final NodeFault nodeFault) {
         long maxGapNs = 0;
         for (int i = 1;

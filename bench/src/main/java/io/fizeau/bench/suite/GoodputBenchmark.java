@@ -29,10 +29,10 @@ import org.openjdk.jmh.annotations.Warmup;
  * msg/s. {@code goodput} is the payload rate in Mbit/s from an iteration's first message to its last acknowledged one.
  * {@code wire:perPayloadByte} is the number of bytes on the link's device per payload byte, in both directions and
  * including all headers. {@code goodput:retransmissions} counts all retransmissions, and {@code goodput:spurious} the
- * spurious ones. The baseline is the same row with {@code loss} 0; the {@code theory:} results are model predictions
+ * spurious ones. The baseline is the same row with {@code loss} 0; the {@code model:} results are model predictions
  * ({@link ModelMetrics}).
  *
- * <p>Aeron's flow control limits it to one window per RTT. See its options {@code windowBytes} and {@code socketBuffer}.
+ * <p>Aeron's flow control limits it to one window per RTT. See its options {@code windowBytes} and {@code receiveBuffer}.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)
@@ -51,15 +51,15 @@ public class GoodputBenchmark extends ImpairedLoopState {
     @Param("batched")
     public String sends;
 
-    /** The max bytes in flight: a number, or auto to adapt to the measured rate. */
+    /** The maximum number of bytes in flight: a number, or auto to adapt to the measured rate. */
     @Param(AdaptiveSendWindow.AUTO)
     public String windowBytes;
 
     private CreditBasedStream stream;
     private AdaptiveSendWindow window;
-    private long firstNs;
-    private long lastNs;
-    private long acknowledged;
+    private long startNs;
+    private long lastAckNs;
+    private long acknowledgedCount;
 
     /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
@@ -67,7 +67,7 @@ public class GoodputBenchmark extends ImpairedLoopState {
         window = AdaptiveSendWindow.parse(windowBytes, messageBytes);
         open(impairedSettings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes), () -> {
             stream = fixture.connectStream();
-            stream.limitWindow(window.messages());
+            stream.limitWindow(window.maxInFlight());
         });
     }
 
@@ -89,36 +89,36 @@ public class GoodputBenchmark extends ImpairedLoopState {
         stream.begin(MessageCheck.SEQUENCE);
         fixture.protocolCounters().begin();
         fixture.beginIteration();
-        firstNs = System.nanoTime();
-        lastNs = firstNs;
-        acknowledged = 0;
-        window.begin(firstNs);
+        startNs = System.nanoTime();
+        lastAckNs = startNs;
+        acknowledgedCount = 0;
+        window.begin(startNs);
     }
 
     /** Waits for in-flight messages. Fails if a message was invalid, or a reliable transport lost one. */
     @TearDown(Level.Iteration)
     public void endIteration() {
         final double goodput =
-                acknowledged * messageBytes * BITS_PER_BYTE * MBIT_PER_GBIT / Math.max(1, lastNs - firstNs);
+                acknowledgedCount * messageBytes * BITS_PER_BYTE * MBIT_PER_GBIT / Math.max(1, lastAckNs - startNs);
         final int inFlight = stream.window();
         final PhaseCounts counts = stream.endPhase();
         fixture.stopMeter();
-        final ProtocolCounts protocol = fixture.protocolCounters().end();
+        final ProtocolCounts protocolCounts = fixture.protocolCounters().end();
         final double payloadBytes = (double) counts.received() * messageBytes;
-        IterationMetrics.ofCost(fixture.costMetrics(counts.received(), Double.NaN))
+        IterationMetrics.ofCostMetrics(fixture.costMetrics(counts.received(), Double.NaN))
                 .with(List.of(
                         SecondaryMetric.mean(Metrics.GOODPUT, goodput),
                         SecondaryMetric.mean(
                                 "wire:perPayloadByte",
-                                payloadBytes == 0 ? Double.NaN : protocol.wireBytes() / payloadBytes,
+                                payloadBytes == 0 ? Double.NaN : protocolCounts.wireBytes() / payloadBytes,
                                 "B/B"),
-                        SecondaryMetric.count("goodput:retransmissions", protocol.retransmissions()),
-                        SecondaryMetric.count("goodput:spurious", protocol.spurious()),
+                        SecondaryMetric.count("goodput:retransmissions", protocolCounts.retransmissions()),
+                        SecondaryMetric.count("goodput:spurious", protocolCounts.spuriousRetransmissions()),
                         SecondaryMetric.count("goodput:lost", (double) counts.lost()),
                         SecondaryMetric.mean("goodput:window", (double) inFlight * messageBytes, "B")))
-                .with(protocol.metrics())
+                .with(protocolCounts.metrics())
                 .with(ModelMetrics.goodput(
-                        fixture.protocolCounters().protocol(), fixture.impairment(), protocol.mssBytes()))
+                        fixture.protocolCounters().protocol(), fixture.impairment(), protocolCounts.mssBytes()))
                 .publish();
         fixture.endIteration();
     }
@@ -126,9 +126,9 @@ public class GoodputBenchmark extends ImpairedLoopState {
     /** Sends until one more message is acknowledged. Returns the number received in this iteration. */
     @Benchmark
     public long oneWay() {
-        acknowledged = stream.advance(1);
-        lastNs = System.nanoTime();
-        stream.limitWindow(window.update(lastNs, acknowledged));
-        return acknowledged;
+        acknowledgedCount = stream.advance(1);
+        lastAckNs = System.nanoTime();
+        stream.limitWindow(window.update(lastAckNs, acknowledgedCount));
+        return acknowledgedCount;
     }
 }

@@ -18,7 +18,7 @@ public abstract class ImpairedLoopState extends ImpairedParams {
         try {
             connect.run();
             verify();
-            fixture.noteConnection();
+            fixture.recordConnectionNotes();
         } catch (final RuntimeException | Error e) {
             fixture.close();
             throw e;

@@ -26,11 +26,11 @@ public abstract class ImpairedParams extends ClientServerBenchmark {
     public String impair;
 
     /** The TCP congestion control: reno, cubic, bbr, or host for the host's default and for non-TCP transports. */
-    @Param(WireProtocol.HOST)
+    @Param(WireProtocol.HOST_DEFAULT)
     public String congestion;
 
-    /** TCP's min RTO: 200ms, 5ms, or host. */
-    @Param(WireProtocol.HOST)
+    /** TCP's minimum RTO: 200ms, 5ms, or host for the host's default. */
+    @Param(WireProtocol.HOST_DEFAULT)
     public String rtoMin;
 
     /** Returns trial settings that connect client and server through the link. */

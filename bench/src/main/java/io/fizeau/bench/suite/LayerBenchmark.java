@@ -47,7 +47,7 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * Measures the per-message overhead of a layer, compared with the library call that it wraps.
  *
- * <p>{@link #encoded} encodes a message from one array into another. Its baseline is {@link #libraryEncoded}, the
+ * <p>{@link #encodeBuffer} encodes a message from one array into another. Its baseline is {@link #libraryEncoded}, the
  * direct library call on the same bytes. {@link #encodeDecode} also copies the result off-heap, as a transport does, and
  * decodes it. Its baseline is {@link #libraryEncodeDecode}. Nothing is sent.
  */
@@ -69,7 +69,7 @@ public class LayerBenchmark extends BaseBenchmark {
     public int size;
 
     private UnsafeBuffer message;
-    private UnsafeBuffer encoded;
+    private UnsafeBuffer encodeBuffer;
     private UnsafeBuffer wireBuffer;
     private final UnsafeBuffer decoded = new UnsafeBuffer(0, 0);
     private LibraryCalls library;
@@ -87,7 +87,7 @@ public class LayerBenchmark extends BaseBenchmark {
         final byte[] bytes = new byte[size];
         new Random(SEED).nextBytes(bytes);
         message = new UnsafeBuffer(bytes);
-        encoded = new UnsafeBuffer(new byte[size + HEADROOM_BYTES]);
+        encodeBuffer = new UnsafeBuffer(new byte[size + HEADROOM_BYTES]);
         wireBuffer = new UnsafeBuffer(ByteBuffer.allocateDirect(size + HEADROOM_BYTES));
         library = LibraryCalls.of(layer, bytes);
         final TransformLayer transformLayer = (TransformLayer)
@@ -111,7 +111,7 @@ public class LayerBenchmark extends BaseBenchmark {
     /** Encodes a message with the layer and returns the encoded length. */
     @Benchmark
     public int encoded() {
-        final int length = clientTransform.encode(message, 0, size, encoded);
+        final int length = clientTransform.encode(message, 0, size, encodeBuffer);
         clientTransform.onAccepted();
         return length;
     }
@@ -125,9 +125,9 @@ public class LayerBenchmark extends BaseBenchmark {
     /** Encodes, copies and decodes a message with the layer. Returns the decoded length. */
     @Benchmark
     public int encodeDecode() {
-        final int length = clientTransform.encode(message, 0, size, encoded);
+        final int length = clientTransform.encode(message, 0, size, encodeBuffer);
         clientTransform.onAccepted();
-        wireBuffer.putBytes(0, encoded, 0, length);
+        wireBuffer.putBytes(0, encodeBuffer, 0, length);
         if (serverTransform.decode(wireBuffer, 0, length, decoded) != DecodeResult.MESSAGE) {
             throw new IllegalStateException(serverTransform.rejectionReason());
         }
@@ -145,8 +145,8 @@ public class LayerBenchmark extends BaseBenchmark {
             return Settings.of(layer, options, Map.of());
         }
         keyDirectory = ScratchDirectory.create("fizeau-keys");
-        final Path keys = keyDirectory.resolve("keys");
-        return Settings.of(layer, options, Map.of(KeyDirectory.KEYS.name(), keys.toString()));
+        final Path keysPath = keyDirectory.resolve("keys");
+        return Settings.of(layer, options, Map.of(KeyDirectory.KEYS.name(), keysPath.toString()));
     }
 
     /** Runs the layer's handshake, if it has one. */
@@ -180,9 +180,9 @@ public class LayerBenchmark extends BaseBenchmark {
          * Copies the encoded message off-heap, makes the receiver's calls, and returns a value that depends on their
          * result.
          *
-         * @param wire an off-heap buffer.
+         * @param wireBuffer an off-heap buffer.
          */
-        long decode(UnsafeBuffer wire);
+        long decode(UnsafeBuffer wireBuffer);
 
         static LibraryCalls of(final String layer, final byte[] message) {
             return switch (layer) {
@@ -198,7 +198,7 @@ public class LayerBenchmark extends BaseBenchmark {
             };
         }
 
-        /** CRC32C. */
+        /** The JDK's CRC32C checksum. */
         final class ChecksumLibraryCalls implements LibraryCalls {
             private final CRC32C crc = new CRC32C();
             private final byte[] message;
@@ -215,10 +215,10 @@ public class LayerBenchmark extends BaseBenchmark {
             }
 
             @Override
-            public long decode(final UnsafeBuffer wire) {
-                wire.putBytes(0, message);
+            public long decode(final UnsafeBuffer wireBuffer) {
+                wireBuffer.putBytes(0, message);
                 crc.reset();
-                crc.update(wire.byteBuffer().clear().limit(message.length));
+                crc.update(wireBuffer.byteBuffer().clear().limit(message.length));
                 return crc.getValue();
             }
         }
@@ -230,7 +230,7 @@ public class LayerBenchmark extends BaseBenchmark {
             private static final int NONCE_BYTES = 12;
 
             private final SecretKey key;
-            private final Function<byte[], AlgorithmParameterSpec> parameters;
+            private final Function<byte[], AlgorithmParameterSpec> parameterFactory;
             private final Cipher encryptor;
             private final Cipher decryptor;
             private final byte[] nonce = new byte[NONCE_BYTES];
@@ -243,9 +243,9 @@ public class LayerBenchmark extends BaseBenchmark {
             AeadLibraryCalls(
                     final String transformation,
                     final String keyAlgorithm,
-                    final Function<byte[], AlgorithmParameterSpec> parameters,
+                    final Function<byte[], AlgorithmParameterSpec> parameterFactory,
                     final byte[] message) {
-                this.parameters = parameters;
+                this.parameterFactory = parameterFactory;
                 this.key = new SecretKeySpec(new byte[2 * TAG_BYTES], keyAlgorithm);
                 this.message = message;
                 this.ciphertext = new byte[message.length + TAG_BYTES];
@@ -265,7 +265,7 @@ public class LayerBenchmark extends BaseBenchmark {
                     nonce[i] = (byte) (nonceCounter >>> (i * Byte.SIZE));
                 }
                 try {
-                    encryptor.init(Cipher.ENCRYPT_MODE, key, parameters.apply(nonce));
+                    encryptor.init(Cipher.ENCRYPT_MODE, key, parameterFactory.apply(nonce));
                     encryptor.updateAAD(aad);
                     return encryptor.doFinal(message, 0, message.length, ciphertext, 0);
                 } catch (final GeneralSecurityException e) {
@@ -274,11 +274,11 @@ public class LayerBenchmark extends BaseBenchmark {
             }
 
             @Override
-            public long decode(final UnsafeBuffer wire) {
-                wire.putBytes(0, ciphertext);
-                wire.getBytes(0, ciphertext);
+            public long decode(final UnsafeBuffer wireBuffer) {
+                wireBuffer.putBytes(0, ciphertext);
+                wireBuffer.getBytes(0, ciphertext);
                 try {
-                    decryptor.init(Cipher.DECRYPT_MODE, key, parameters.apply(nonce));
+                    decryptor.init(Cipher.DECRYPT_MODE, key, parameterFactory.apply(nonce));
                     decryptor.updateAAD(aad);
                     return decryptor.doFinal(ciphertext, 0, ciphertext.length, plaintext, 0);
                 } catch (final GeneralSecurityException e) {

@@ -37,13 +37,13 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  *
  * <p>{@link #offered} is the open loop of {@link OpenLoopBenchmark} over an impaired link. Latency counts from the
  * intended send time, so it includes head-of-line blocking. {@link #closed} is a closed loop with one message in
- * flight: no later packet reveals a loss, so recovery depends on the RTO. The baseline of each is the same row with
- * {@code loss} 0.
+ * flight: no later packet reveals a loss, so recovery depends on the RTO. The baseline of each is the same
+ * configuration with {@code loss} 0.
  *
  * <p>Secondary results: the percentiles of all messages; {@code affected.estimated}, the estimated percentiles of
- * loss-affected messages ({@link LossAffectedEstimate}); {@code affected.traced}, the exact ones from client and server traces of the
- * built-in protocols ({@link io.fizeau.bench.fork.fixture.LossAffectedTraces}); the protocol counters
- * ({@link io.fizeau.bench.fork.counters.TransportCounters}); and the {@code theory:} model predictions
+ * loss-affected messages ({@link LossAffectedEstimate}); {@code affected.traced}, their exact percentiles from client
+ * and server traces of the built-in protocols ({@link io.fizeau.bench.fork.fixture.LossAffectedTraces}); the protocol
+ * counters ({@link io.fizeau.bench.fork.counters.TransportCounters}); and the model predictions {@code model:*}
  * ({@link ModelMetrics}).
  */
 @Fork(
@@ -61,7 +61,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 2, time = 5)
 public class LossRecoveryBenchmark extends BaseBenchmark {
-    /** Few, because each may take a second at 20% loss. */
+    /**
+     * The number of messages whose full payload is verified. It is small because each may take a second at 20% loss.
+     */
     private static final int VERIFIED_MESSAGES = 10;
 
     /** The state of the open loop. */
@@ -86,7 +88,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public String clientThreads;
 
         /**
-         * The latency above which a message is late, and the max time that an iteration waits for outstanding
+         * The latency above which a message is late, and the maximum time that an iteration waits for outstanding
          * responses.
          */
         @Param("10s")
@@ -106,10 +108,12 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
          */
         @Setup(Level.Trial)
         public void open(final BenchmarkParams params) {
-            final OpenLoopParams trial = OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed);
-            sendIntervalNs = TimeUnit.SECONDS.toNanos(1) / trial.arrivals().ratePerSecond();
-            open(impairedSettings(trial.specFor(transport), SendMode.EACH, messageBytes), () -> {
-                loop = fixture.connectOpenLoop(trial);
+            final OpenLoopParams openLoopParams =
+                    OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed);
+            sendIntervalNs =
+                    TimeUnit.SECONDS.toNanos(1) / openLoopParams.arrivals().ratePerSecond();
+            open(impairedSettings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes), () -> {
+                loop = fixture.connectOpenLoop(openLoopParams);
                 loop.reserve(OpenLoopParams.maxIterationSeconds(params));
             });
         }
@@ -124,7 +128,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public void beginIteration() {
             fixture.warmUpInOnePhase(() -> loop.begin(MessageCheck.SEQUENCE), loop::sendNext, loop::finish);
             loop.begin(MessageCheck.SEQUENCE);
-            begin(fixture);
+            startCounters(fixture);
         }
 
         /** Waits for in-flight messages and publishes the metrics. */
@@ -133,13 +137,13 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             loop.finish();
             fixture.stopMeter();
             final PhaseReport report = loop.report();
-            final long sent = report.counts().accepted();
+            final long sentCount = report.counts().accepted();
             publishMetrics(
                     fixture,
-                    IterationMetrics.ofOpenLoop(report, fixture.costMetrics(sent, loop.usefulPollFraction())),
-                    report.response(),
+                    IterationMetrics.ofOpenLoop(report, fixture.costMetrics(sentCount, loop.usefulPollFraction())),
+                    report.responseTime(),
                     sendIntervalNs,
-                    sent);
+                    sentCount);
         }
     }
 
@@ -171,7 +175,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public void beginIteration() {
             fixture.warmUpInOnePhase(() -> loop.begin(MessageCheck.SEQUENCE), loop::recordedRoundTrip, loop::endPhase);
             loop.begin(MessageCheck.SEQUENCE);
-            begin(fixture);
+            startCounters(fixture);
         }
 
         /** Publishes the metrics. Fails if either side received an invalid message. */
@@ -179,7 +183,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public void endIteration() {
             final PhaseCounts counts = loop.endPhase();
             fixture.stopMeter();
-            final LatencyDistribution serviceTimes = loop.takeServiceTimes();
+            final LatencyDistribution serviceTimes = loop.drainServiceTimes();
             publishMetrics(
                     fixture,
                     IterationMetrics.ofClosedLoop(
@@ -191,7 +195,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
     }
 
     /** Resets the counters. Call after the loop's phase has begun. */
-    private static void begin(final BenchmarkFixture fixture) {
+    private static void startCounters(final BenchmarkFixture fixture) {
         fixture.protocolCounters().begin();
         fixture.lossTraces().begin();
         fixture.beginIteration();
@@ -202,43 +206,45 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
      *
      * @param latencies the latencies of all messages.
      * @param sendIntervalNs the interval between sends; infinite for a closed loop.
-     * @param messages the number of messages with an in-order response.
+     * @param messageCount the number of messages with an in-order response.
      */
     private static void publishMetrics(
             final BenchmarkFixture fixture,
             final IterationMetrics metrics,
             final LatencyDistribution latencies,
             final double sendIntervalNs,
-            final long messages) {
-        final TrialImpairment link = fixture.impairment();
+            final long messageCount) {
+        final TrialImpairment impairment = fixture.impairment();
         final List<SecondaryMetric> modelMetrics =
-                ModelMetrics.recovery(fixture.protocolCounters().protocol(), link, sendIntervalNs);
+                ModelMetrics.recovery(fixture.protocolCounters().protocol(), impairment, sendIntervalNs);
         // For a closed loop, the only model prediction is the RTO.
         final double rtoMs = Double.isInfinite(sendIntervalNs) && !modelMetrics.isEmpty()
                 ? modelMetrics.get(0).value()
                 : 0;
-        final IterationMetrics all =
+        final IterationMetrics combinedMetrics =
                 metrics.with(fixture.protocolCounters().end().metrics()).with(modelMetrics);
         final LossAffectedEstimate estimate =
-                LossAffectedEstimate.of(latencies, link, rtoMs * TimeUnit.MILLISECONDS.toNanos(1));
-        fixture.lossTraces().addTo(estimate.addTo(all), messages).publish();
+                LossAffectedEstimate.of(latencies, impairment, rtoMs * TimeUnit.MILLISECONDS.toNanos(1));
+        fixture.lossTraces()
+                .addTo(estimate.addTo(combinedMetrics), messageCount)
+                .publish();
         fixture.endIteration();
     }
 
     /** Sends one message at its intended send time and returns its sequence number. The score is the achieved rate. */
     @Benchmark
-    public long offered(final LossyOpenLoopState offered) {
-        return offered.loop.sendNext();
+    public long offered(final LossyOpenLoopState state) {
+        return state.loop.sendNext();
     }
 
     /**
-     * Runs one round trip and returns its sequence number. JMH samples round trips; the secondary result
-     * {@code service} covers all.
+     * Runs one round trip and returns its sequence number. JMH times only a sample of the round trips; the secondary
+     * result {@code service} covers all of them.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long closed(final LossyClosedLoopState closed) {
-        return closed.loop.recordedRoundTrip();
+    public long closed(final LossyClosedLoopState state) {
+        return state.loop.recordedRoundTrip();
     }
 }

@@ -52,7 +52,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     public String clientThreads;
 
     /**
-     * The latency above which a message is late, and the max time that an iteration waits for outstanding responses.
+     * The latency above which a message is late, and the maximum time that an iteration waits for outstanding responses.
      */
     @Param("1s")
     public String deadline;
@@ -74,12 +74,12 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final OpenLoopParams schedule =
+        final OpenLoopParams openLoopParams =
                 OpenLoopParams.parse(rate, arrivals, connections, clientThreads, deadline, seed);
         trial = OpenLoopTrial.open(
-                settings(schedule.specFor(transport), SendMode.EACH, messageBytes)
+                settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
                         .withServiceTime(service),
-                schedule,
+                openLoopParams,
                 OpenLoopParams.maxIterationSeconds(params),
                 VERIFIED_MESSAGES);
         loop = trial.loop();

@@ -26,10 +26,10 @@ import org.openjdk.jmh.annotations.State;
 /**
  * Measures the open loop's bookkeeping overhead per message, excluding clock reads.
  *
- * <p>{@link #account} measures the total, with a stub outlet that responds immediately and a simulated clock. Its
- * baseline is {@link #nothing}, which makes the same clock and outlet calls without bookkeeping. {@link #recorded}
- * measures only the recording: five histograms, episodes and the slowest messages. {@link #answered} measures the
- * receive side: the response tracker and three histograms. {@link #paced} measures the send side: schedule, pacing, the
+ * <p>{@link #sendAndReceive} measures the total, with a stub sink that responds immediately and a simulated clock. Its
+ * baseline is {@link #baseline}, which makes the same clock and sink calls without bookkeeping. {@link #recordLatencies}
+ * measures only the recording: five histograms, episodes and the slowest messages. {@link #receive} measures the
+ * receive side: the response tracker and three histograms. {@link #send} measures the send side: schedule, pacing, the
  * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall correction.
  * Each message also needs four reads of the real clock; see {@link BaselineBenchmark#clockCost}.
  */
@@ -51,12 +51,12 @@ public class RecordingBenchmark extends BaseBenchmark {
 
     private final long[] latenciesNs = new long[BATCH_SIZE];
     private final long[] lagsNs = new long[BATCH_SIZE];
-    private final LatencyRecorder response = LatencyRecorder.withEpisodes();
-    private final LatencyRecorder service = LatencyRecorder.withoutEpisodes();
-    private final LatencyRecorder flight = LatencyRecorder.withoutEpisodes();
+    private final LatencyRecorder responseTime = LatencyRecorder.withEpisodes();
+    private final LatencyRecorder serviceTime = LatencyRecorder.withoutEpisodes();
+    private final LatencyRecorder flightTime = LatencyRecorder.withoutEpisodes();
     private final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes();
     private final LatencyRecorder sendLag = LatencyRecorder.withoutEpisodes();
-    private final SlowestMessages slowest = new SlowestMessages();
+    private final SlowestMessages slowestMessages = new SlowestMessages();
 
     private EchoStub stub;
     private PacedSender sender;
@@ -64,7 +64,7 @@ public class RecordingBenchmark extends BaseBenchmark {
 
     /** Creates a new sender and tracker for each iteration, as the real suite does. */
     @Setup(Level.Iteration)
-    public void begin() {
+    public void setUp() {
         stub = new EchoStub();
         sender = newSender(stub);
         tracker = newTracker(sender);
@@ -79,22 +79,22 @@ public class RecordingBenchmark extends BaseBenchmark {
 
     /** Sends one message in simulated time, records its response, and returns its sequence number. */
     @Benchmark
-    public long account() {
+    public long sendAndReceive() {
         return sender.sendNext();
     }
 
     /** Records only the five latency values of each message. Returns the last response time. */
     @Benchmark
     @OperationsPerInvocation(BATCH_SIZE)
-    public long recorded() {
+    public long recordLatencies() {
         long responseNs = 0;
         for (int i = 0; i < BATCH_SIZE; i++) {
             final long lagNs = lagsNs[i];
             responseNs = latenciesNs[i];
-            response.record(responseNs);
-            slowest.record(responseNs, i);
-            service.record(responseNs - lagNs);
-            flight.record(responseNs - 2 * lagNs);
+            responseTime.record(responseNs);
+            slowestMessages.record(responseNs, i);
+            serviceTime.record(responseNs - lagNs);
+            flightTime.record(responseNs - 2 * lagNs);
             scheduleLag.record(lagNs);
             sendLag.record(lagNs + 1);
         }
@@ -126,7 +126,7 @@ public class RecordingBenchmark extends BaseBenchmark {
 
         /** Starts stall detection. */
         @Setup
-        public void begin() {
+        public void setUp() {
             stallDetector = StallDetector.open();
             messageLog.reserve(BATCH_SIZE);
         }
@@ -135,19 +135,17 @@ public class RecordingBenchmark extends BaseBenchmark {
     /** Records the responses to previously sent messages. Returns the total number of responses. */
     @Benchmark
     @OperationsPerInvocation(BATCH_SIZE)
-    public long answered(final InFlightMessagesState inFlight) {
+    public long receive(final InFlightMessagesState state) {
         for (int i = 0; i < BATCH_SIZE; i++) {
-            inFlight.tracker.onResponse(
-                    inFlight.firstSequence + i,
-                    inFlight.intendedTimesNs[i],
-                    inFlight.intendedTimesNs[i] + latenciesNs[i]);
+            state.tracker.onResponse(
+                    state.firstSequence + i, state.intendedTimesNs[i], state.intendedTimesNs[i] + latenciesNs[i]);
         }
-        return inFlight.tracker.responseCount();
+        return state.tracker.responseCount();
     }
 
     /** Sends one message without tracking its response. Returns its sequence number. */
     @Benchmark
-    public long paced() {
+    public long send() {
         stub.tracker = null;
         return sender.sendNext();
     }
@@ -163,7 +161,7 @@ public class RecordingBenchmark extends BaseBenchmark {
 
         /** Creates a new sender and tracker for each iteration. */
         @Setup(Level.Iteration)
-        public void begin() {
+        public void setUp() {
             sender = newSender(stub);
             tracker = newTracker(sender);
             sender.begin(1);
@@ -196,9 +194,9 @@ public class RecordingBenchmark extends BaseBenchmark {
         return tracker;
     }
 
-    /** Makes the same clock and outlet calls without any bookkeeping. */
+    /** Makes the same clock and sink calls without any bookkeeping. */
     @Benchmark
-    public long nothing() {
+    public long baseline() {
         stub.nanoTime();
         stub.idle(stub.nowNs + 100_000);
         stub.nanoTime();
@@ -206,9 +204,7 @@ public class RecordingBenchmark extends BaseBenchmark {
         return EchoStub.latencyNs(stub.sequence);
     }
 
-    /**
-     * A stub outlet and clock. Accepts every message and responds at the next idle call with a pseudo-random latency.
-     */
+    /** A stub sink and clock. Accepts every message and responds at the next idle call with a pseudo-random latency. */
     private static final class EchoStub implements PacedSink, NanoClock {
         private @Nullable ResponseTracker tracker; // set by the benchmark
         private long nowNs;
@@ -234,11 +230,11 @@ public class RecordingBenchmark extends BaseBenchmark {
         public void poll() {}
 
         @Override
-        public void idle(final long untilNs) {
+        public void idle(final long deadlineNs) {
             if (tracker != null && sequence >= 0) {
                 tracker.onResponse(sequence, intendedNs, intendedNs + latencyNs(sequence));
             }
-            nowNs = untilNs;
+            nowNs = deadlineNs;
         }
 
         /** Returns a pseudo-random latency that defeats branch prediction. */

@@ -48,8 +48,8 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     }
 
     /**
-     * Times one round trip and returns its sequence number. JMH samples round trips; the secondary result
-     * {@code service} covers all.
+     * Times one round trip and returns its sequence number. JMH times only a sample of the round trips; the secondary
+     * result {@code service} covers all of them.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)

@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.State;
 /**
  * Measures the overhead of TLS, AEAD encryption and checksums by message size.
  *
- * <p>The loops are those of {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
+ * <p>It uses the same loops as {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
  * transport without security. {@code fizeau run} measures both in each round and reports the overhead, paired by round.
  * For the handshake cost, see {@link ConnectionBenchmark#setUp}.
  */

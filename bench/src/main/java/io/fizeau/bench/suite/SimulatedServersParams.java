@@ -32,8 +32,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * The parameters of suites with simulated servers. These delay each request by its service time without using CPU, so
- * ten of them run on one thread.
+ * The parameters of suites with simulated servers. Such a server delays each request by its service time without using
+ * CPU, so ten servers can run on one thread.
  */
 @State(Scope.Thread)
 public abstract class SimulatedServersParams extends PinnedBenchmark {
@@ -55,7 +55,7 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
 
     LoadBalancingLoop loop;
     private CpuSet allowedCpus;
-    private int iterations;
+    private int iterationCount;
     private List<SecondaryMetric> warmUpMetrics = List.of();
 
     /**
@@ -86,8 +86,8 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
     /** Starts the servers, and connects to each. */
     final void open(
             final String policy,
-            final int clients,
-            final long staleNs,
+            final int clientCount,
+            final long maxStalenessNs,
             final double load,
             final double firstServerSlowdown) {
         allowedCpus = CpuAffinity.allowed();
@@ -104,8 +104,8 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
                 new LoadBalancingSettings(
                         policy,
                         slowdowns,
-                        clients,
-                        staleNs,
+                        clientCount,
+                        maxStalenessNs,
                         ServiceTime.parse(service),
                         load,
                         messageBytes,
@@ -118,25 +118,25 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }
 
-    /** Starts an iteration's phase. The adaptive warm-up precedes the second one. */
-    final void begin() {
-        if (iterations++ == 1) {
+    /** Starts an iteration's phase. The adaptive warm-up runs before the second iteration. */
+    final void beginPhase() {
+        if (iterationCount++ == 1) {
             warmUpMetrics = AdaptiveWarmUp.runInProcess(loop::begin, loop::sendNext, loop::finish);
         }
         loop.begin();
     }
 
-    /** Publishes the metrics of the outcome, followed by the given ones. */
-    final void publishMetrics(final BalancingResult outcome, final List<SecondaryMetric> extraMetrics) {
+    /** Publishes the metrics of the result, followed by the extra metrics. */
+    final void publishMetrics(final BalancingResult result, final List<SecondaryMetric> extraMetrics) {
         final List<SecondaryMetric> metrics = new ArrayList<>(List.of(
                 SecondaryMetric.mean(
-                        Metrics.MEAN_RESPONSE_TIME, outcome.latencies().meanNs()),
-                SecondaryMetric.mean("balancing:expected", outcome.expectedNs(), "ns"),
-                SecondaryMetric.mean("balancing:load", loop.load(), "fraction"),
+                        Metrics.MEAN_RESPONSE_TIME, result.latencies().meanNs()),
+                SecondaryMetric.mean("balancing:expected", result.expectedNs(), "ns"),
+                SecondaryMetric.mean("balancing:load", loop.utilization(), "fraction"),
                 SecondaryMetric.mean("balancing:scheduleLag", loop.scheduleLagNs(), "ns")));
         metrics.addAll(extraMetrics);
         metrics.addAll(warmUpMetrics);
-        IterationMetrics.ofClosedLoop(outcome.latencies(), metrics).publish();
+        IterationMetrics.ofClosedLoop(result.latencies(), metrics).publish();
     }
 
     /** Closes the clients and servers, and restores the CPU affinity. */

@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Measures the max one-way throughput.
+ * Measures the maximum one-way throughput.
  *
  * <p>The server counts messages and reports them through cumulative credits, so lost messages do not count. The
  * baselines are the one-way loops in {@link BaselineBenchmark}.

@@ -17,7 +17,7 @@ class ServerSettingsTest {
         "aeron-udp?driverThreading=shared,  EACH,     SPIN"
     })
     void shouldYieldOnlyToTheThreadsOfAMediaDriver(String spec, SendMode sends, IdleMode expected) {
-        assertThat(ServerSettings.preferredIdle(Transports.installed().resolve(spec), sends))
+        assertThat(ServerSettings.preferredIdleMode(Transports.installed().resolve(spec), sends))
                 .isEqualTo(expected);
     }
 }

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  * @param streamId the stream within the channel.
  */
 public record Channel(String uri, int streamId) implements Address {
-    private static final Pattern URI = Pattern.compile("[a-z][a-z0-9-]*:[^#\\s]*");
-    private static final Pattern TEXT = Pattern.compile("([^#]+)#(-?\\d{1,10})");
+    private static final Pattern URI_PATTERN = Pattern.compile("[a-z][a-z0-9-]*:[^#\\s]*");
+    private static final Pattern ADDRESS_PATTERN = Pattern.compile("([^#]+)#(-?\\d{1,10})");
 
     /** Validates the URI syntax. */
     public Channel {
-        if (!URI.matcher(uri).matches()) {
+        if (!URI_PATTERN.matcher(uri).matches()) {
             throw TransportException.badRequest(
                     "channel '" + uri + "' must be of the form scheme:rest, without '#' or space");
         }
@@ -29,7 +29,7 @@ public record Channel(String uri, int streamId) implements Address {
      * @throws TransportException if the text is malformed.
      */
     public static Channel parse(final String text) {
-        final Matcher matcher = TEXT.matcher(text);
+        final Matcher matcher = ADDRESS_PATTERN.matcher(text);
         try {
             if (matcher.matches()) {
                 return new Channel(matcher.group(1), Integer.parseInt(matcher.group(2)));

@@ -36,18 +36,18 @@ public record HostPort(String host, int port) implements Address {
      * @throws TransportException if the text is malformed.
      */
     public static HostPort parse(final String text) {
-        final int colon = text.lastIndexOf(':');
-        if (colon <= 0) {
+        final int colonIndex = text.lastIndexOf(':');
+        if (colonIndex <= 0) {
             throw malformedAddress(text);
         }
-        String host = text.substring(0, colon);
+        String host = text.substring(0, colonIndex);
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         } else if (host.indexOf(':') >= 0) {
             throw malformedAddress(text);
         }
         try {
-            return new HostPort(host, Integer.parseInt(text.substring(colon + 1)));
+            return new HostPort(host, Integer.parseInt(text.substring(colonIndex + 1)));
         } catch (final NumberFormatException e) {
             throw TransportException.badRequest(
                     String.valueOf(malformedAddress(text).getMessage()), e);

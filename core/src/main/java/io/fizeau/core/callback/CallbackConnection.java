@@ -2,7 +2,7 @@ package io.fizeau.core.callback;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.connection.BaseConnection;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudget;
@@ -37,39 +37,41 @@ import org.agrona.concurrent.UnsafeBuffer;
  * concurrently for one connection. All other methods follow the rules of {@link Connection}.
  */
 public abstract class CallbackConnection extends BaseConnection {
-    /** The queue size above which reading is paused. */
+    /** The queue size in bytes above which reading is paused. */
     public static final int MAX_QUEUED_BYTES = 1 << 20;
 
-    private static final int QUEUE_ENTRY_BYTES = 48;
+    /** The estimated heap overhead of a queued message, in addition to its payload. */
+    private static final int ENTRY_OVERHEAD_BYTES = 48;
+
     private static final Object OPEN_EVENT = new Object();
 
     private final Queue<Object> events = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queuedMessages = new AtomicInteger();
     private final AtomicLong queuedBytes = new AtomicLong();
-    private final MemoryAccount memory = new MemoryAccount();
-    private long reservedBytes; // library threads only, as is isOverBudget
+    private final MemoryAccount memoryAccount = new MemoryAccount();
+    private long reservedBytes; // accessed only by library threads, as is isOverBudget
     private boolean isOverBudget;
     private final Object flowControlLock = new Object();
     private volatile boolean isReadingPaused; // written under flowControlLock
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
-    private final ErrorHandler errors;
+    private final ErrorHandler errorHandler;
 
     /**
      * Creates a connection in the {@link ConnectionState#CONNECTING} state.
      *
      * @param remoteAddress the peer's address, or the listener's if the peer has none.
      * @param handler receives the connection's callbacks.
-     * @param errors receives the exceptions that the handler throws.
+     * @param errorHandler receives the exceptions that the handler throws.
      * @param isAccepted whether a listener accepted the connection.
      */
     protected CallbackConnection(
             final Address remoteAddress,
             final int maxMessageBytes,
             final ConnectionHandler handler,
-            final ErrorHandler errors,
+            final ErrorHandler errorHandler,
             final boolean isAccepted) {
-        super(remoteAddress, ThreadingMode.CALLER, maxMessageBytes, handler, errors, isAccepted);
-        this.errors = errors;
+        super(remoteAddress, ThreadingMode.CALLER, maxMessageBytes, handler, errorHandler, isAccepted);
+        this.errorHandler = errorHandler;
     }
 
     /** Enqueues the event that the connection has opened. */
@@ -94,19 +96,21 @@ public abstract class CallbackConnection extends BaseConnection {
         }
     }
 
-    /** Reserves the high-water mark of the queue. */
+    /**
+     * Reserves memory if the new message raises the queue's high-water mark. Returns false if the budget is exhausted.
+     */
     private boolean reserve(final int messageBytes) {
-        final long neededBytes = queuedBytes.get()
+        final long requiredBytes = queuedBytes.get()
                 + MemoryBudget.arrayBytes(messageBytes)
-                + (queuedMessages.get() + 1L) * QUEUE_ENTRY_BYTES;
-        if (neededBytes > reservedBytes && !isOverBudget) {
+                + (queuedMessages.get() + 1L) * ENTRY_OVERHEAD_BYTES;
+        if (requiredBytes > reservedBytes && !isOverBudget) {
             try {
-                memory.reserve(neededBytes - reservedBytes, 0);
-                reservedBytes = neededBytes;
+                memoryAccount.reserve(requiredBytes - reservedBytes, 0);
+                reservedBytes = requiredBytes;
             } catch (final MemoryBudgetExceededException e) {
                 isOverBudget = true;
-                errors.onError(new TransportException(
-                        NextStep.CONTINUE,
+                errorHandler.onError(new TransportException(
+                        RecoveryAction.CONTINUE,
                         "closed the connection with " + remoteAddress().text() + ": " + e.getMessage()));
                 enqueueClose(CloseReason.FAILED);
             }
@@ -117,11 +121,11 @@ public abstract class CallbackConnection extends BaseConnection {
     /** Pauses or resumes reading. Producer and consumer both call this, so the check and the action share a lock. */
     private void updateFlowControl() {
         synchronized (flowControlLock) {
-            final long bytes = queuedBytes.get();
-            if (!isReadingPaused && bytes > MAX_QUEUED_BYTES) {
+            final long currentQueuedBytes = queuedBytes.get();
+            if (!isReadingPaused && currentQueuedBytes > MAX_QUEUED_BYTES) {
                 isReadingPaused = true;
                 pauseReading();
-            } else if (isReadingPaused && bytes <= MAX_QUEUED_BYTES / 2) {
+            } else if (isReadingPaused && currentQueuedBytes <= MAX_QUEUED_BYTES / 2) {
                 isReadingPaused = false;
                 resumeReading();
             }
@@ -151,8 +155,8 @@ public abstract class CallbackConnection extends BaseConnection {
     protected abstract SendStatus write(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Closes the library's connection. Called once, from any thread, even if it is already closed, and possibly during a
-     * {@link #write} or a callback. Must not block.
+     * Closes the library's connection. This method is called once, from any thread, even if the library's connection is
+     * already closed, and possibly during a {@link #write} or a callback. Must not block.
      */
     protected abstract void disconnect();
 
@@ -176,7 +180,10 @@ public abstract class CallbackConnection extends BaseConnection {
         return length > maxMessageBytes() ? SendStatus.TOO_LONG : write(buffer, offset, length);
     }
 
-    /** Reports that no messages are buffered. Override it if the library buffers messages until an explicit flush. */
+    /**
+     * Does nothing, and returns {@code ACCEPTED} while the connection is open. Override it if the library buffers
+     * messages until an explicit flush.
+     */
     @Override
     public SendStatus flush() {
         return lifecycle.isOpen() ? SendStatus.ACCEPTED : lifecycle.notOpenStatus();
@@ -190,25 +197,25 @@ public abstract class CallbackConnection extends BaseConnection {
                 updateFlowControl();
             }
         }
-        int count = 0;
-        while (count < limit && !events.isEmpty() && dispatchNextEvent()) {
-            count++;
+        int eventCount = 0;
+        while (eventCount < limit && !events.isEmpty() && dispatchNextEvent()) {
+            eventCount++;
         }
-        return count;
+        return eventCount;
     }
 
     @Override
     protected final void release() {
-        memory.close();
+        memoryAccount.close();
         disconnect();
     }
 
-    /** Closes the connection once no callback is running, so that {@code onClosed} has returned when this returns. */
+    /** Waits for any running callback and then closes the connection, so {@code onClosed} has completed on return. */
     final synchronized void closeAfterCallback() {
         close();
     }
 
-    /** Returns whether the event at the head of the queue was consumed. */
+    /** Dispatches the event at the head of the queue, and returns whether the event was consumed. */
     private synchronized boolean dispatchNextEvent() {
         final Object event = events.peek();
         if (event == null || lifecycle.isClosed()) {

@@ -10,13 +10,13 @@ import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of a transport's connections. It implements state, close and attachment with a
- * {@link ConnectionLifecycle}, and leaves {@link #send}, {@link #flush} and {@link #poll} to the subclass. Its own methods
- * are thread-safe.
+ * The base class of a transport's connections. It implements the state, closing and the attachment, using a
+ * {@link ConnectionLifecycle}, and leaves {@link #send}, {@link #flush} and {@link #poll} to the subclass. The methods
+ * that this class implements are thread-safe.
  *
  * @implSpec Call {@link ConnectionLifecycle#open()} on the polling thread when the connection is established. Pass each
- *     message to {@link ConnectionLifecycle#deliver}. To amortise its two CAS operations over a batch, instead invoke
- *     {@link ConnectionHandler#onMessage} between {@link ConnectionLifecycle#beginDelivery()} and
+ *     message to {@link ConnectionLifecycle#deliver}, which costs two CAS operations. To amortise this cost over a
+ *     batch, instead invoke {@link ConnectionHandler#onMessage} between {@link ConnectionLifecycle#beginDelivery()} and
  *     {@link ConnectionLifecycle#endDelivery()}, and pass any exception to {@link ConnectionLifecycle#fail}.
  */
 public abstract class BaseConnection implements Connection {
@@ -31,10 +31,10 @@ public abstract class BaseConnection implements Connection {
     /**
      * Creates a connection in the state {@link ConnectionState#CONNECTING}.
      *
-     * @param remoteAddress the peer's address, or the listener's if the peer has none.
+     * @param remoteAddress the peer's address, or the listener's address if the peer has none.
      * @param errorHandler receives local failures and the exceptions that {@code handler} throws.
-     * @param isAccepted whether a listener accepted the connection. If it closes before it opens, its handler is not
-     *     notified.
+     * @param isAccepted whether a listener accepted the connection. If an accepted connection closes before it opens,
+     *     its handler is not notified.
      */
     @SuppressWarnings("this-escape") // the lifecycle only stores the reference
     protected BaseConnection(
@@ -51,9 +51,9 @@ public abstract class BaseConnection implements Connection {
     }
 
     /**
-     * Frees the connection's resources and wakes up threads that wait for it. The closing thread calls it once. If a
-     * callback is running on the polling thread, this method may overlap that callback and the {@code onClosed} that
-     * follows it; otherwise it returns before {@code onClosed}. Must not block.
+     * Frees the connection's resources and wakes up the threads that are blocked on the connection. The closing thread
+     * calls this method once. If a callback is running on the polling thread, this method may overlap that callback and
+     * the subsequent {@code onClosed}; otherwise it returns before {@code onClosed} is called. Must not block.
      */
     protected abstract void release();
 

@@ -45,7 +45,7 @@ public final class ConnectionLifecycle {
     private final Connection connection;
     private final ConnectionHandler handler;
     private final ErrorHandler errorHandler;
-    private final Runnable release;
+    private final Runnable releaseAction;
     private final boolean notifyIfNeverOpened;
 
     @SuppressWarnings("unused") // written through WORD by the polling thread and the closing thread
@@ -56,7 +56,7 @@ public final class ConnectionLifecycle {
      *
      * @param connection the connection passed to the handler.
      * @param errorHandler receives exceptions thrown by the handler.
-     * @param release frees the connection's resources and wakes up waiters. The closing thread calls it once, right
+     * @param releaseAction frees the connection's resources and wakes up waiters. The closing thread calls it once, right
      *     after the transition to {@link ConnectionState#CLOSED}, possibly while a callback is still running on the
      *     polling thread.
      * @param notifyIfNeverOpened whether to invoke {@code onClosed} without a preceding {@code onOpen}: true for outbound
@@ -66,12 +66,12 @@ public final class ConnectionLifecycle {
             final Connection connection,
             final ConnectionHandler handler,
             final ErrorHandler errorHandler,
-            final Runnable release,
+            final Runnable releaseAction,
             final boolean notifyIfNeverOpened) {
         this.connection = connection;
         this.handler = handler;
         this.errorHandler = errorHandler;
-        this.release = release;
+        this.releaseAction = releaseAction;
         this.notifyIfNeverOpened = notifyIfNeverOpened;
     }
 
@@ -104,8 +104,8 @@ public final class ConnectionLifecycle {
 
     /** Returns the reason of the first close, or null if not closed. */
     public @Nullable CloseReason closeReason() {
-        final int current = word;
-        return (current & STATE_MASK) == CLOSED ? REASONS[current >>> REASON_SHIFT] : null;
+        final int currentWord = word;
+        return (currentWord & STATE_MASK) == CLOSED ? REASONS[currentWord >>> REASON_SHIFT] : null;
     }
 
     /**
@@ -183,21 +183,21 @@ public final class ConnectionLifecycle {
      */
     @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this class
     public boolean close(final CloseReason reason) {
-        int current;
+        int currentWord;
         do {
-            current = word;
-            if ((current & STATE_MASK) == CLOSED) {
+            currentWord = word;
+            if ((currentWord & STATE_MASK) == CLOSED) {
                 return false;
             }
-        } while (!WORD.compareAndSet(this, current, CLOSED | (reason.ordinal() << REASON_SHIFT)));
+        } while (!WORD.compareAndSet(this, currentWord, CLOSED | (reason.ordinal() << REASON_SHIFT)));
         try {
-            release.run();
+            releaseAction.run();
         } catch (final RuntimeException e) {
             errorHandler.onError(e);
         }
         // If a callback is running, the CAS in endDelivery() fails and the polling thread notifies the handler.
-        final boolean shouldNotify = (current & STATE_MASK) == OPEN || notifyIfNeverOpened;
-        if ((current & IN_CALLBACK) == 0 && shouldNotify) {
+        final boolean shouldNotify = (currentWord & STATE_MASK) == OPEN || notifyIfNeverOpened;
+        if ((currentWord & IN_CALLBACK) == 0 && shouldNotify) {
             notifyClosed();
         }
         return true;

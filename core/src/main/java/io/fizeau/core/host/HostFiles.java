@@ -37,8 +37,8 @@ public final class HostFiles {
         return new HostFiles(Path.of("/"));
     }
 
-    /** Returns whether a value is data, that is, does not start with {@link #UNAVAILABLE}. */
-    public static boolean isKnown(final String value) {
+    /** Returns whether a value was read successfully, that is, does not start with {@link #UNAVAILABLE}. */
+    public static boolean isAvailable(final String value) {
         return !value.startsWith(UNAVAILABLE);
     }
 
@@ -48,7 +48,7 @@ public final class HostFiles {
      * @param path an absolute path, such as {@code /proc/version}.
      * @return the stripped content, or an {@link #UNAVAILABLE} value.
      */
-    public String text(final String path) {
+    public String readText(final String path) {
         try {
             return new String(read(path), StandardCharsets.UTF_8)
                     .replace('\0', ' ')
@@ -68,7 +68,7 @@ public final class HostFiles {
      * @param path an absolute path.
      * @return the content, or an empty array if the file cannot be read.
      */
-    public byte[] bytes(final String path) {
+    public byte[] readBytes(final String path) {
         try {
             return read(path);
         } catch (final IOException e) {
@@ -82,11 +82,13 @@ public final class HostFiles {
      * @param path an absolute path.
      * @return the text in brackets, the whole content if there are no brackets, or an {@link #UNAVAILABLE} value.
      */
-    public String choice(final String path) {
-        final String text = text(path);
-        final int open = text.indexOf('[');
-        final int close = text.indexOf(']', open + 1);
-        return isKnown(text) && open >= 0 && close > open ? text.substring(open + 1, close) : text;
+    public String readSelectedValue(final String path) {
+        final String text = readText(path);
+        final int openBracketIndex = text.indexOf('[');
+        final int closeBracketIndex = text.indexOf(']', openBracketIndex + 1);
+        return isAvailable(text) && openBracketIndex >= 0 && closeBracketIndex > openBracketIndex
+                ? text.substring(openBracketIndex + 1, closeBracketIndex)
+                : text;
     }
 
     /**
@@ -96,9 +98,9 @@ public final class HostFiles {
      * @param name the field name.
      * @return the value on the first matching line, or an {@link #UNAVAILABLE} value.
      */
-    public String field(final String path, final String name) {
-        final String text = text(path);
-        if (!isKnown(text)) {
+    public String readField(final String path, final String name) {
+        final String text = readText(path);
+        if (!isAvailable(text)) {
             return text;
         }
         final Matcher matcher = Pattern.compile("^" + Pattern.quote(name) + "\\s*:[ \\t]*(.*)$", Pattern.MULTILINE)
@@ -117,7 +119,7 @@ public final class HostFiles {
      * @param path an absolute path.
      * @return the sorted entry names, or an empty list if the directory cannot be read.
      */
-    public List<String> names(final String path) {
+    public List<String> listNames(final String path) {
         try (Stream<Path> entries = Files.list(resolve(path))) {
             return entries.map(entry -> String.valueOf(entry.getFileName()))
                     .sorted()

@@ -12,7 +12,7 @@ public final class ProtocolCounters {
      *
      * @param text the file content.
      * @param protocol the line prefix before the colon.
-     * @return the values by name, without those that cannot be parsed.
+     * @return the values by name. Values that cannot be parsed are omitted.
      */
     public static Map<String, Long> parse(final String text, final String protocol) {
         final String[][] lines = text.lines()

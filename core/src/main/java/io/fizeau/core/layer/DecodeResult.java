@@ -10,8 +10,9 @@ public enum DecodeResult {
      */
     DROPPED,
     /**
-     * An invalid message that the underlying transport cannot have caused. The connection closes with {@link
-     * io.fizeau.core.transport.CloseReason#PROTOCOL_ERROR}, and the listener counts it as rejected.
+     * An invalid message that cannot result from loss or duplication in the underlying transport. The connection closes
+     * with {@link io.fizeau.core.transport.CloseReason#PROTOCOL_ERROR}, and the listener counts the connection as
+     * rejected.
      */
     REJECTED,
     /** A handshake message, which is passed to the {@link LayerHandshake}. Only a transform with a handshake returns this. */

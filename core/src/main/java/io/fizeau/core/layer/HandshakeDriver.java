@@ -10,11 +10,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Drives the {@link LayerHandshake} of one connection: sends its messages and retransmits them with exponential backoff.
+ * Drives the {@link LayerHandshake} of one connection: sends its messages and retransmits them with exponential
+ * backoff.
  *
  * <p>The connection's lock is held while a message is handled or sent, because a timer thread may send concurrently
- * with the delivering thread. It is not a monitor, because a virtual thread that blocked in a send would pin its
- * carrier.
+ * with the delivering thread. The lock is not a monitor, because a virtual thread that blocked in a send would pin its
+ * carrier thread.
  */
 final class HandshakeDriver {
     private static final long INITIAL_RTO_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -29,7 +30,7 @@ final class HandshakeDriver {
     private long deadlineNs; // written by start, before publication
     private long retransmitAtNs; // guarded by lock, as are the next two fields
     private long rtoNs = INITIAL_RTO_NS;
-    private boolean isSent = true;
+    private boolean isMessageSent = true;
 
     HandshakeDriver(final LayerHandshake handshake, final TransformNodeConfig config, final ReentrantLock lock) {
         this.handshake = handshake;
@@ -40,12 +41,12 @@ final class HandshakeDriver {
         this.sendBuffer = new UnsafeBuffer(new byte[config.source().maxHandshakeBytes()]);
     }
 
-    void start(final Connection below) {
+    void start(final Connection underlying) {
         final long nowNs = System.nanoTime();
         deadlineNs = nowNs + timeoutNs;
         withLock(() -> {
             retransmitAtNs = nowNs + rtoNs;
-            return sendLocked(below);
+            return sendLocked(underlying);
         });
     }
 
@@ -58,17 +59,17 @@ final class HandshakeDriver {
      *
      * @return false if a reliable transport applied back pressure, which leaves the message pending.
      */
-    boolean send(final Connection below) {
-        return withLock(() -> sendLocked(below));
+    boolean send(final Connection underlying) {
+        return withLock(() -> sendLocked(underlying));
     }
 
     /**
-     * Sends the current handshake message if it is pending.
+     * Sends the current handshake message if an earlier attempt was back-pressured.
      *
-     * @return false if it is still pending.
+     * @return false if the message is still pending.
      */
-    boolean sendIfPending(final Connection below) {
-        return withLock(() -> isSent || sendLocked(below));
+    boolean sendIfPending(final Connection underlying) {
+        return withLock(() -> isMessageSent || sendLocked(underlying));
     }
 
     /**
@@ -76,14 +77,14 @@ final class HandshakeDriver {
      * sent. Called by the polling thread in caller-driven mode, or by any thread if the transport has internal threads
      * and supports concurrent sends.
      */
-    void retransmitIfDue(final Connection below, final long nowNs) {
+    void retransmitIfDue(final Connection underlying, final long nowNs) {
         withLock(() -> {
-            if (nowNs - retransmitAtNs < 0 || (isReliable && isSent) || !canSendOutsideCallback(below)) {
+            if (nowNs - retransmitAtNs < 0 || (isReliable && isMessageSent) || !canSendOutsideCallback(underlying)) {
                 return false;
             }
             rtoNs = Math.min(2 * rtoNs, MAX_RTO_NS);
             retransmitAtNs = nowNs + rtoNs;
-            return sendLocked(below);
+            return sendLocked(underlying);
         });
     }
 
@@ -105,20 +106,20 @@ final class HandshakeDriver {
     }
 
     /** Returns whether a send is allowed outside a callback. */
-    private boolean canSendOutsideCallback(final Connection below) {
-        return supportsConcurrentSend || below.threadingMode() == ThreadingMode.CALLER;
+    private boolean canSendOutsideCallback(final Connection underlying) {
+        return supportsConcurrentSend || underlying.threadingMode() == ThreadingMode.CALLER;
     }
 
-    private boolean sendLocked(final Connection below) {
+    private boolean sendLocked(final Connection underlying) {
         final int length = handshake.encodeMessage(sendBuffer);
         if (length == LayerHandshake.NO_MESSAGE) {
             return true;
         }
-        final SendStatus status = below.send(sendBuffer, 0, length);
+        final SendStatus status = underlying.send(sendBuffer, 0, length);
         if (status == SendStatus.ACCEPTED) {
-            below.flush();
+            underlying.flush();
         }
-        isSent = !isReliable || status != SendStatus.BACK_PRESSURED;
-        return isSent;
+        isMessageSent = !isReliable || status != SendStatus.BACK_PRESSURED;
+        return isMessageSent;
     }
 }

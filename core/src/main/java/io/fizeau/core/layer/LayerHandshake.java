@@ -7,10 +7,11 @@ import org.agrona.MutableDirectBuffer;
  * The handshake that a layer completes before it reports a connection as open, for example to exchange nonces for key
  * derivation.
  *
- * <p>Each side has one current outbound message, which a received message may change. It is retransmitted on unreliable
- * transports, so an implementation must tolerate duplicates, even after the connection has opened.
+ * <p>Each side has one current outbound message, which a received message may change. The outbound message is
+ * retransmitted on unreliable transports, so an implementation must tolerate duplicates, even after the connection has
+ * opened.
  *
- * <p>Used by one thread at a time.
+ * <p>An instance is used by one thread at a time.
  */
 public interface LayerHandshake {
     /** The result of {@link #encodeMessage} if there is no message to send. */

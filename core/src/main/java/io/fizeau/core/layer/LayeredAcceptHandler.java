@@ -12,43 +12,45 @@ import org.agrona.DirectBuffer;
  * the attachment of the underlying connection.
  */
 public final class LayeredAcceptHandler implements ConnectionHandler {
-    private final Supplier<? extends LayeredConnection> factory;
+    private final Supplier<? extends LayeredConnection> connectionFactory;
 
     /**
      * Creates the handler for one listener.
      *
-     * @param factory creates an unbound connection. Called on the threads that run callbacks.
+     * @param connectionFactory creates an unbound connection. Called on the threads that run callbacks.
      */
-    public LayeredAcceptHandler(final Supplier<? extends LayeredConnection> factory) {
-        this.factory = factory;
+    public LayeredAcceptHandler(final Supplier<? extends LayeredConnection> connectionFactory) {
+        this.connectionFactory = connectionFactory;
     }
 
     @Override
-    public void onOpen(final Connection below) {
-        connectionFor(below).onOpen(below);
+    public void onOpen(final Connection underlying) {
+        connectionFor(underlying).onOpen(underlying);
     }
 
     @Override
-    public Delivery onMessage(final Connection below, final DirectBuffer buffer, final int offset, final int length) {
-        return connectionFor(below).onMessage(below, buffer, offset, length);
+    public Delivery onMessage(
+            final Connection underlying, final DirectBuffer buffer, final int offset, final int length) {
+        return connectionFor(underlying).onMessage(underlying, buffer, offset, length);
     }
 
     @Override
-    public void onClosed(final Connection below, final CloseReason reason) {
-        final LayeredConnection connection = connectionFor(below);
-        // The transport may retain a closed connection. Buffers that left the budget must become unreachable.
-        below.attach(null);
-        connection.onClosed(below, reason);
+    public void onClosed(final Connection underlying, final CloseReason reason) {
+        final LayeredConnection connection = connectionFor(underlying);
+        // The transport may retain a closed connection. Detach the layer's connection, so that its buffers, which the
+        // memory budget no longer counts, can be garbage collected.
+        underlying.attach(null);
+        connection.onClosed(underlying, reason);
     }
 
-    private LayeredConnection connectionFor(final Connection below) {
-        final LayeredConnection existing = (LayeredConnection) below.attachment();
-        if (existing != null) {
-            return existing;
+    private LayeredConnection connectionFor(final Connection underlying) {
+        final LayeredConnection existingConnection = (LayeredConnection) underlying.attachment();
+        if (existingConnection != null) {
+            return existingConnection;
         }
-        final LayeredConnection created = factory.get();
-        created.bind(below);
-        below.attach(created);
-        return created;
+        final LayeredConnection newConnection = connectionFactory.get();
+        newConnection.bind(underlying);
+        underlying.attach(newConnection);
+        return newConnection;
     }
 }

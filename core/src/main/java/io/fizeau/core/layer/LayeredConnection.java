@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LayeredConnection implements Connection, ConnectionHandler {
     private final ConnectionHandler handler;
-    private volatile @Nullable Connection below;
+    private volatile @Nullable Connection underlying;
     private volatile @Nullable Object attachment;
 
     /**
@@ -39,23 +39,24 @@ public abstract class LayeredConnection implements Connection, ConnectionHandler
      * Sets the underlying connection. Both the connecting thread and the first callback call this, with the same value.
      */
     public void bind(final Connection connection) {
-        below = connection;
+        underlying = connection;
     }
 
     /** Returns whether the underlying connection has been set. */
     protected final boolean isBound() {
-        return below != null;
+        return underlying != null;
     }
 
     /** Returns the underlying connection. */
-    protected final Connection below() {
-        return Objects.requireNonNull(below, "used before connect returned");
+    protected final Connection underlying() {
+        return Objects.requireNonNull(underlying, "used before connect returned");
     }
 
     /**
      * Returns the status for a message that is too long or is sent while the connection is not open.
      *
-     * @param state the state of the underlying connection when the message was offered. It may have opened since.
+     * @param state the state of the underlying connection when the message was offered. The connection may have opened
+     *     since then.
      */
     protected static SendStatus rejectionStatus(final ConnectionState state) {
         return switch (state) {
@@ -67,42 +68,44 @@ public abstract class LayeredConnection implements Connection, ConnectionHandler
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        return length > maxMessageBytes() ? rejectionStatus(below().state()) : below().send(buffer, offset, length);
+        return length > maxMessageBytes()
+                ? rejectionStatus(underlying().state())
+                : underlying().send(buffer, offset, length);
     }
 
     @Override
     public SendStatus flush() {
-        return below().flush();
+        return underlying().flush();
     }
 
     @Override
     public SendStatus shutdownOutput() {
-        return below().shutdownOutput();
+        return underlying().shutdownOutput();
     }
 
     @Override
     public int poll(final int limit) {
-        return below().poll(limit);
+        return underlying().poll(limit);
     }
 
     @Override
     public ConnectionState state() {
-        return below().state();
+        return underlying().state();
     }
 
     @Override
     public @Nullable CloseReason closeReason() {
-        return below().closeReason();
+        return underlying().closeReason();
     }
 
     @Override
     public final ThreadingMode threadingMode() {
-        return below().threadingMode();
+        return underlying().threadingMode();
     }
 
     @Override
     public final Address remoteAddress() {
-        return below().remoteAddress();
+        return underlying().remoteAddress();
     }
 
     @Override
@@ -117,7 +120,7 @@ public abstract class LayeredConnection implements Connection, ConnectionHandler
 
     @Override
     public final void close() {
-        below().close();
+        underlying().close();
     }
 
     @Override

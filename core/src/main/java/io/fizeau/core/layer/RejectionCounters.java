@@ -7,51 +7,51 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The rejection and drop counters that a listener's connections share. Thread-safe. */
 public final class RejectionCounters {
-    private final AtomicLong rejected = new AtomicLong();
-    private final AtomicLong dropped = new AtomicLong();
+    private final AtomicLong rejectedCount = new AtomicLong();
+    private final AtomicLong droppedCount = new AtomicLong();
 
     void incrementRejected() {
-        rejected.incrementAndGet();
+        rejectedCount.incrementAndGet();
     }
 
     void incrementDropped() {
-        dropped.incrementAndGet();
+        droppedCount.incrementAndGet();
     }
 
     /** Returns a view of the listener whose rejected and dropped counts include these counters. */
-    public Listener decorate(final Listener below) {
-        return new CountingListener(below, this);
+    public Listener decorate(final Listener underlying) {
+        return new CountingListener(underlying, this);
     }
 
-    private record CountingListener(Listener below, RejectionCounters counters) implements Listener {
+    private record CountingListener(Listener underlying, RejectionCounters counters) implements Listener {
         @Override
         public Address address() {
-            return below.address();
+            return underlying.address();
         }
 
         @Override
         public ThreadingMode threadingMode() {
-            return below.threadingMode();
+            return underlying.threadingMode();
         }
 
         @Override
         public long acceptedCount() {
-            return below.acceptedCount();
+            return underlying.acceptedCount();
         }
 
         @Override
         public long rejectedCount() {
-            return below.rejectedCount() + counters.rejected.get();
+            return underlying.rejectedCount() + counters.rejectedCount.get();
         }
 
         @Override
         public long droppedCount() {
-            return below.droppedCount() + counters.dropped.get();
+            return underlying.droppedCount() + counters.droppedCount.get();
         }
 
         @Override
         public void close() {
-            below.close();
+            underlying.close();
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.core.layer;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.NodeContext;
@@ -30,7 +30,7 @@ public final class RejectionReporter {
     }
 
     /** Counts a dropped message, and reports the first drop that has a reason. Called by the delivering thread. */
-    void drop(final Connection connection, final @Nullable String reason) {
+    void reportDrop(final Connection connection, final @Nullable String reason) {
         if (counters != null) {
             counters.incrementDropped();
         }
@@ -44,18 +44,18 @@ public final class RejectionReporter {
      * Counts and reports a rejection, and closes the underlying connection. The reason is a phrase without a full stop.
      */
     public void reject(final Connection connection, final @Nullable String reason) {
-        countRejected();
+        countRejection();
         report(connection, "closed: " + reason);
         connection.close();
     }
 
     /** Counts and reports that the peer closed the connection during the handshake. */
     void reportAbortedHandshake(final Connection connection) {
-        countRejected();
+        countRejection();
         report(connection, "was closed by the peer during the handshake; the keys of client and server may differ");
     }
 
-    private void countRejected() {
+    private void countRejection() {
         if (counters != null) {
             counters.incrementRejected();
         }
@@ -64,7 +64,7 @@ public final class RejectionReporter {
     private void report(final Connection connection, final String detail) {
         context.errors()
                 .onError(new TransportException(
-                        counters == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
+                        counters == null ? RecoveryAction.FAIL_BENCHMARK : RecoveryAction.CONTINUE,
                         layerName
                                 + (counters == null ? ": connection to " : ": connection from ")
                                 + connection.remoteAddress().text()

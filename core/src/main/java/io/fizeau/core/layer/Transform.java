@@ -7,16 +7,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The encoder and decoder of a {@link TransformLayer}. Each side of each connection has its own instance, which may
- * hold state such as a key or a counter. A transform that must negotiate with its peer first provides an
+ * hold state such as a key or a counter. A transform that must first negotiate with its peer provides a
  * {@link LayerHandshake}.
  *
  * <p><b>Thread safety.</b> The sending thread calls {@link #encode} and {@link #onAccepted}, and the delivering thread
  * calls {@link #decode}. These threads may run concurrently, so the two directions must not share mutable state. If
- * callbacks can send concurrently with another thread, the layer serialises each encode with its send.
+ * callbacks can send concurrently with another thread, the layer holds a lock while it encodes and sends a message.
  *
  * <p><b>Memory.</b> Neither direction allocates in steady state. A transform counts its buffers and native state in a
- * {@link MemoryAccount}, which it closes in {@link #close}. If {@link #encode} or {@link #decode} throws
- * {@link io.fizeau.core.memory.MemoryBudgetExceededException}, the connection is rejected. The constructor must not reserve memory.
+ * {@link MemoryAccount}, which it closes in {@link #close}. If {@link #encode} or {@link #decode} throws {@link
+ * io.fizeau.core.memory.MemoryBudgetExceededException}, the connection is rejected. The constructor must not reserve
+ * memory.
  */
 public interface Transform extends AutoCloseable {
     /**

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransformConnection extends LayeredConnection {
     private static final int MIN_SCRATCH_BYTES = 256;
-    /** An estimate for this object and the fixed state of its transform, such as ciphers. */
-    private static final int STATE_BYTES = 8 << 10;
+    /** The estimated heap size of this object and of the fixed state of its transform, such as ciphers. */
+    private static final int ESTIMATED_STATE_BYTES = 8 << 10;
 
     /** The layer's state, in addition to that of the underlying connection. */
-    private enum Phase {
+    private enum LayerState {
         HANDSHAKING,
         OPEN,
         REJECTED,
@@ -37,18 +37,19 @@ final class TransformConnection extends LayeredConnection {
     private final TransformNodeConfig config;
     private final Transform transform;
     private final boolean isClient;
-    private final RejectionReporter rejections;
-    private final MemoryAccount memory = new MemoryAccount();
+    private final RejectionReporter rejectionReporter;
+    private final MemoryAccount memoryAccount = new MemoryAccount();
     private final @Nullable HandshakeDriver handshakeDriver;
     private final ReentrantLock lock = new ReentrantLock(); // guards encode-and-send and the handshake
-    private final AtomicReference<Phase> phase;
+    private final AtomicReference<LayerState> layerState;
 
     // Both the connecting thread and the thread of the first callback write these fields, with the same values, before
     // reading them.
     private int maxMessageBytes; // published by super.bind, as is the next field
     private boolean needsSendLock;
 
-    private final UnsafeBuffer encoded = new UnsafeBuffer(new byte[0]); // sending thread, under lock if needsSendLock
+    private final UnsafeBuffer encodeBuffer =
+            new UnsafeBuffer(new byte[0]); // sending thread, under lock if needsSendLock
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0); // delivering thread only, as are the next five fields
     private volatile boolean isOpened;
@@ -66,11 +67,11 @@ final class TransformConnection extends LayeredConnection {
         this.config = config;
         this.transform = config.source().newTransform(counters == null);
         this.isClient = counters == null;
-        this.rejections = new RejectionReporter(config.layer().name(), config.context(), counters);
+        this.rejectionReporter = new RejectionReporter(config.layer().name(), config.context(), counters);
         final LayerHandshake handshake = transform.handshake();
         this.handshakeDriver = handshake == null ? null : new HandshakeDriver(handshake, config, lock);
         this.isOpened = handshake == null;
-        this.phase = new AtomicReference<>(handshake == null ? Phase.OPEN : Phase.HANDSHAKING);
+        this.layerState = new AtomicReference<>(handshake == null ? LayerState.OPEN : LayerState.HANDSHAKING);
     }
 
     @Override
@@ -89,7 +90,7 @@ final class TransformConnection extends LayeredConnection {
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        final Connection underlying = below();
+        final Connection underlying = underlying();
         if (!isOpened) {
             return notOpenStatus();
         }
@@ -120,10 +121,12 @@ final class TransformConnection extends LayeredConnection {
     private SendStatus encodeAndSend(
             final Connection underlying, final DirectBuffer buffer, final int offset, final int length) {
         final int maxEncodedBytes = length + config.layer().maxOverheadBytes(config.settings(), length);
-        if (encoded.capacity() < maxEncodedBytes) {
-            encoded.wrap(memory.ensureCapacity(encoded.byteArray(), Math.max(MIN_SCRATCH_BYTES, maxEncodedBytes)));
+        if (encodeBuffer.capacity() < maxEncodedBytes) {
+            encodeBuffer.wrap(memoryAccount.ensureCapacity(
+                    encodeBuffer.byteArray(), Math.max(MIN_SCRATCH_BYTES, maxEncodedBytes)));
         }
-        final SendStatus status = underlying.send(encoded, 0, transform.encode(buffer, offset, length, encoded));
+        final SendStatus status =
+                underlying.send(encodeBuffer, 0, transform.encode(buffer, offset, length, encodeBuffer));
         if (status == SendStatus.ACCEPTED) {
             transform.onAccepted();
         }
@@ -132,30 +135,30 @@ final class TransformConnection extends LayeredConnection {
 
     @Override
     public SendStatus flush() {
-        return isOpened ? below().flush() : notOpenStatus();
+        return isOpened ? underlying().flush() : notOpenStatus();
     }
 
     @Override
     public SendStatus shutdownOutput() {
-        return isOpened ? below().shutdownOutput() : notOpenStatus();
+        return isOpened ? underlying().shutdownOutput() : notOpenStatus();
     }
 
     @Override
     public int poll(final int limit) {
         // Only one thread may poll, and the node's poll that completed the handshake may not have returned yet.
-        return isOpened && !isPollingHandshake ? below().poll(limit) : 0;
+        return isOpened && !isPollingHandshake ? underlying().poll(limit) : 0;
     }
 
     @Override
     public ConnectionState state() {
-        final ConnectionState state = below().state();
+        final ConnectionState state = underlying().state();
         return isOpened || state == ConnectionState.CLOSED ? state : ConnectionState.CONNECTING;
     }
 
     @Override
     public @Nullable CloseReason closeReason() {
-        final CloseReason reason = below().closeReason();
-        return reason == null ? null : translate(reason);
+        final CloseReason reason = underlying().closeReason();
+        return reason == null ? null : translateCloseReason(reason);
     }
 
     @Override
@@ -166,7 +169,7 @@ final class TransformConnection extends LayeredConnection {
     @Override
     public void onOpen(final Connection connection) {
         bind(connection);
-        memory.charge(STATE_BYTES);
+        memoryAccount.charge(ESTIMATED_STATE_BYTES);
         if (handshakeDriver == null) {
             handler().onOpen(this);
         } else {
@@ -188,8 +191,8 @@ final class TransformConnection extends LayeredConnection {
             }
             return deliver();
         }
-        final Phase currentPhase = phase.get();
-        if (currentPhase == Phase.REJECTED || currentPhase == Phase.TIMED_OUT) {
+        final LayerState currentState = layerState.get();
+        if (currentState == LayerState.REJECTED || currentState == LayerState.TIMED_OUT) {
             return Delivery.CONSUMED;
         }
         final DecodeResult result;
@@ -207,7 +210,7 @@ final class TransformConnection extends LayeredConnection {
             case HANDSHAKE -> {
                 return onHandshakeMessage(connection, buffer, offset, length);
             }
-            case DROPPED -> rejections.drop(connection, transform.rejectionReason());
+            case DROPPED -> rejectionReporter.reportDrop(connection, transform.rejectionReason());
             case REJECTED -> reject(connection, transform.rejectionReason());
         }
         return Delivery.CONSUMED;
@@ -217,7 +220,7 @@ final class TransformConnection extends LayeredConnection {
         final Delivery delivery = handler().onMessage(this, message, 0, message.capacity());
         isRetrying = delivery == Delivery.RETRY;
         if (!isRetrying && inPlaceOffset >= 0) {
-            message.wrap(0, 0); // the transport may return its buffer to the budget
+            message.wrap(0, 0); // drop the reference, because the transport may release its buffer
         }
         return delivery;
     }
@@ -240,7 +243,7 @@ final class TransformConnection extends LayeredConnection {
         }
         switch (action) {
             case OPEN, SEND_AND_OPEN -> open(connection);
-            case DROP -> rejections.drop(connection, transform.rejectionReason());
+            case DROP -> rejectionReporter.reportDrop(connection, transform.rejectionReason());
             case REJECT -> reject(connection, transform.rejectionReason());
             case SEND, IGNORE -> {}
         }
@@ -248,7 +251,7 @@ final class TransformConnection extends LayeredConnection {
     }
 
     private boolean open(final Connection connection) {
-        if (!phase.compareAndSet(Phase.HANDSHAKING, Phase.OPEN)) {
+        if (!layerState.compareAndSet(LayerState.HANDSHAKING, LayerState.OPEN)) {
             return false;
         }
         isOpened = true;
@@ -257,15 +260,17 @@ final class TransformConnection extends LayeredConnection {
     }
 
     /**
-     * Retransmits the handshake message if it is due, and closes the connection if the handshake has timed out.
+     * Retransmits the handshake message if the RTO has expired, and closes the connection if the handshake has timed
+     * out.
      *
-     * @param isPollingThread whether this is the thread that polls the node, which alone may send in caller-driven mode.
-     * @return true if the handshake is over and needs no further checks.
+     * @param isPollingThread whether the caller is the thread that polls the node. In caller-driven mode, no other
+     *     thread may send.
+     * @return true if the handshake has ended and needs no further checks.
      */
     boolean checkHandshake(final long nowNs, final boolean isPollingThread) {
-        final Connection underlying = below();
+        final Connection underlying = underlying();
         if (handshakeDriver == null
-                || phase.get() != Phase.HANDSHAKING
+                || layerState.get() != LayerState.HANDSHAKING
                 || underlying.state() == ConnectionState.CLOSED) {
             return true;
         }
@@ -275,21 +280,21 @@ final class TransformConnection extends LayeredConnection {
             }
             return false;
         }
-        if (phase.compareAndSet(Phase.HANDSHAKING, Phase.TIMED_OUT)) {
-            rejections.reject(
+        if (layerState.compareAndSet(LayerState.HANDSHAKING, LayerState.TIMED_OUT)) {
+            rejectionReporter.reject(
                     underlying, "the handshake did not complete within " + handshakeDriver.timeoutMs() + " ms");
         }
         return true;
     }
 
     /**
-     * Polls the underlying connection for handshake messages, which the application does not do before it is open.
-     * Called by the thread that polls the node.
+     * Polls the underlying connection for handshake messages, because the application does not poll a connection before
+     * it is open. Called by the thread that polls the node.
      *
      * @return the work count.
      */
     int pollHandshake() {
-        final Connection underlying = below();
+        final Connection underlying = underlying();
         if (underlying.threadingMode() == ThreadingMode.INTERNAL) {
             return 0;
         }
@@ -307,27 +312,29 @@ final class TransformConnection extends LayeredConnection {
         }
         try {
             if (isOpened || isClient) { // otherwise the handler has never seen this connection
-                handler().onClosed(this, translate(reason));
+                handler().onClosed(this, translateCloseReason(reason));
             }
         } finally {
             config.handshakeMonitor().remove(this);
-            memory.close();
+            memoryAccount.close();
             transform.close();
         }
     }
 
     /**
-     * Reports a close during the handshake. A client that sent nothing may be unrelated to the layer, and is ignored.
+     * Reports that the peer closed the connection during the handshake. A server ignores a client that sent no
+     * handshake message, because that client may not use this layer at all.
      */
     private void onHandshakeAborted(final Connection connection) {
-        if (isClient || (hasReceivedHandshake && phase.compareAndSet(Phase.HANDSHAKING, Phase.REJECTED))) {
-            rejections.reportAbortedHandshake(connection);
+        if (isClient
+                || (hasReceivedHandshake && layerState.compareAndSet(LayerState.HANDSHAKING, LayerState.REJECTED))) {
+            rejectionReporter.reportAbortedHandshake(connection);
         }
     }
 
     private void reject(final Connection connection, final @Nullable String reason) {
-        if (phase.getAndSet(Phase.REJECTED) != Phase.REJECTED) {
-            rejections.reject(connection, reason);
+        if (layerState.getAndSet(LayerState.REJECTED) != LayerState.REJECTED) {
+            rejectionReporter.reject(connection, reason);
         }
     }
 
@@ -339,15 +346,15 @@ final class TransformConnection extends LayeredConnection {
         return relativeOffset >= 0 && relativeOffset + message.capacity() <= length ? (int) relativeOffset : -1;
     }
 
-    private CloseReason translate(final CloseReason reason) {
-        final Phase finalPhase = phase.get();
-        if (reason != CloseReason.LOCAL || finalPhase == Phase.OPEN || finalPhase == Phase.HANDSHAKING) {
+    private CloseReason translateCloseReason(final CloseReason reason) {
+        final LayerState finalState = layerState.get();
+        if (reason != CloseReason.LOCAL || finalState == LayerState.OPEN || finalState == LayerState.HANDSHAKING) {
             return reason;
         }
-        return finalPhase == Phase.TIMED_OUT && isClient ? CloseReason.UNREACHABLE : CloseReason.PROTOCOL_ERROR;
+        return finalState == LayerState.TIMED_OUT && isClient ? CloseReason.UNREACHABLE : CloseReason.PROTOCOL_ERROR;
     }
 
     private SendStatus notOpenStatus() {
-        return below().state() == ConnectionState.CLOSED ? SendStatus.CLOSED : SendStatus.NOT_CONNECTED;
+        return underlying().state() == ConnectionState.CLOSED ? SendStatus.CLOSED : SendStatus.NOT_CONNECTED;
     }
 }

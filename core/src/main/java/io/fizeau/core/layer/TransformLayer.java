@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * A layer that encodes each message on sending and decodes it on receipt, for example to add a checksum, encryption or
- * compression. An implementation supplies a {@link Transform}, its max overhead per message, and the guarantees that it
+ * compression. An implementation supplies a {@link Transform}, its maximum overhead per message, and the guarantees that it
  * adds. This interface wraps the nodes, listeners, connections and handlers, propagates all return codes, and does not
  * allocate in steady state.
  *
@@ -23,7 +23,7 @@ import java.util.Set;
  * public final class ChecksumLayer implements TransformLayer {
  *     public String name() { return "checksum"; }
  *     public String description() { return "appends a 4-byte checksum to each message"; }
- *     public TransformSource source(Settings settings, Guarantees below) { return isClient -> new Checksum(); }
+ *     public TransformSource source(Settings settings, Guarantees guarantees) { return isClient -> new Checksum(); }
  *     public int maxOverheadBytes(Settings settings, int messageBytes) { return 4; }
  * }
  * }</pre>
@@ -35,13 +35,13 @@ public interface TransformLayer extends Layer {
      * Creates the transform factory of a node and loads the state that its transforms share. Called once per node.
      *
      * @param settings values for {@link #options()}.
-     * @param below the guarantees of the underlying stack.
+     * @param underlyingGuarantees the guarantees of the underlying stack.
      * @throws TransportException if a required resource is unavailable.
      */
-    TransformSource source(Settings settings, Guarantees below);
+    TransformSource source(Settings settings, Guarantees underlyingGuarantees);
 
     /**
-     * Returns the max number of bytes that encoding adds to a message of the given length. The result must not be
+     * Returns the maximum number of bytes that encoding adds to a message of the given length. The result must not be
      * negative and must not decrease as the length grows.
      *
      * @param settings values for {@link #options()}.
@@ -49,7 +49,7 @@ public interface TransformLayer extends Layer {
     int maxOverheadBytes(Settings settings, int messageBytes);
 
     /**
-     * Returns the guarantees that this layer adds to those of the underlying stack. The default is none.
+     * Returns the guarantees that this layer adds to the guarantees of the underlying stack. The default is none.
      *
      * @param settings values for {@link #options()}.
      */
@@ -60,57 +60,63 @@ public interface TransformLayer extends Layer {
     /**
      * {@inheritDoc}
      *
-     * @throws TransportException if the underlying transport does not preserve message boundaries, or its max message
+     * @throws TransportException if the underlying transport does not preserve message boundaries, or its maximum message
      *     length is too small for this layer.
      */
     @Override
-    default Guarantees guarantees(final Settings settings, final Guarantees below) {
-        if (!below.has(Guarantee.KEEPS_BOUNDARIES)) {
+    default Guarantees guarantees(final Settings settings, final Guarantees underlyingGuarantees) {
+        if (!underlyingGuarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             throw TransportException.badRequest(
                     "layer " + name() + " requires a transport that preserves message boundaries");
         }
-        final int maxMessageBytes = TransformNodeConfig.maxMessageBytes(this, settings, below.maxMessageBytes());
-        return below.with(addedGuarantees(settings).toArray(new Guarantee[0])).withMaxMessageBytes(maxMessageBytes);
+        final int maxMessageBytes =
+                TransformNodeConfig.maxMessageBytes(this, settings, underlyingGuarantees.maxMessageBytes());
+        return underlyingGuarantees
+                .with(addedGuarantees(settings).toArray(new Guarantee[0]))
+                .withMaxMessageBytes(maxMessageBytes);
     }
 
     @Override
     default Node wrap(
-            final Settings settings, final Guarantees guarantees, final Node below, final NodeContext context) {
-        return new TransformNode(below, TransformNodeConfig.of(this, settings, guarantees, context));
+            final Settings settings,
+            final Guarantees underlyingGuarantees,
+            final Node underlyingNode,
+            final NodeContext context) {
+        return new TransformNode(underlyingNode, TransformNodeConfig.of(this, settings, underlyingGuarantees, context));
     }
 
     /** A node that wraps each connection of the underlying node in a {@link TransformConnection}. */
     final class TransformNode implements Node {
-        private final Node below;
+        private final Node underlyingNode;
         private final TransformNodeConfig config;
 
-        TransformNode(final Node below, final TransformNodeConfig config) {
-            this.below = below;
+        TransformNode(final Node underlyingNode, final TransformNodeConfig config) {
+            this.underlyingNode = underlyingNode;
             this.config = config;
         }
 
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
             final RejectionCounters counters = new RejectionCounters();
-            return counters.decorate(below.listen(
+            return counters.decorate(underlyingNode.listen(
                     address, new LayeredAcceptHandler(() -> new TransformConnection(config, handler, counters))));
         }
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
             final TransformConnection connection = new TransformConnection(config, handler, null);
-            connection.bind(below.connect(address, connection));
+            connection.bind(underlyingNode.connect(address, connection));
             return connection;
         }
 
         @Override
         public int poll(final int limit) {
-            return config.handshakeMonitor().poll() + below.poll(limit);
+            return config.handshakeMonitor().poll() + underlyingNode.poll(limit);
         }
 
         @Override
         public void close() {
-            below.close();
+            underlyingNode.close();
             config.handshakeMonitor().close();
         }
     }

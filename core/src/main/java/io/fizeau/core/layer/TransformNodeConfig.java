@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param layer the layer.
  * @param settings the layer's settings.
  * @param source the transform factory.
- * @param below the guarantees of the underlying stack.
+ * @param underlyingGuarantees the guarantees of the underlying stack.
  * @param context the error handler and thread factory.
  * @param handshakeMonitor the monitor of pending handshakes.
  */
@@ -29,53 +29,58 @@ record TransformNodeConfig(
         TransformLayer layer,
         Settings settings,
         TransformSource source,
-        Guarantees below,
+        Guarantees underlyingGuarantees,
         NodeContext context,
         HandshakeMonitor handshakeMonitor) {
     static TransformNodeConfig of(
-            final TransformLayer layer, final Settings settings, final Guarantees below, final NodeContext context) {
+            final TransformLayer layer,
+            final Settings settings,
+            final Guarantees underlyingGuarantees,
+            final NodeContext context) {
         return new TransformNodeConfig(
                 layer,
                 settings,
-                layer.source(settings, below),
-                below,
+                layer.source(settings, underlyingGuarantees),
+                underlyingGuarantees,
                 context,
                 new HandshakeMonitor(
-                        context, below.has(Guarantee.POLLED_PER_CONNECTION), below.has(Guarantee.BLOCKING_DELIVERY)));
+                        context,
+                        underlyingGuarantees.has(Guarantee.POLLED_PER_CONNECTION),
+                        underlyingGuarantees.has(Guarantee.BLOCKING_DELIVERY)));
     }
 
     boolean isReliable() {
-        return below.has(Guarantee.RELIABLE);
+        return underlyingGuarantees.has(Guarantee.RELIABLE);
     }
 
     /** Returns whether one thread may send while another delivers. */
     boolean supportsConcurrentSend() {
-        return below.has(Guarantee.CONCURRENT_SEND);
+        return underlyingGuarantees.has(Guarantee.CONCURRENT_SEND);
     }
 
     /**
-     * Returns the max message length whose encoded form always fits the underlying transport.
+     * Returns the maximum message length whose encoded form always fits the underlying transport.
      *
-     * @param maxBytesBelow the max message length of the underlying transport.
+     * @param underlyingMaxBytes the maximum message length of the underlying transport.
      * @throws TransportException if not even a 1-byte message fits.
      */
-    static int maxMessageBytes(final TransformLayer layer, final Settings settings, final int maxBytesBelow) {
-        int fits = 0;
-        long tooLong = maxBytesBelow + 1L;
-        while (tooLong - fits > 1) {
-            final int middle = (int) ((fits + tooLong) >>> 1);
-            if ((long) middle + layer.maxOverheadBytes(settings, middle) <= maxBytesBelow) {
-                fits = middle;
+    static int maxMessageBytes(final TransformLayer layer, final Settings settings, final int underlyingMaxBytes) {
+        int maxFittingLength = 0;
+        long minOversizedLength = underlyingMaxBytes + 1L;
+        while (minOversizedLength - maxFittingLength > 1) {
+            final int candidateLength = (int) ((maxFittingLength + minOversizedLength) >>> 1);
+            if ((long) candidateLength + layer.maxOverheadBytes(settings, candidateLength) <= underlyingMaxBytes) {
+                maxFittingLength = candidateLength;
             } else {
-                tooLong = middle;
+                minOversizedLength = candidateLength;
             }
         }
-        if (fits == 0) {
+        if (maxFittingLength == 0) {
             throw TransportException.badRequest("layer " + layer.name()
                     + " does not fit: a 1-byte message may grow by " + layer.maxOverheadBytes(settings, 1)
-                    + " bytes, but the max message length of the underlying transport is " + maxBytesBelow);
+                    + " bytes, but the max message length of the underlying transport is " + underlyingMaxBytes);
         }
-        return fits;
+        return maxFittingLength;
     }
 
     /**
@@ -86,16 +91,16 @@ record TransformNodeConfig(
      * while no handshake is pending.
      */
     static final class HandshakeMonitor {
-        private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+        private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-        private final Queue<TransformConnection> pending = new ConcurrentLinkedQueue<>();
+        private final Queue<TransformConnection> pendingConnections = new ConcurrentLinkedQueue<>();
         private final NodeContext context;
         private final boolean isPolledPerConnection;
         private final boolean isBlocking;
         private volatile boolean isClosed; // written by close
         private volatile @Nullable Thread thread; // written under this monitor
         private long lastCheckNs; // polling thread only, as is the next field
-        private Iterator<TransformConnection> roundRobin = Collections.emptyIterator();
+        private Iterator<TransformConnection> roundRobinIterator = Collections.emptyIterator();
 
         HandshakeMonitor(final NodeContext context, final boolean isPolledPerConnection, final boolean isBlocking) {
             this.context = context;
@@ -105,26 +110,29 @@ record TransformNodeConfig(
 
         /** Monitors a connection until its handshake is over. Thread-safe. */
         void add(final TransformConnection connection) {
-            pending.add(connection);
+            pendingConnections.add(connection);
             if (isBlocking || connection.threadingMode() == ThreadingMode.INTERNAL) {
-                LockSupport.unpark(startedThread());
+                LockSupport.unpark(getOrStartThread());
             }
         }
 
-        /** Removes a closed connection immediately, because the budget no longer counts its buffers. Thread-safe. */
+        /**
+         * Removes a closed connection immediately, so that its buffers can be garbage collected. The memory budget no
+         * longer counts them. Thread-safe.
+         */
         void remove(final TransformConnection connection) {
-            pending.remove(connection);
+            pendingConnections.remove(connection);
         }
 
         /** Services the pending handshakes and returns the work count. Called by the thread that polls the node. */
         int poll() {
-            if (isClosed || pending.isEmpty()) {
+            if (isClosed || pendingConnections.isEmpty()) {
                 return 0;
             }
             final long nowNs = System.nanoTime();
-            if (nowNs - lastCheckNs >= INTERVAL_NS) {
+            if (nowNs - lastCheckNs >= CHECK_INTERVAL_NS) {
                 lastCheckNs = nowNs;
-                check(nowNs, true);
+                checkHandshakes(nowNs, true);
             }
             return isPolledPerConnection ? pollHandshakes() : 0;
         }
@@ -135,12 +143,12 @@ record TransformNodeConfig(
          */
         private int pollHandshakes() {
             int workCount = 0;
-            if (!roundRobin.hasNext()) {
-                roundRobin = pending.iterator();
+            if (!roundRobinIterator.hasNext()) {
+                roundRobinIterator = pendingConnections.iterator();
             }
             boolean hasBlocked = false;
-            while (!hasBlocked && roundRobin.hasNext()) {
-                final TransformConnection connection = roundRobin.next();
+            while (!hasBlocked && roundRobinIterator.hasNext()) {
+                final TransformConnection connection = roundRobinIterator.next();
                 workCount += connection.pollHandshake();
                 hasBlocked = isBlocking && connection.threadingMode() == ThreadingMode.CALLER;
             }
@@ -171,8 +179,8 @@ record TransformNodeConfig(
             }
         }
 
-        private void check(final long nowNs, final boolean isPollingThread) {
-            pending.removeIf(connection -> checkHandshake(connection, nowNs, isPollingThread));
+        private void checkHandshakes(final long nowNs, final boolean isPollingThread) {
+            pendingConnections.removeIf(connection -> checkHandshake(connection, nowNs, isPollingThread));
         }
 
         private boolean checkHandshake(
@@ -185,28 +193,28 @@ record TransformNodeConfig(
             }
         }
 
-        private @Nullable Thread startedThread() {
-            final Thread running = thread;
-            return running != null ? running : start();
+        private @Nullable Thread getOrStartThread() {
+            final Thread runningThread = thread;
+            return runningThread != null ? runningThread : start();
         }
 
         private synchronized @Nullable Thread start() {
             if (thread == null && !isClosed) {
-                final Thread created =
+                final Thread newThread =
                         context.threads(ThreadRole.worker("handshake")).newThread(this::run);
-                created.start();
-                thread = created;
+                newThread.start();
+                thread = newThread;
             }
             return thread;
         }
 
         private void run() {
             while (!isClosed) {
-                if (pending.isEmpty()) {
+                if (pendingConnections.isEmpty()) {
                     LockSupport.park(this);
                 } else {
-                    check(System.nanoTime(), false);
-                    LockSupport.parkNanos(this, INTERVAL_NS);
+                    checkHandshakes(System.nanoTime(), false);
+                    LockSupport.parkNanos(this, CHECK_INTERVAL_NS);
                 }
             }
         }

@@ -13,7 +13,7 @@ public interface TransformSource {
      */
     Transform newTransform(boolean isClient);
 
-    /** Returns the max length of an {@link LayerHandshake} message, or 0 (the default) if there is no handshake. */
+    /** Returns the maximum length of a {@link LayerHandshake} message, or 0 (the default) if there is no handshake. */
     default int maxHandshakeBytes() {
         return 0;
     }

@@ -6,14 +6,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link MemoryBudget} reservation of one resizable connection buffer. An idle buffer can be cached as the lease's
- * spare. The spare is reused without allocation, unless it has been evicted to make room for another connection.
+ * The {@link MemoryBudget} reservation of one resizable connection buffer. An idle buffer can be cached in the lease,
+ * and is then called the spare buffer. The spare buffer is reused without allocation, unless it has been evicted to
+ * make room for another connection.
  *
- * <p>Only the buffer's owner thread calls {@link #acquire}, {@link #release} and {@link #cacheSpare}. Any thread may call
- * {@link #close()}.
+ * <p>Only the buffer's owner thread calls {@link #acquire}, {@link #release} and {@link #cacheSpare}. Any thread may
+ * call {@link #close()}.
  */
 public final class BufferLease {
-    /** Buffers up to this size are not counted, because every connection has a few. */
+    /** Buffers up to this size are not counted in the memory budget, because every connection has a few of them. */
     public static final int UNCOUNTED_BYTES = 4 << 10;
 
     /** An idle buffer up to this size is retained for the next message, unless memory is scarce. */
@@ -24,7 +25,7 @@ public final class BufferLease {
     private final MemoryBudget budget;
     private final boolean isDirect;
     private final AtomicLong countedBytes = new AtomicLong(); // bytes in use, or CLOSED
-    private final AtomicReference<@Nullable ByteBuffer> spare = new AtomicReference<>();
+    private final AtomicReference<@Nullable ByteBuffer> spareBuffer = new AtomicReference<>();
     private boolean isRegistered; // owner thread only: whether the budget tracks this lease
 
     /**
@@ -46,13 +47,13 @@ public final class BufferLease {
         if (capacityBytes <= UNCOUNTED_BYTES) {
             return allocate(isDirect, capacityBytes);
         }
-        final ByteBuffer cached = spare.getAndSet(null);
-        if (cached != null) {
-            if (cached.capacity() >= capacityBytes) {
-                markInUse(cached.capacity());
-                return cached.clear();
+        final ByteBuffer cachedBuffer = spareBuffer.getAndSet(null);
+        if (cachedBuffer != null) {
+            if (cachedBuffer.capacity() >= capacityBytes) {
+                markInUse(cachedBuffer.capacity());
+                return cachedBuffer.clear();
             }
-            budget.release(costBytes(cached.capacity()));
+            budget.release(costBytes(cachedBuffer.capacity()));
         }
         if (!isRegistered) {
             isRegistered = true;
@@ -63,7 +64,7 @@ public final class BufferLease {
             if (countedBytes.get() == CLOSED) {
                 budget.unregister(this);
             }
-            throw budget.exceeded(bytes);
+            throw budget.newExceededException(bytes);
         }
         markInUse(capacityBytes);
         try {
@@ -79,20 +80,26 @@ public final class BufferLease {
         releaseCapacity(buffer.capacity());
     }
 
-    /** Returns whether an idle buffer of this size should become the spare, because it is large or memory is scarce. */
+    /**
+     * Returns whether an idle buffer of this size should be passed to {@link #cacheSpare}, because the buffer is large
+     * or memory is scarce.
+     */
     public boolean shouldReleaseWhenIdle(final int capacityBytes) {
         return capacityBytes > UNCOUNTED_BYTES && (capacityBytes > MAX_RETAINED_BYTES || budget.isScarce());
     }
 
-    /** Caches a buffer from this lease as the spare. The caller must not use it unless it is acquired again. */
+    /**
+     * Caches a buffer from this lease as the spare buffer. The caller must not use the buffer until it is acquired
+     * again.
+     */
     public void cacheSpare(final ByteBuffer buffer) {
         final long bytes = costBytes(buffer.capacity());
-        if (!tryAddCounted(-bytes)) {
-            return; // close has already released it
+        if (!tryAddCountedBytes(-bytes)) {
+            return; // close() has already released the buffer's reservation
         }
-        final ByteBuffer previous = spare.getAndSet(buffer);
-        if (previous != null) {
-            budget.release(costBytes(previous.capacity()));
+        final ByteBuffer previousSpare = spareBuffer.getAndSet(buffer);
+        if (previousSpare != null) {
+            budget.release(costBytes(previousSpare.capacity()));
         }
         if (countedBytes.get() == CLOSED) {
             evictSpare();
@@ -109,33 +116,33 @@ public final class BufferLease {
         budget.unregister(this);
     }
 
-    /** Evicts the spare to make room for other connections. Thread-safe. */
+    /** Evicts the spare buffer to make room for other connections. Thread-safe. */
     void evictSpare() {
-        final ByteBuffer evicted = spare.getAndSet(null);
-        if (evicted != null) {
-            budget.release(costBytes(evicted.capacity()));
+        final ByteBuffer evictedBuffer = spareBuffer.getAndSet(null);
+        if (evictedBuffer != null) {
+            budget.release(costBytes(evictedBuffer.capacity()));
         }
     }
 
     /** Counts already reserved memory as in use. */
     private void markInUse(final int capacityBytes) {
         final long bytes = costBytes(capacityBytes);
-        if (!tryAddCounted(bytes)) {
+        if (!tryAddCountedBytes(bytes)) {
             budget.release(bytes);
-            budget.unregister(this); // it may have been registered after close
-            throw budget.exceeded(bytes);
+            budget.unregister(this); // the lease may have been registered after close()
+            throw budget.newExceededException(bytes);
         }
     }
 
     private void releaseCapacity(final int capacityBytes) {
         final long bytes = costBytes(capacityBytes);
-        if (bytes > 0 && tryAddCounted(-bytes)) {
+        if (bytes > 0 && tryAddCountedBytes(-bytes)) {
             budget.release(bytes);
         }
     }
 
     /** Adds to the bytes in use, or returns false if the lease is closed. */
-    private boolean tryAddCounted(final long bytes) {
+    private boolean tryAddCountedBytes(final long bytes) {
         long current;
         do {
             current = countedBytes.get();
@@ -153,7 +160,7 @@ public final class BufferLease {
         return isDirect ? capacityBytes : MemoryBudget.arrayBytes(capacityBytes);
     }
 
-    /** Allocates a buffer that no budget counts. */
+    /** Allocates a buffer that is not counted in any memory budget. */
     public static ByteBuffer allocate(final boolean isDirect, final int capacityBytes) {
         // An empty direct buffer would still cost native memory and a cleaner.
         return isDirect && capacityBytes > 0

@@ -6,19 +6,20 @@ import org.agrona.BitUtil;
  * The memory that a connection holds until it closes, counted in the {@link MemoryBudget}. Off-heap memory includes
  * direct buffers and the allocations of native libraries.
  *
- * <p>A small account may use the budget's headroom, so peers with large messages cannot lock out the others. New
- * connections get only half of the headroom, so a connection flood leaves memory for established connections.
+ * <p>An account that holds little memory may exceed the budget's limit by a fixed headroom, so peers with large
+ * messages cannot starve the other peers. New connections may use only half of the headroom, so a connection flood
+ * leaves memory for established connections.
  *
- * <p>Thread-safe; never waits for memory. A closed account counts nothing and rejects nothing, because another thread
- * may still be processing the last message.
+ * <p>This class is thread-safe and never waits for memory. A closed account ignores reservations instead of rejecting
+ * them, because another thread may still be processing the last message.
  */
 public final class MemoryAccount implements AutoCloseable {
-    private static final int SMALL_HEAP_BYTES = 128 << 10;
-    private static final int SMALL_OFF_HEAP_BYTES = 512 << 10;
+    private static final int SMALL_ACCOUNT_HEAP_BYTES = 128 << 10;
+    private static final int SMALL_ACCOUNT_OFF_HEAP_BYTES = 512 << 10;
 
-    private final MemoryBudget heap;
-    private final MemoryBudget offHeap;
-    private long heldHeapBytes; // guarded by this, as are the next two
+    private final MemoryBudget heapBudget;
+    private final MemoryBudget offHeapBudget;
+    private long heldHeapBytes; // guarded by this, as are the next two fields
     private long heldOffHeapBytes;
     private boolean isClosed;
 
@@ -27,27 +28,27 @@ public final class MemoryAccount implements AutoCloseable {
         this(MemoryBudget.ofProcess(false), MemoryBudget.ofProcess(true));
     }
 
-    MemoryAccount(final MemoryBudget heap, final MemoryBudget offHeap) {
-        this.heap = heap;
-        this.offHeap = offHeap;
+    MemoryAccount(final MemoryBudget heapBudget, final MemoryBudget offHeapBudget) {
+        this.heapBudget = heapBudget;
+        this.offHeapBudget = offHeapBudget;
     }
 
     /**
-     * Reserves the fixed state of a new connection. A transport calls this when it accepts a peer.
+     * Reserves memory for the fixed state of a new connection. A transport calls this method when it accepts a peer.
      *
      * @throws MemoryBudgetExceededException if the peer must be rejected; the call then reserves nothing.
      */
     public synchronized void admit(final long heapBytes, final long offHeapBytes) {
-        reserveBoth(heapBytes, heap.headroomBytes() / 2, offHeapBytes, offHeap.headroomBytes() / 2);
+        reserveBoth(heapBytes, heapBudget.headroomBytes() / 2, offHeapBytes, offHeapBudget.headroomBytes() / 2);
     }
 
     /**
-     * Counts the small, fixed state that a layer adds to an admitted connection. Never fails: if the budget is
-     * overdrawn, the transport rejects the next peer.
+     * Counts the small, fixed state that a layer adds to an admitted connection. This method never fails: if it exceeds
+     * the budget, the transport rejects the next peer.
      */
     public synchronized void charge(final int heapBytes) {
         if (!isClosed) {
-            heap.charge(heapBytes);
+            heapBudget.charge(heapBytes);
             heldHeapBytes += heapBytes;
         }
     }
@@ -60,9 +61,9 @@ public final class MemoryAccount implements AutoCloseable {
     public synchronized void reserve(final long heapBytes, final long offHeapBytes) {
         reserveBoth(
                 heapBytes,
-                heldHeapBytes + heapBytes <= SMALL_HEAP_BYTES ? heap.headroomBytes() : 0,
+                heldHeapBytes + heapBytes <= SMALL_ACCOUNT_HEAP_BYTES ? heapBudget.headroomBytes() : 0,
                 offHeapBytes,
-                heldOffHeapBytes + offHeapBytes <= SMALL_OFF_HEAP_BYTES ? offHeap.headroomBytes() : 0);
+                heldOffHeapBytes + offHeapBytes <= SMALL_ACCOUNT_OFF_HEAP_BYTES ? offHeapBudget.headroomBytes() : 0);
     }
 
     /**
@@ -78,10 +79,10 @@ public final class MemoryAccount implements AutoCloseable {
     }
 
     /**
-     * Allocates a longer array in place of one that the caller discards. The content is not copied.
+     * Allocates a longer array to replace an array that the caller discards. The content is not copied.
      *
-     * @param array an empty array, or one from this account.
-     * @param lengthBytes the exact new length, at least the old one.
+     * @param array an empty array, or an array that this account allocated.
+     * @param lengthBytes the exact length of the new array, at least the length of the old array.
      * @throws MemoryBudgetExceededException if the budget is exhausted; the old array stays counted.
      */
     public byte[] replace(final byte[] array, final int lengthBytes) {
@@ -97,12 +98,12 @@ public final class MemoryAccount implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        if (heapBytes > 0 && !heap.reserve(heapBytes, heapHeadroomBytes)) {
-            throw heap.exceeded(heapBytes);
+        if (heapBytes > 0 && !heapBudget.reserve(heapBytes, heapHeadroomBytes)) {
+            throw heapBudget.newExceededException(heapBytes);
         }
-        if (offHeapBytes > 0 && !offHeap.reserve(offHeapBytes, offHeapHeadroomBytes)) {
-            heap.release(heapBytes);
-            throw offHeap.exceeded(offHeapBytes);
+        if (offHeapBytes > 0 && !offHeapBudget.reserve(offHeapBytes, offHeapHeadroomBytes)) {
+            heapBudget.release(heapBytes);
+            throw offHeapBudget.newExceededException(offHeapBytes);
         }
         heldHeapBytes += heapBytes;
         heldOffHeapBytes += offHeapBytes;
@@ -113,8 +114,8 @@ public final class MemoryAccount implements AutoCloseable {
     public synchronized void close() {
         if (!isClosed) {
             isClosed = true;
-            heap.release(heldHeapBytes);
-            offHeap.release(heldOffHeapBytes);
+            heapBudget.release(heldHeapBytes);
+            offHeapBudget.release(heldOffHeapBytes);
         }
     }
 }

@@ -10,15 +10,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * A limit on the total message memory of all connections in a process. A reservation above the limit fails immediately,
  * which protects the rest of the process from running out of memory. Thread-safe.
  *
- * <p>A process has two budgets: half of the max heap and half of the max direct memory. Resizable buffers reserve
- * through a {@link BufferLease}. Memory that a connection holds until it closes is counted by a {@link MemoryAccount}.
+ * <p>A process has two budgets: half of the maximum heap size and half of the maximum direct memory size. Resizable
+ * buffers reserve memory through a {@link BufferLease}. Memory that a connection holds until it closes is counted by a
+ * {@link MemoryAccount}.
  */
 public final class MemoryBudget {
 
     private static final int JVM_LIMIT_DIVISOR = 2;
     private static final int HEADROOM_DIVISOR = 4;
 
-    /** From this size, an array can occupy twice its length, because G1 allocates whole regions for it. */
+    /** An array of at least this size can occupy twice its length, because G1 allocates whole regions for it. */
     private static final int HUMONGOUS_THRESHOLD_BYTES = 512 << 10;
 
     private final String name;
@@ -36,11 +37,13 @@ public final class MemoryBudget {
         private ProcessBudgets() {}
 
         private static long maxDirectMemoryBytes() {
-            final HotSpotDiagnosticMXBean flags = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            final long bytes = flags == null
+            final HotSpotDiagnosticMXBean diagnosticBean =
+                    ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            final long bytes = diagnosticBean == null
                     ? 0
-                    : Long.parseLong(flags.getVMOption("MaxDirectMemorySize").getValue());
-            return bytes > 0 ? bytes : Runtime.getRuntime().maxMemory(); // 0 means the max heap size
+                    : Long.parseLong(
+                            diagnosticBean.getVMOption("MaxDirectMemorySize").getValue());
+            return bytes > 0 ? bytes : Runtime.getRuntime().maxMemory(); // 0 means the maximum heap size
         }
     }
 
@@ -48,7 +51,7 @@ public final class MemoryBudget {
      * Creates an unused budget.
      *
      * @param name the memory area and the JVM flag that sizes it, for error messages.
-     * @param limitBytes the max total of all reservations.
+     * @param limitBytes the maximum total of all reservations.
      */
     public MemoryBudget(final String name, final long limitBytes) {
         this.name = name;
@@ -77,7 +80,7 @@ public final class MemoryBudget {
         return tryReserve(bytes, headroomBytes);
     }
 
-    /** Returns by how much small accounts may exceed the limit. */
+    /** Returns the number of bytes by which a {@link MemoryAccount} that holds little memory may exceed the limit. */
     long headroomBytes() {
         return limitBytes / HEADROOM_DIVISOR;
     }
@@ -117,7 +120,7 @@ public final class MemoryBudget {
         return usedBytes.get();
     }
 
-    MemoryBudgetExceededException exceeded(final long bytes) {
+    MemoryBudgetExceededException newExceededException(final long bytes) {
         return new MemoryBudgetExceededException(
                 "a request for " + bytes + " bytes exceeds what remains of the memory budget of "
                         + limitBytes + " bytes " + name

@@ -9,8 +9,8 @@ import org.agrona.MutableDirectBuffer;
  *
  * <pre>{@code
  *  offset  bytes  field
- *       0      4  run: the run within the fork
- *       4      4  phase: the iteration or untimed pass within the run
+ *       0      4  run ID: identifies the load generator run within the fork
+ *       4      4  phase ID: identifies the iteration or untimed pass within that run
  *       8      8  sequence number, from 0 in each phase
  *      16      8  intended send time, in nanoseconds on the sender's clock
  *      24      4  message length in bytes, including this header
@@ -18,22 +18,23 @@ import org.agrona.MutableDirectBuffer;
  *      32      -  payload
  * }</pre>
  *
- * <p>The header consists of four little-endian words, whitened by {@link HeaderScrambler} with the sequence number as
- * the counter. {@link MessageContent} writes and verifies the payload and the checksum.
+ * <p>The header consists of four little-endian 64-bit words, whitened by {@link HeaderScrambler} with the sequence
+ * number as the counter. {@link MessageContent} writes and verifies the payload and the checksum.
  *
- * <p>Stateless and thread-safe. Each method takes a buffer and the offset of the message. There are no bounds checks
- * beyond Agrona's, so compare the length of a received message with {@link #HEADER_BYTES} before reading it.
+ * <p>Stateless and thread-safe. Each method takes a buffer and the offset of the message. The only bounds checks are
+ * those of Agrona's buffers, so compare the length of a received message with {@link #HEADER_BYTES} before reading its
+ * header.
  */
 public final class BenchmarkFrame {
-    /** The header length, which is also the min length of a benchmark message. */
+    /** The header length, which is also the minimum length of a benchmark message. */
     public static final int HEADER_BYTES = 32;
 
     static final int CHECKSUM_OFFSET = 28;
 
-    private static final int RUN_OFFSET = 0;
+    private static final int RUN_ID_OFFSET = 0;
 
     private static final int SEQUENCE_OFFSET = 8;
-    private static final int INTENDED_OFFSET = 16;
+    private static final int INTENDED_SEND_TIME_OFFSET = 16;
     private static final int LENGTH_OFFSET = 24;
 
     private BenchmarkFrame() {}
@@ -47,15 +48,15 @@ public final class BenchmarkFrame {
     public static void writeHeader(
             final MutableDirectBuffer buffer,
             final int offset,
-            final int run,
-            final int phase,
+            final int runId,
+            final int phaseId,
             final long sequence,
             final long intendedNs,
             final int messageBytes) {
         final long key = HeaderScrambler.key(sequence);
-        putWord(buffer, offset, RUN_OFFSET, key, pack(run, phase));
+        putWord(buffer, offset, RUN_ID_OFFSET, key, pack(runId, phaseId));
         buffer.putLong(offset + SEQUENCE_OFFSET, key, ByteOrder.LITTLE_ENDIAN);
-        putWord(buffer, offset, INTENDED_OFFSET, key, intendedNs);
+        putWord(buffer, offset, INTENDED_SEND_TIME_OFFSET, key, intendedNs);
         putWord(buffer, offset, LENGTH_OFFSET, key, pack(messageBytes, 0));
     }
 
@@ -63,18 +64,20 @@ public final class BenchmarkFrame {
         putWord(buffer, offset, LENGTH_OFFSET, key(buffer, offset), pack(messageBytes(buffer, offset), checksum));
     }
 
-    /** Returns the run in the low half and the phase in the high half, so that one comparison checks both. */
+    /**
+     * Returns the run ID in the low 32 bits and the phase ID in the high 32 bits, so that one comparison checks both.
+     */
     public static long runAndPhase(final DirectBuffer buffer, final int offset) {
-        return word(buffer, offset, RUN_OFFSET);
+        return getWord(buffer, offset, RUN_ID_OFFSET);
     }
 
     /** Returns the run ID. */
-    public static int run(final DirectBuffer buffer, final int offset) {
+    public static int runId(final DirectBuffer buffer, final int offset) {
         return (int) runAndPhase(buffer, offset);
     }
 
     /** Returns the phase ID. */
-    public static int phase(final DirectBuffer buffer, final int offset) {
+    public static int phaseId(final DirectBuffer buffer, final int offset) {
         return (int) (runAndPhase(buffer, offset) >>> Integer.SIZE);
     }
 
@@ -85,17 +88,17 @@ public final class BenchmarkFrame {
 
     /** Returns the intended send time on the sender's clock. */
     public static long intendedNs(final DirectBuffer buffer, final int offset) {
-        return word(buffer, offset, INTENDED_OFFSET);
+        return getWord(buffer, offset, INTENDED_SEND_TIME_OFFSET);
     }
 
     /** Returns the message length that the sender wrote, including the header. */
     public static int messageBytes(final DirectBuffer buffer, final int offset) {
-        return (int) word(buffer, offset, LENGTH_OFFSET);
+        return (int) getWord(buffer, offset, LENGTH_OFFSET);
     }
 
     /** Returns the checksum, or 0 if none was computed. */
     public static int checksum(final DirectBuffer buffer, final int offset) {
-        return (int) (word(buffer, offset, LENGTH_OFFSET) >>> Integer.SIZE);
+        return (int) (getWord(buffer, offset, LENGTH_OFFSET) >>> Integer.SIZE);
     }
 
     private static long pack(final int low, final int high) {
@@ -106,7 +109,7 @@ public final class BenchmarkFrame {
         return buffer.getLong(offset + SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static long word(final DirectBuffer buffer, final int offset, final int wordOffset) {
+    private static long getWord(final DirectBuffer buffer, final int offset, final int wordOffset) {
         return buffer.getLong(offset + wordOffset, ByteOrder.LITTLE_ENDIAN)
                 ^ HeaderScrambler.mask(key(buffer, offset), wordOffset);
     }

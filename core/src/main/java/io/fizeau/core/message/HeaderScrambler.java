@@ -10,7 +10,7 @@ public final class HeaderScrambler {
     /** The inverse of {@link #MULTIPLIER} modulo 2^64. */
     private static final long INVERSE = 0xf1de83e19937733dL;
 
-    /** Prevents a key of 0, which would mask nothing, for the first message. */
+    /** An offset that gives the first message a non-zero key. A key of 0 would leave the header unmasked. */
     private static final long SEED = 0x243f6a8885a308d3L;
 
     private HeaderScrambler() {}

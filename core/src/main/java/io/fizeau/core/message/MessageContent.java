@@ -49,8 +49,8 @@ public final class MessageContent {
 
     private static long seed(final DirectBuffer buffer, final int offset) {
         return BenchmarkFrame.sequence(buffer, offset) * GOLDEN_GAMMA
-                + BenchmarkFrame.run(buffer, offset) * 31L
-                + BenchmarkFrame.phase(buffer, offset);
+                + BenchmarkFrame.runId(buffer, offset) * 31L
+                + BenchmarkFrame.phaseId(buffer, offset);
     }
 
     private static byte expectedByte(final long seed, final int index) {
@@ -59,13 +59,13 @@ public final class MessageContent {
 
     private int checksum(final DirectBuffer buffer, final int offset, final int messageBytes) {
         crc.reset();
-        update(buffer, offset, BenchmarkFrame.CHECKSUM_OFFSET);
-        final int afterChecksum = BenchmarkFrame.CHECKSUM_OFFSET + Integer.BYTES;
-        update(buffer, offset + afterChecksum, messageBytes - afterChecksum);
+        updateCrc(buffer, offset, BenchmarkFrame.CHECKSUM_OFFSET);
+        final int checksumEndOffset = BenchmarkFrame.CHECKSUM_OFFSET + Integer.BYTES;
+        updateCrc(buffer, offset + checksumEndOffset, messageBytes - checksumEndOffset);
         return (int) crc.getValue();
     }
 
-    private void update(final DirectBuffer buffer, final int offset, final int length) {
+    private void updateCrc(final DirectBuffer buffer, final int offset, final int length) {
         for (int position = 0; position < length; ) {
             final int chunkBytes = Math.min(scratch.length, length - position);
             buffer.getBytes(offset + position, scratch, 0, chunkBytes);

@@ -1,7 +1,7 @@
 package io.fizeau.core.registry;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
@@ -70,21 +70,22 @@ public final class ConfiguredTransport {
     /** Returns a spec that states the effective value, in this process, of every option of the transport and its layers. */
     public TransportSpec effectiveSpec() {
         final List<EffectiveSettings> stack = effectiveStack();
-        final List<SpecPart> parts = new ArrayList<>();
+        final List<SpecPart> layerParts = new ArrayList<>();
         for (int i = 0; i < layers.size(); i++) {
-            parts.add(new SpecPart(
-                    spec.layers().get(i).name(), stack.get(i + 1).options().texts()));
+            layerParts.add(new SpecPart(
+                    spec.layers().get(i).name(), stack.get(i + 1).options().formattedValues()));
         }
         return new TransportSpec(
-                new SpecPart(spec.transport().name(), stack.get(0).options().texts()), parts);
+                new SpecPart(spec.transport().name(), stack.get(0).options().formattedValues()), layerParts);
     }
 
     private List<EffectiveSettings> effectiveStack() {
         final List<EffectiveSettings> stack = new ArrayList<>(List.of(transport.effectiveSettings(settings)));
-        Guarantees below = transport.guarantees(settings);
+        Guarantees underlyingGuarantees = transport.guarantees(settings);
         for (final ConfiguredLayer layer : layers) {
-            stack.add(layer.layer().effectiveSettings(layer.settings(), below, stack.get(stack.size() - 1)));
-            below = layer.layer().guarantees(layer.settings(), below);
+            stack.add(layer.layer()
+                    .effectiveSettings(layer.settings(), underlyingGuarantees, stack.get(stack.size() - 1)));
+            underlyingGuarantees = layer.layer().guarantees(layer.settings(), underlyingGuarantees);
         }
         return stack;
     }
@@ -125,19 +126,21 @@ public final class ConfiguredTransport {
                 new NodeContext(callerContext.name(), callerContext.threads(), callerContext.errors(), spec.text());
         final Availability availability = availability();
         if (!availability.isAvailable()) {
-            throw new TransportException(NextStep.FAIL_RUN, spec.text() + " cannot run here: " + availability.reason());
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, spec.text() + " cannot run here: " + availability.reason());
         }
         Node node = PluginLoader.open(transport, context, pluginContext -> transport.open(settings, pluginContext));
         Guarantees stackGuarantees = transport.guarantees(settings);
         try {
             for (final ConfiguredLayer layer : layers) {
-                final Guarantees below = stackGuarantees;
-                stackGuarantees = layer.layer().guarantees(layer.settings(), below);
-                final Node inner = node;
+                final Guarantees underlyingGuarantees = stackGuarantees;
+                stackGuarantees = layer.layer().guarantees(layer.settings(), underlyingGuarantees);
+                final Node underlyingNode = node;
                 node = PluginLoader.open(
                         layer.layer(),
                         context,
-                        pluginContext -> layer.layer().wrap(layer.settings(), below, inner, pluginContext));
+                        pluginContext -> layer.layer()
+                                .wrap(layer.settings(), underlyingGuarantees, underlyingNode, pluginContext));
             }
         } catch (final RuntimeException | Error e) {
             node.close();

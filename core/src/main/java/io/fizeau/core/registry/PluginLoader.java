@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child-first class loader for one plug-in: a transport or layer with its libraries, whose versions may differ from
- * Fizeau's. The SPI packages {@code io.fizeau.core} and {@code org.agrona} always come from the parent, as do classes
- * that the plug-in lacks. Thread-safe.
+ * A child-first class loader for one plug-in. A plug-in is a transport or layer with its libraries, whose versions may
+ * differ from the versions that Fizeau uses. The SPI packages {@code io.fizeau.core} and {@code org.agrona} always come
+ * from the parent, as do classes that the plug-in lacks. Thread-safe.
  *
  * <p>The system property {@value #PROPERTY} lists the plug-ins of a process, and {@link #jvmArguments()} passes it to
  * child processes. Each plug-in is loaded once and is never unloaded.
@@ -44,7 +44,7 @@ public final class PluginLoader extends URLClassLoader {
 
     private static final String PLUGIN_SEPARATOR = File.pathSeparator + File.pathSeparator;
     private static final String SPI_PREFIX = "io.fizeau.core.";
-    private static final String SERVICES = "META-INF/services/";
+    private static final String SERVICES_PREFIX = "META-INF/services/";
     private static final Map<String, PluginLoader> LOADERS = new ConcurrentHashMap<>();
 
     static {
@@ -56,7 +56,7 @@ public final class PluginLoader extends URLClassLoader {
     private PluginLoader(final List<Path> classPath) {
         super(
                 "plugin",
-                classPath.stream().map(PluginLoader::url).toArray(URL[]::new),
+                classPath.stream().map(PluginLoader::toUrl).toArray(URL[]::new),
                 PluginLoader.class.getClassLoader());
         this.classPath = classPath;
     }
@@ -96,13 +96,13 @@ public final class PluginLoader extends URLClassLoader {
     }
 
     /** Returns the value of {@link #PROPERTY} in this process, which is empty if there are no plug-ins. */
-    public static String installed() {
+    public static String currentPropertyValue() {
         return System.getProperty(PROPERTY, "");
     }
 
     /** Returns the JVM arguments that pass this process's plug-ins to a child process, if there are any. */
     public static List<String> jvmArguments() {
-        return jvmArguments(installed());
+        return jvmArguments(currentPropertyValue());
     }
 
     /**
@@ -130,7 +130,7 @@ public final class PluginLoader extends URLClassLoader {
      * @throws TransportException if a provider was compiled against another version of the SPI.
      */
     <T> List<T> providers(final Class<T> service) {
-        return callInContext(() -> ServiceLoader.load(service, this).stream()
+        return callWithContextClassLoader(() -> ServiceLoader.load(service, this).stream()
                 .filter(provider -> provider.type().getClassLoader() == this)
                 .map(provider -> {
                     requireCurrentSpi(provider.type());
@@ -139,7 +139,10 @@ public final class PluginLoader extends URLClassLoader {
                 .toList());
     }
 
-    /** Fails now, because the JVM links lazily and would report a renamed type or method only on first use. */
+    /**
+     * Checks eagerly that a provider matches the current SPI. The JVM links lazily, and would report a renamed type or
+     * method only on first use.
+     */
     private void requireCurrentSpi(final Class<?> provider) {
         try {
             for (final Method method : provider.getMethods()) {
@@ -149,13 +152,13 @@ public final class PluginLoader extends URLClassLoader {
                 }
             }
         } catch (final NoClassDefFoundError e) {
-            // Any other missing class may be optional. If it is not, its first use reports it.
-            rejectSpiMismatch(e);
+            // A missing class outside the SPI may be optional. If it is required, its first use reports the error.
+            throwIfSpiMismatch(e);
         }
     }
 
     /** Throws a {@link TransportException} if an error or its cause is a failure to link against the SPI. */
-    private void rejectSpiMismatch(final Error error) {
+    private void throwIfSpiMismatch(final Error error) {
         final Throwable cause = error.getCause() instanceof LinkageError ? error.getCause() : error;
         final String message = String.valueOf(cause.getMessage()).replace('/', '.');
         if (cause instanceof NoClassDefFoundError && message.startsWith(SPI_PREFIX)) {
@@ -174,9 +177,9 @@ public final class PluginLoader extends URLClassLoader {
     }
 
     /**
-     * Opens the node of a transport or layer. For a plug-in, its loader becomes the context class loader of the node's
-     * threads, and of the calling thread during open, listen and connect, because libraries load their components from
-     * it.
+     * Opens the node of a transport or layer. For a plug-in, the plug-in's class loader becomes the context class
+     * loader of the node's threads, and of the calling thread during open, listen and connect. Libraries use the
+     * context class loader to load their components.
      *
      * @param provider the transport or layer.
      * @param opener creates the node from the context.
@@ -194,27 +197,27 @@ public final class PluginLoader extends URLClassLoader {
                 },
                 context.errors(),
                 context.spec());
-        return new PluginNode(loader, loader.callInContext(() -> opener.apply(pluginContext)));
+        return new PluginNode(loader, loader.callWithContextClassLoader(() -> opener.apply(pluginContext)));
     }
 
-    private <T> T callInContext(final Supplier<T> action) {
+    private <T> T callWithContextClassLoader(final Supplier<T> action) {
         final Thread thread = Thread.currentThread();
-        final ClassLoader previous = thread.getContextClassLoader();
+        final ClassLoader previousLoader = thread.getContextClassLoader();
         thread.setContextClassLoader(this);
         try {
             return action.get();
         } catch (final IncompatibleClassChangeError | ServiceConfigurationError e) {
-            rejectSpiMismatch(e);
+            throwIfSpiMismatch(e);
             throw e;
         } catch (final NoClassDefFoundError e) {
-            rejectSpiMismatch(e);
+            throwIfSpiMismatch(e);
             throw TransportException.badRequest(
                     "the plug-in " + classPath.get(0) + " needs the class "
                             + String.valueOf(e.getMessage()).replace('/', '.')
-                            + ", which was not found: pass --plugin a directory with the jar and its libraries, or its Maven project",
+                            + ", which was not found: set --plugin to a directory that contains the jar and its dependencies, or to its Maven project",
                     e);
         } finally {
-            thread.setContextClassLoader(previous);
+            thread.setContextClassLoader(previousLoader);
         }
     }
 
@@ -256,14 +259,14 @@ public final class PluginLoader extends URLClassLoader {
     public Enumeration<URL> getResources(final String name) throws IOException {
         final List<URL> resources = new ArrayList<>(Collections.list(findResources(name)));
         // If the plug-in has its own copy of a service interface, the parent's providers are incompatible with it.
-        if (!name.startsWith(SERVICES)
-                || findResource(name.substring(SERVICES.length()).replace('.', '/') + ".class") == null) {
+        if (!name.startsWith(SERVICES_PREFIX)
+                || findResource(name.substring(SERVICES_PREFIX.length()).replace('.', '/') + ".class") == null) {
             resources.addAll(Collections.list(getParent().getResources(name)));
         }
         return Collections.enumeration(resources);
     }
 
-    private static URL url(final Path path) {
+    private static URL toUrl(final Path path) {
         try {
             return path.toUri().toURL();
         } catch (final MalformedURLException e) {
@@ -275,12 +278,12 @@ public final class PluginLoader extends URLClassLoader {
     private record PluginNode(PluginLoader loader, Node node) implements Node {
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
-            return loader.callInContext(() -> node.listen(address, handler));
+            return loader.callWithContextClassLoader(() -> node.listen(address, handler));
         }
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
-            return loader.callInContext(() -> node.connect(address, handler));
+            return loader.callWithContextClassLoader(() -> node.connect(address, handler));
         }
 
         @Override

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
  * @param options the decoded option values by name, in spec order.
  */
 public record SpecPart(String name, Map<String, String> options) {
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]*");
-    private static final Pattern ENCODED = Pattern.compile("(?:%[0-9a-fA-F]{2})+");
-    private static final String UNRESERVED = "-._~/:@";
+    private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-z0-9-]*");
+    private static final Pattern PERCENT_ENCODED_PATTERN = Pattern.compile("(?:%[0-9a-fA-F]{2})+");
+    private static final String UNRESERVED_CHARACTERS = "-._~/:@";
 
     /** Validates the name. */
     public SpecPart {
-        if (!NAME.matcher(name).matches()) {
+        if (!NAME_PATTERN.matcher(name).matches()) {
             throw TransportException.badRequest("'" + name
                     + "' is not a valid transport or layer name: use lower-case letters, digits and"
                     + " hyphens, as in tcp-nio");
@@ -59,15 +59,17 @@ public record SpecPart(String name, Map<String, String> options) {
     }
 
     private static String decode(final String value) {
-        return ENCODED.matcher(value)
-                .replaceAll(run -> Matcher.quoteReplacement(URLDecoder.decode(run.group(), StandardCharsets.UTF_8)));
+        return PERCENT_ENCODED_PATTERN
+                .matcher(value)
+                .replaceAll(
+                        match -> Matcher.quoteReplacement(URLDecoder.decode(match.group(), StandardCharsets.UTF_8)));
     }
 
     private static String encode(final String value) {
         final StringBuilder text = new StringBuilder();
         for (final byte b : value.getBytes(StandardCharsets.UTF_8)) {
             final char c = (char) (b & 0xff);
-            if (c < 0x80 && (Character.isLetterOrDigit(c) || UNRESERVED.indexOf(c) >= 0)) {
+            if (c < 0x80 && (Character.isLetterOrDigit(c) || UNRESERVED_CHARACTERS.indexOf(c) >= 0)) {
                 text.append(c);
             } else {
                 text.append(String.format(Locale.ROOT, "%%%02x", b & 0xff));

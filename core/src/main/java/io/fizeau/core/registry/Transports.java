@@ -40,8 +40,8 @@ public final class Transports {
      * @throws TransportException as specified by {@link #load(ClassLoader)}.
      */
     public static Transports installed() {
-        final ClassLoader context = Thread.currentThread().getContextClassLoader();
-        return load(context == null ? Transports.class.getClassLoader() : context);
+        final ClassLoader contextClassLoader = Thread.currentThread().getContextClassLoader();
+        return load(contextClassLoader == null ? Transports.class.getClassLoader() : contextClassLoader);
     }
 
     /**
@@ -50,29 +50,32 @@ public final class Transports {
      * @throws TransportException if a provider cannot be loaded, throws, or has a duplicate name.
      */
     public static Transports load(final ClassLoader loader) {
-        return load(loader, PluginLoader.installed());
+        return load(loader, PluginLoader.currentPropertyValue());
     }
 
     /**
      * Loads the registry from a class loader and the given plug-ins.
      *
-     * @param plugins their class paths, as formatted by {@link PluginLoader#toPropertyValue}; empty for none.
+     * @param plugins the class paths of the plug-ins, as formatted by {@link PluginLoader#toPropertyValue}; empty for
+     *     none.
      * @throws TransportException if a provider cannot be loaded, throws, or has a duplicate name.
      */
     public static Transports load(final ClassLoader loader, final String plugins) {
         final List<PluginLoader> loaders = PluginLoader.of(plugins);
-        // On a plug-in's thread, the context class loader is the plug-in's. Load the built-in providers from its
-        // parent.
-        final ClassLoader base = loader instanceof PluginLoader ? loader.getParent() : loader;
+        // On a plug-in's thread, the context class loader is the plug-in's loader. Load the built-in providers from the
+        // parent of that loader.
+        final ClassLoader builtInLoader = loader instanceof PluginLoader ? loader.getParent() : loader;
         return new Transports(
-                load(base, loaders, Transport.class, Transport::name), load(base, loaders, Layer.class, Layer::name));
+                load(builtInLoader, loaders, Transport.class, Transport::name),
+                load(builtInLoader, loaders, Layer.class, Layer::name));
     }
 
     /**
      * Returns a registry of only the given providers, for tests and embedding. Names must be unique in each collection.
      */
     public static Transports of(final Collection<Transport> transports, final Collection<Layer> layers) {
-        return new Transports(index(transports, "transport", Transport::name), index(layers, "layer", Layer::name));
+        return new Transports(
+                indexByName(transports, "transport", Transport::name), indexByName(layers, "layer", Layer::name));
     }
 
     /** Returns an unmodifiable map of all transports, sorted by name. */
@@ -101,18 +104,18 @@ public final class Transports {
      * @throws TransportException if the spec names an unknown transport, layer or option, or has an invalid value.
      */
     public ConfiguredTransport resolve(final TransportSpec spec) {
-        final SpecPart part = spec.transport();
-        final Transport transport = lookUp(transports, "transport", part.name());
+        final SpecPart transportPart = spec.transport();
+        final Transport transport = lookUp(transports, "transport", transportPart.name());
         final List<Option<?>> options = new ArrayList<>(transport.options());
         options.addAll(CommonOptions.all());
-        final Settings settings = Settings.of(part.name(), options, part.options());
-        final List<ConfiguredLayer> configured = new ArrayList<>();
+        final Settings settings = Settings.of(transportPart.name(), options, transportPart.options());
+        final List<ConfiguredLayer> configuredLayers = new ArrayList<>();
         for (final SpecPart layerPart : spec.layers()) {
             final Layer layer = lookUp(layers, "layer", layerPart.name());
-            configured.add(
+            configuredLayers.add(
                     new ConfiguredLayer(layer, Settings.of(layerPart.name(), layer.options(), layerPart.options())));
         }
-        return new ConfiguredTransport(spec, transport, settings, configured);
+        return new ConfiguredTransport(spec, transport, settings, configuredLayers);
     }
 
     /**
@@ -123,7 +126,7 @@ public final class Transports {
      * @throws TransportException if the baseline is not in this registry.
      */
     public Optional<ConfiguredTransport> baselineOf(final ConfiguredTransport transport) {
-        final Map<String, String> given = transport.spec().transport().options();
+        final Map<String, String> explicitOptions = transport.spec().transport().options();
         final Optional<SpecPart> plaintextSpec = transport
                 .transport()
                 .withoutSecurity(transport.settings())
@@ -138,7 +141,7 @@ public final class Transports {
                 .options()
                 .forEach(option -> supportedNames.add(option.name()));
         CommonOptions.all().forEach(option -> supportedNames.add(option.name()));
-        final Map<String, String> options = new LinkedHashMap<>(given);
+        final Map<String, String> options = new LinkedHashMap<>(explicitOptions);
         options.keySet().retainAll(supportedNames);
         options.putAll(plaintextSpec.get().options());
         return Optional.of(
@@ -158,20 +161,21 @@ public final class Transports {
             final ClassLoader loader,
             final List<PluginLoader> plugins,
             final Class<T> service,
-            final Function<T, String> name) {
+            final Function<T, String> nameOf) {
         try {
             final List<T> pluginProviders = plugins.stream()
                     .flatMap(plugin -> plugin.providers(service).stream())
                     .toList();
-            final List<String> pluginTypes = pluginProviders.stream()
+            final List<String> pluginClassNames = pluginProviders.stream()
                     .map(provider -> provider.getClass().getName())
                     .toList();
             // A plug-in that also contains a benchmark suite is on the class path too.
             final Stream<T> builtInProviders = ServiceLoader.load(service, loader).stream()
-                    .filter(provider -> !pluginTypes.contains(provider.type().getName()))
+                    .filter(provider ->
+                            !pluginClassNames.contains(provider.type().getName()))
                     .map(ServiceLoader.Provider::get);
-            return index(
-                    Stream.concat(builtInProviders, pluginProviders.stream()).toList(), kind(service), name);
+            return indexByName(
+                    Stream.concat(builtInProviders, pluginProviders.stream()).toList(), kind(service), nameOf);
         } catch (final ServiceConfigurationError | LinkageError e) {
             final Throwable cause = e.getCause() == null ? e : e.getCause();
             throw TransportException.badRequest(
@@ -185,7 +189,7 @@ public final class Transports {
         return service == Layer.class ? "layer" : "transport";
     }
 
-    private static <T> Map<String, T> index(
+    private static <T> Map<String, T> indexByName(
             final Collection<T> providers, final String kind, final Function<T, String> nameOf) {
         final Map<String, T> byName = new TreeMap<>();
         for (final T provider : providers) {

@@ -20,13 +20,16 @@ public final class CommonOptions {
     public static final Option<IdleMode> IDLE = Option.choice(
             "idle", IdleMode.class, IdleMode.BACKOFF, "idle strategy of the transport's internal threads");
 
-    /** The batch size. Datagram and HTTP transports apply it only if it is given: see {@link #requestedBatchBytes}. */
+    /**
+     * The batch size. Datagram and HTTP transports apply it only if it is set explicitly: see
+     * {@link #requestedBatchBytes}.
+     */
     public static final Option<Integer> BATCH_BYTES = Option.bytes(
             "batchBytes",
             64 << 10,
             1 << 10,
             16 << 20,
-            "with sends=batched, the batch size of a write; if given, also of a datagram or HTTP request");
+            "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram or HTTP request");
 
     /** The target amount of data in flight, for transports with a static flow control window. */
     public static final Option<Integer> PATH_BYTES = Option.bytes(
@@ -34,7 +37,7 @@ public final class CommonOptions {
             0,
             0,
             1 << 30,
-            "bandwidth-delay product of the path plus headroom, 0 if unknown; the default window of aeron-udp");
+            "bandwidth-delay product of the path plus headroom, 0 if unknown; aeron-udp derives its default window from it");
 
     private static final List<Option<?>> ALL = List.of(THREADING, SENDS, BATCH_BYTES, PATH_BYTES, IDLE);
 
@@ -47,7 +50,7 @@ public final class CommonOptions {
 
     /** Returns the batch size in bytes if messages are batched and the spec states a size, otherwise empty. */
     public static OptionalInt requestedBatchBytes(final Settings settings) {
-        return settings.get(SENDS) == SendMode.BATCHED && settings.isGiven(BATCH_BYTES)
+        return settings.get(SENDS) == SendMode.BATCHED && settings.isExplicit(BATCH_BYTES)
                 ? OptionalInt.of(settings.get(BATCH_BYTES))
                 : OptionalInt.empty();
     }

@@ -49,8 +49,8 @@ public final class Option<T> {
     /**
      * Creates an integer option.
      *
-     * @param min the min value, inclusive.
-     * @param max the max value, inclusive.
+     * @param min the minimum value, inclusive.
+     * @param max the maximum value, inclusive.
      * @param description one phrase that includes the unit.
      */
     public static Option<Integer> integer(
@@ -62,8 +62,8 @@ public final class Option<T> {
     /**
      * Creates an option for a size in bytes. Values may have the suffix k, m or g, for powers of 1024.
      *
-     * @param minBytes the min value, inclusive.
-     * @param maxBytes the max value, inclusive.
+     * @param minBytes the minimum value, inclusive.
+     * @param maxBytes the maximum value, inclusive.
      */
     public static Option<Integer> bytes(
             final String name,
@@ -79,8 +79,8 @@ public final class Option<T> {
     /**
      * Creates a duration option. Values are integers with the unit {@code ns}, {@code us}, {@code ms} or {@code s}.
      *
-     * @param min the min value, inclusive.
-     * @param max the max value, inclusive.
+     * @param min the minimum value, inclusive.
+     * @param max the maximum value, inclusive.
      */
     public static Option<Duration> duration(
             final String name,

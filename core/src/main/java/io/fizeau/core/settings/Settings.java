@@ -12,31 +12,32 @@ import java.util.Map;
  * <p>Values are boxed and looked up by name, so read them when the node opens and never on the hot path.
  */
 public final class Settings {
-    private final String owner;
+    private final String ownerName;
     private final List<Option<?>> declaredOptions;
-    private final Map<String, String> given;
+    private final Map<String, String> explicitValues;
     private final Map<String, Object> values;
 
-    private Settings(final String owner, final List<Option<?>> declaredOptions, final Map<String, String> given) {
-        this.owner = owner;
+    private Settings(
+            final String ownerName, final List<Option<?>> declaredOptions, final Map<String, String> explicitValues) {
+        this.ownerName = ownerName;
         this.declaredOptions = declaredOptions;
-        this.given = Collections.unmodifiableMap(new LinkedHashMap<>(given));
+        this.explicitValues = Collections.unmodifiableMap(new LinkedHashMap<>(explicitValues));
         this.values = new LinkedHashMap<>();
         declaredOptions.forEach(option -> values.put(option.name(), option.defaultValue()));
-        given.forEach((name, text) -> values.put(name, parse(name, text)));
+        explicitValues.forEach((name, text) -> values.put(name, parse(name, text)));
     }
 
     /**
      * Validates explicit values against the declared options.
      *
-     * @param owner the name of the transport or layer, for error messages.
-     * @param declaredOptions its options, which must have distinct names.
-     * @param given the unparsed values by name, in spec order.
+     * @param ownerName the name of the transport or layer, for error messages.
+     * @param declaredOptions the options of the transport or layer, which must have distinct names.
+     * @param explicitValues the unparsed, explicitly set values by option name, in spec order.
      * @throws TransportException if a name is unknown or a value is invalid.
      */
     public static Settings of(
-            final String owner, final List<Option<?>> declaredOptions, final Map<String, String> given) {
-        return new Settings(owner, List.copyOf(declaredOptions), given);
+            final String ownerName, final List<Option<?>> declaredOptions, final Map<String, String> explicitValues) {
+        return new Settings(ownerName, List.copyOf(declaredOptions), explicitValues);
     }
 
     /**
@@ -49,7 +50,7 @@ public final class Settings {
     public <T> T get(final Option<T> option) {
         final Object value = values.get(option.name());
         if (value == null) {
-            throw new IllegalArgumentException(owner + " does not declare the option " + option.name());
+            throw new IllegalArgumentException(ownerName + " does not declare the option " + option.name());
         }
         return (T) value;
     }
@@ -62,36 +63,37 @@ public final class Settings {
      * @throws TransportException if the value is invalid.
      */
     public Settings with(final Option<?> option, final String text) {
-        final Map<String, String> changed = new LinkedHashMap<>(given);
-        changed.put(option.name(), text);
-        return new Settings(owner, declaredOptions, changed);
+        final Map<String, String> newValues = new LinkedHashMap<>(explicitValues);
+        newValues.put(option.name(), text);
+        return new Settings(ownerName, declaredOptions, newValues);
     }
 
     /**
-     * Returns these settings with a derived value for an option, unless the option was given.
+     * Returns these settings with a derived value for an option, unless the option was set explicitly. The derived value
+     * then counts as explicit: {@link #isExplicit} and {@link #explicitValues} report it.
      *
      * @param <T> the option's type.
      * @throws TransportException if the value is outside the option's limits.
      */
     public <T> Settings withDefault(final Option<T> option, final T value) {
-        return isGiven(option) ? this : with(option, Option.format(value));
+        return isExplicit(option) ? this : with(option, Option.format(value));
     }
 
     /** Returns whether an option was set explicitly. */
-    public boolean isGiven(final Option<?> option) {
-        return given.containsKey(option.name());
+    public boolean isExplicit(final Option<?> option) {
+        return explicitValues.containsKey(option.name());
     }
 
     /** Returns an unmodifiable map of the explicit, unparsed values by name, in spec order. */
-    public Map<String, String> given() {
-        return given;
+    public Map<String, String> explicitValues() {
+        return explicitValues;
     }
 
-    /** Returns the value of every option, including defaults, as a user would write it and in declaration order. */
-    public Map<String, String> texts() {
-        final Map<String, String> texts = new LinkedHashMap<>();
-        values.forEach((name, value) -> texts.put(name, Option.format(value)));
-        return Collections.unmodifiableMap(texts);
+    /** Returns the value of every option, including defaults, in spec syntax and in declaration order. */
+    public Map<String, String> formattedValues() {
+        final Map<String, String> formattedValues = new LinkedHashMap<>();
+        values.forEach((name, value) -> formattedValues.put(name, Option.format(value)));
+        return Collections.unmodifiableMap(formattedValues);
     }
 
     /** Returns an unmodifiable list of the declared options. */
@@ -101,20 +103,21 @@ public final class Settings {
 
     @Override
     public String toString() {
-        return owner + given;
+        return ownerName + explicitValues;
     }
 
     private Object parse(final String name, final String text) {
         final Option<?> option = declaredOptions.stream()
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () -> TransportException.badRequest(owner + " has no option '" + name + "': the known ones are "
-                                + (declaredOptions.isEmpty() ? "none" : String.join(", ", values.keySet()))));
+                .orElseThrow(() -> TransportException.badRequest("unknown option '" + name + "' for " + ownerName
+                        + (declaredOptions.isEmpty()
+                                ? ", which has no options"
+                                : "; valid options: " + String.join(", ", values.keySet()))));
         try {
             return option.parse(text);
         } catch (final TransportException e) {
-            throw new TransportException(e.nextStep(), owner + ": " + e.getMessage(), e);
+            throw new TransportException(e.recoveryAction(), ownerName + ": " + e.getMessage(), e);
         }
     }
 }

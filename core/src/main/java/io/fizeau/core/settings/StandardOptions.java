@@ -3,9 +3,10 @@ package io.fizeau.core.settings;
 import java.time.Duration;
 
 /**
- * The options that several transports offer. Each has one name, unit and meaning, so that a value carries over from one
- * transport to another. A transport chooses only the default and the range that its protocol allows. Unlike
- * {@link CommonOptions}, an option applies only if the transport lists it. Stateless.
+ * The options that several transports offer. Each option has the same name, unit and meaning in all of these
+ * transports, so that a value carries over from one transport to another. A transport chooses only the default and the
+ * range that its protocol allows. Unlike the {@link CommonOptions}, a standard option applies only if the transport
+ * declares it. Stateless.
  */
 public final class StandardOptions {
     /** The timeout for establishing a connection. */
@@ -20,19 +21,19 @@ public final class StandardOptions {
 
     private StandardOptions() {}
 
-    /** Returns the option {@code liveness}: the max time to detect a dead peer. */
+    /** Returns the option {@code liveness}: the maximum time to detect a dead peer. */
     public static Option<Duration> liveness(final Duration defaultValue, final Duration min, final Duration max) {
         return Option.duration(
                 "liveness", defaultValue, min, max, "max time to detect a dead peer; use the same value on both sides");
     }
 
-    /** Returns the option {@code maxMessage}: the max message length in bytes. */
+    /** Returns the option {@code maxMessage}: the maximum message length in bytes. */
     public static Option<Integer> maxMessage(final int defaultBytes, final int minBytes, final int maxBytes) {
         return Option.bytes(
                 "maxMessage", defaultBytes, minBytes, maxBytes, "max message length; use the same value on both sides");
     }
 
-    /** Returns the option {@code mtu}: the max length of a datagram or fragment in bytes, without IP and UDP headers. */
+    /** Returns the option {@code mtu}: the maximum length of a datagram or fragment in bytes, without IP and UDP headers. */
     public static Option<Integer> mtu(final int defaultBytes, final int minBytes, final int maxBytes) {
         return Option.bytes(
                 "mtu",

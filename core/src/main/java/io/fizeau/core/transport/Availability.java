@@ -5,8 +5,8 @@ import io.fizeau.core.error.TransportException;
 /**
  * The result of checking whether a transport or layer can run on this host and JVM. Immutable.
  *
- * @param isAvailable true if it can run.
- * @param reason one line that states the cause and the remedy if it cannot run, otherwise empty.
+ * @param isAvailable true if the transport or layer can run.
+ * @param reason one line that states the cause and the remedy if the transport or layer cannot run, otherwise empty.
  */
 public record Availability(boolean isAvailable, String reason) {
     private static final Availability AVAILABLE = new Availability(true, "");

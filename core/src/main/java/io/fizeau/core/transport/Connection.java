@@ -90,7 +90,7 @@ public interface Connection extends AutoCloseable {
      * timeout expires, or another thread closes the connection. It does not block if a message is available and the
      * handler returns {@link Delivery#RETRY}.
      *
-     * @param limit the max number of messages to deliver, at least 1.
+     * @param limit the maximum number of messages to deliver, at least 1.
      * @return the number of messages consumed; 0 if none was available, the handler returned {@link Delivery#RETRY}, or
      *     the connection is not open.
      */
@@ -106,7 +106,7 @@ public interface Connection extends AutoCloseable {
     /** Returns the threading mode. With {@link ThreadingMode#CALLER}, the caller must poll this connection or its node. */
     ThreadingMode threadingMode();
 
-    /** Returns the max message length in bytes that {@link #send} accepts. It is constant and equal for both peers. */
+    /** Returns the maximum message length in bytes that {@link #send} accepts. It is constant and equal for both peers. */
     int maxMessageBytes();
 
     /**

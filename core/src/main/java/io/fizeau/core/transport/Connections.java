@@ -1,6 +1,6 @@
 package io.fizeau.core.transport;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import java.time.Duration;
@@ -18,7 +18,7 @@ public final class Connections {
      *
      * @param node the node that created {@code connection}. The calling thread must be allowed to poll it.
      * @param connection a connection returned by {@link Node#connect}.
-     * @param timeout the max time to wait.
+     * @param timeout the maximum time to wait.
      * @throws TransportException if the connection closes, the timeout expires, or the thread is interrupted. The
      *     connection is closed in each case.
      */
@@ -28,7 +28,7 @@ public final class Connections {
             if (System.nanoTime() - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
                 connection.close();
                 throw new TransportException(
-                        NextStep.RETRY,
+                        RecoveryAction.RETRY,
                         "no connection to " + connection.remoteAddress().text() + " within " + timeout.toMillis()
                                 + " ms");
             }
@@ -38,7 +38,7 @@ public final class Connections {
         }
         if (connection.state() == ConnectionState.CLOSED) {
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "cannot connect to " + connection.remoteAddress().text() + ": " + connection.closeReason());
         }
     }
@@ -52,7 +52,7 @@ public final class Connections {
      *
      * @param node the node that owns {@code connection}. The calling thread must be allowed to poll it and to send.
      * @param connection an open connection, which is closed on return.
-     * @param timeout the max time to wait for delivery.
+     * @param timeout the maximum time to wait for delivery.
      * @return true if all messages were delivered; false if the timeout expired, the connection closed first, or the
      *     thread was interrupted, in which case messages may be lost.
      */

@@ -6,7 +6,7 @@ import io.fizeau.core.settings.Settings;
  * The configuration that a transport or layer uses in this process. Results record it for client and server. Immutable.
  *
  * @param options the option values, with automatic and derived values resolved.
- * @param batchBytes the max size of a write, datagram or request that carries several messages, including framing; 0 if
+ * @param batchBytes the maximum size of a write, datagram or request that carries several messages, including framing; 0 if
  *     messages are not batched or the size is unknown.
  * @param driverMode the threading mode of an embedded media driver, {@link #EXTERNAL_DRIVER}, or empty without a driver.
  */

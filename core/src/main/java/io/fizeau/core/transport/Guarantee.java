@@ -2,8 +2,8 @@ package io.fizeau.core.transport;
 
 /**
  * A property that a transport declares in its {@link Guarantees}. Most constants are guarantees, which the TCK verifies
- * for each transport that declares them. The others describe behaviour that matters when results are compared. Reports
- * show both kinds, and transport selection uses them.
+ * for each transport that declares them. The other constants describe behaviour that matters when results are compared.
+ * Reports show both kinds, and the harness uses them to select the transports for a benchmark.
  */
 public enum Guarantee {
     /** Every accepted message is delivered exactly once, as long as the connection stays open. */
@@ -28,7 +28,7 @@ public enum Guarantee {
     CROSSES_HOSTS("cross-host"),
     /**
      * {@link Connection#poll(int)} or {@link Node#poll(int)} blocks until data arrives. Results are comparable only
-     * with those of other transports that block.
+     * with the results of other blocking transports.
      */
     BLOCKING_DELIVERY("blocking-delivery"),
     /** {@link Connection#send} may block on the peer instead of returning {@link SendStatus#BACK_PRESSURED}. */
@@ -43,8 +43,9 @@ public enum Guarantee {
      */
     CONCURRENT_SEND("concurrent-send"),
     /**
-     * Library threads receive the messages and hand them off to the polling thread. They block when idle, so each
-     * latency includes a thread wake-up. Results are comparable only with those of similar transports.
+     * The threads of a third-party library receive the messages and hand them off to the polling thread. These threads
+     * block when idle, so each latency includes a thread wake-up. Results are comparable only with the results of other
+     * transports that declare this property.
      */
     LIBRARY_THREADS("library-threads"),
     /** A peer that violates the protocol is disconnected and counted in {@link Listener#rejectedCount()}. */

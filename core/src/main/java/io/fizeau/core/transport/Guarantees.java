@@ -11,9 +11,9 @@ import java.util.Set;
  * The guarantees and limits of a transport with specific settings. Immutable.
  *
  * @param all the declared guarantees.
- * @param livenessNs the liveness timeout: the max time in nanoseconds until a node that is being driven detects that a
+ * @param livenessNs the liveness timeout: the maximum time in nanoseconds until a node that is being driven detects that a
  *     peer has closed or died. Positive with {@link Guarantee#CONNECTED}, otherwise 0.
- * @param maxMessageBytes the max message length, at least 1.
+ * @param maxMessageBytes the maximum message length, at least 1.
  */
 public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageBytes) {
     /** Validates the limits and stores an unmodifiable copy of the set. */
@@ -31,7 +31,7 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
     /**
      * Returns the guarantees of a transport that has no liveness timeout.
      *
-     * @param maxMessageBytes the max message length, at least 1.
+     * @param maxMessageBytes the maximum message length, at least 1.
      * @param guarantees the guarantees, which must not include {@link Guarantee#CONNECTED}.
      */
     public static Guarantees of(final int maxMessageBytes, final Guarantee... guarantees) {
@@ -41,16 +41,16 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
     /**
      * Returns the given guarantees plus {@link Guarantee#CONNECTED}, if the liveness timeout is positive.
      *
-     * @param maxMessageBytes the max message length, at least 1.
-     * @param livenessNs the max time until the close or death of a peer is detected.
+     * @param maxMessageBytes the maximum message length, at least 1.
+     * @param livenessNs the maximum time until the close or death of a peer is detected.
      */
     public static Guarantees connected(
             final int maxMessageBytes, final long livenessNs, final Guarantee... guarantees) {
-        final Set<Guarantee> set = new HashSet<>(Arrays.asList(guarantees));
+        final Set<Guarantee> combined = new HashSet<>(Arrays.asList(guarantees));
         if (livenessNs > 0) {
-            set.add(Guarantee.CONNECTED);
+            combined.add(Guarantee.CONNECTED);
         }
-        return new Guarantees(set, livenessNs, maxMessageBytes);
+        return new Guarantees(combined, livenessNs, maxMessageBytes);
     }
 
     /** Returns whether the given guarantee is declared. */
@@ -59,24 +59,24 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
     }
 
     /** Returns a copy that also declares the given guarantees. */
-    public Guarantees with(final Guarantee... added) {
-        final Set<Guarantee> set = new HashSet<>(all);
-        set.addAll(Arrays.asList(added));
-        return new Guarantees(set, livenessNs, maxMessageBytes);
+    public Guarantees with(final Guarantee... addedGuarantees) {
+        final Set<Guarantee> combined = new HashSet<>(all);
+        combined.addAll(Arrays.asList(addedGuarantees));
+        return new Guarantees(combined, livenessNs, maxMessageBytes);
     }
 
     /**
      * Returns a copy without the given guarantees.
      *
-     * @param removed the guarantees to remove, which must not include {@link Guarantee#CONNECTED}.
+     * @param removedGuarantees the guarantees to remove, which must not include {@link Guarantee#CONNECTED}.
      */
-    public Guarantees without(final Guarantee... removed) {
-        final Set<Guarantee> set = new HashSet<>(all);
-        set.removeAll(Arrays.asList(removed));
-        return new Guarantees(set, livenessNs, maxMessageBytes);
+    public Guarantees without(final Guarantee... removedGuarantees) {
+        final Set<Guarantee> combined = new HashSet<>(all);
+        combined.removeAll(Arrays.asList(removedGuarantees));
+        return new Guarantees(combined, livenessNs, maxMessageBytes);
     }
 
-    /** Returns a copy with the given max message length. */
+    /** Returns a copy with the given maximum message length. */
     public Guarantees withMaxMessageBytes(final int bytes) {
         return new Guarantees(all, livenessNs, bytes);
     }

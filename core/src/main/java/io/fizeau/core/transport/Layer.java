@@ -33,22 +33,23 @@ public interface Layer {
     }
 
     /**
-     * Returns the guarantees of the stack with this layer applied. The max message length must be reduced by the
+     * Returns the guarantees of the stack with this layer applied. The maximum message length must be reduced by the
      * layer's worst-case overhead.
      *
      * @param settings values for {@link #options()}.
-     * @param below the guarantees of the underlying stack.
+     * @param underlyingGuarantees the guarantees of the underlying stack.
      */
-    Guarantees guarantees(Settings settings, Guarantees below);
+    Guarantees guarantees(Settings settings, Guarantees underlyingGuarantees);
 
     /**
-     * Returns the threading modes of the stack with this layer applied. The default is those of the underlying stack.
+     * Returns the threading modes of the stack with this layer applied. The default implementation returns the modes of
+     * the underlying stack.
      *
      * @param settings values for {@link #options()}.
-     * @param below the threading modes of the underlying stack.
+     * @param underlyingSupport the threading modes of the underlying stack.
      */
-    default ThreadingSupport threadingSupport(final Settings settings, final ThreadingSupport below) {
-        return below;
+    default ThreadingSupport threadingSupport(final Settings settings, final ThreadingSupport underlyingSupport) {
+        return underlyingSupport;
     }
 
     /**
@@ -61,27 +62,30 @@ public interface Layer {
     }
 
     /**
-     * Returns this layer's resolved options, with the batch size and driver mode of the stack up to this layer.
+     * Returns this layer's resolved options, with the batch size and driver mode of the stack up to this layer. The
+     * default implementation copies the batch size and driver mode from the underlying stack.
      *
      * @param settings values for {@link #options()}.
-     * @param guarantees the guarantees of the stack below.
-     * @param below the effective settings of the stack below, whose batch size and driver mode the default forwards.
+     * @param underlyingGuarantees the guarantees of the underlying stack.
+     * @param underlyingSettings the effective settings of the underlying stack.
      */
     default EffectiveSettings effectiveSettings(
-            final Settings settings, final Guarantees guarantees, final EffectiveSettings below) {
-        return new EffectiveSettings(settings, below.batchBytes(), below.driverMode());
+            final Settings settings,
+            final Guarantees underlyingGuarantees,
+            final EffectiveSettings underlyingSettings) {
+        return new EffectiveSettings(settings, underlyingSettings.batchBytes(), underlyingSettings.driverMode());
     }
 
     /**
      * Wraps a node in this layer.
      *
      * @param settings values for {@link #options()}.
-     * @param guarantees the guarantees of the underlying stack.
-     * @param below the open underlying node. The returned node takes ownership of it and closes it.
+     * @param underlyingGuarantees the guarantees of the underlying stack.
+     * @param underlyingNode the open underlying node. The returned node takes ownership of it and closes it.
      * @param context the node's name, thread factory and error handler.
      * @return a node whose connections pass all messages through this layer.
-     * @throws io.fizeau.core.error.TransportException if a required resource is unavailable. {@code below} remains
-     *     open.
+     * @throws io.fizeau.core.error.TransportException if a required resource is unavailable. The underlying node
+     *     remains open.
      */
-    Node wrap(Settings settings, Guarantees guarantees, Node below, NodeContext context);
+    Node wrap(Settings settings, Guarantees underlyingGuarantees, Node underlyingNode, NodeContext context);
 }

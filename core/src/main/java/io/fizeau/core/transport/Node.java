@@ -61,7 +61,7 @@ public interface Node extends AutoCloseable {
      * are pending, however, each call polls one of those connections, round-robin, and blocks as
      * {@link Connection#poll(int)} does.
      *
-     * @param limit the max number of messages to deliver, at least 1.
+     * @param limit the maximum number of messages to deliver, at least 1.
      * @return the work count, which covers delivered messages, accepted or closed connections, and I/O progress. 0
      *     means that the caller may idle. A closed node always returns 0.
      */

@@ -20,7 +20,10 @@ public record NodeContext(String name, ThreadFactory threads, ErrorHandler error
         this(name, threads, errors, "");
     }
 
-    /** Returns a view of {@link #threads()} that declares the role of its threads. Any thread may use it. */
+    /**
+     * Returns a thread factory that delegates to {@link #threads()} and tags each thread with the given role.
+     * Thread-safe.
+     */
     public ThreadFactory threads(final ThreadRole role) {
         return task -> threads.newThread(role.attachTo(task));
     }
@@ -32,11 +35,11 @@ public record NodeContext(String name, ThreadFactory threads, ErrorHandler error
      * @param errors the error handler.
      */
     public static NodeContext named(final String name, final ErrorHandler errors) {
-        final AtomicInteger count = new AtomicInteger();
+        final AtomicInteger nextThreadIndex = new AtomicInteger();
         return new NodeContext(
                 name,
                 task -> {
-                    final Thread thread = new Thread(task, "fizeau-" + name + '-' + count.getAndIncrement());
+                    final Thread thread = new Thread(task, "fizeau-" + name + '-' + nextThreadIndex.getAndIncrement());
                     thread.setDaemon(true);
                     return thread;
                 },

@@ -4,8 +4,10 @@ package io.fizeau.core.transport;
 public enum ThreadRoleKind {
     /** Sends or delivers messages in place of the caller, as an event loop or a pool thread does. */
     WORKER,
-    /** Moves messages in parallel with the thread that polls, and needs its own CPU. */
+    /**
+     * Moves messages in parallel with the polling thread, as a media driver's sender does, and needs a dedicated CPU.
+     */
     DRIVER,
-    /** Handles no messages. */
+    /** Does background work that is not on the message path. */
     HOUSEKEEPING
 }

@@ -49,19 +49,19 @@ public record ThreadingSupport(Set<ThreadingMode> server, Set<ThreadingMode> cli
     }
 
     private static ThreadingMode resolve(
-            final ThreadingChoice choice, final Set<ThreadingMode> supported, final String side) {
+            final ThreadingChoice choice, final Set<ThreadingMode> supportedModes, final String side) {
         final ThreadingMode mode = switch (choice) {
-            case AUTO -> supported.contains(ThreadingMode.CALLER) ? ThreadingMode.CALLER : ThreadingMode.INTERNAL;
+            case AUTO -> supportedModes.contains(ThreadingMode.CALLER) ? ThreadingMode.CALLER : ThreadingMode.INTERNAL;
             case CALLER -> ThreadingMode.CALLER;
             case INTERNAL -> ThreadingMode.INTERNAL;
         };
-        if (!supported.contains(mode)) {
+        if (!supportedModes.contains(mode)) {
             throw TransportException.badRequest(
                     "option threading=" + optionValue(choice) + " is not supported on the " + side
                             + " side of this transport; supported: "
                             + String.join(
                                     ", ",
-                                    supported.stream()
+                                    supportedModes.stream()
                                             .map(ThreadingSupport::optionValue)
                                             .toList()));
         }

@@ -39,7 +39,7 @@ public interface Transport {
     String description();
 
     /**
-     * Returns the transport-specific options. Their names must differ from each other and from those of the
+     * Returns the transport-specific options. Their names must differ from each other and from the names of the
      * {@link CommonOptions}. The default is none.
      */
     default List<Option<?>> options() {
@@ -103,11 +103,11 @@ public interface Transport {
     }
 
     /**
-     * Returns the configuration that {@link #open} uses in this process. Override it if the transport batches messages,
-     * or derives an option from the host or from other options.
+     * Returns the configuration that {@link #open} uses in this process. Override this method if the transport batches
+     * messages, or derives an option from the host or from other options. The default implementation returns the given
+     * settings, without a batch size.
      *
      * @param settings values for {@link #options()} and the common options.
-     * @return by default the given settings, without a batch size.
      * @throws TransportException if the options cannot be combined.
      */
     default EffectiveSettings effectiveSettings(final Settings settings) {

@@ -3,7 +3,7 @@ package io.fizeau.core.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,8 @@ final class AddressTest {
     void shouldRejectMalformedAddress(final String text, final String message) {
         assertThatThrownBy(() -> Address.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
+                        TransportException.class,
+                        e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessage(message);
     }
 

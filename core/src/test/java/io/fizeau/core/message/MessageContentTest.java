@@ -20,8 +20,8 @@ final class MessageContentTest {
 
         BenchmarkFrame.writeHeader(buffer, OFFSET, -7, 8, Long.MIN_VALUE, 1L << 40, 1_000);
 
-        assertThat(BenchmarkFrame.run(buffer, OFFSET)).isEqualTo(-7);
-        assertThat(BenchmarkFrame.phase(buffer, OFFSET)).isEqualTo(8);
+        assertThat(BenchmarkFrame.runId(buffer, OFFSET)).isEqualTo(-7);
+        assertThat(BenchmarkFrame.phaseId(buffer, OFFSET)).isEqualTo(8);
         assertThat(BenchmarkFrame.sequence(buffer, OFFSET)).isEqualTo(Long.MIN_VALUE);
         assertThat(BenchmarkFrame.intendedNs(buffer, OFFSET)).isEqualTo(1L << 40);
         assertThat(BenchmarkFrame.messageBytes(buffer, OFFSET)).isEqualTo(1_000);

@@ -3,7 +3,7 @@ package io.fizeau.core.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,8 @@ final class TransportSpecTest {
     void shouldRejectMalformedSpec(final String text, final String message) {
         assertThatThrownBy(() -> TransportSpec.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
+                        TransportException.class,
+                        e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessage(message);
     }
 }

@@ -38,7 +38,7 @@ final class TransportsTest {
         final ConfiguredTransport configured = transports.resolve("memory?blocking=true&threading=internal+padding");
 
         assertThat(configured.transport().name()).isEqualTo("memory");
-        assertThat(configured.settings().isGiven(CommonOptions.THREADING)).isTrue();
+        assertThat(configured.settings().isExplicit(CommonOptions.THREADING)).isTrue();
         assertThat(configured.spec().text()).isEqualTo("memory?blocking=true&threading=internal+padding");
         assertThat(configured).hasToString("memory?blocking=true&threading=internal+padding");
         assertThat(configured.threadingSupport().client())
@@ -65,10 +65,10 @@ final class TransportsTest {
     @Test
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory?wiats=true"))
-                .hasMessage("memory has no option 'wiats': the known ones are blocking, port, threading, sends, "
+                .hasMessage("unknown option 'wiats' for memory; valid options: blocking, port, threading, sends, "
                         + "batchBytes, pathBytes, idle");
         assertThatThrownBy(() -> transports.resolve("memory+padding?x=1"))
-                .hasMessage("padding has no option 'x': the known ones are none");
+                .hasMessage("unknown option 'x' for padding, which has no options");
     }
 
     @Test

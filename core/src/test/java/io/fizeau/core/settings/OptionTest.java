@@ -3,7 +3,7 @@ package io.fizeau.core.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -105,7 +105,8 @@ final class OptionTest {
     private static void assertRejected(final Option<?> option, final String text, final String message) {
         assertThatThrownBy(() -> option.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
+                        TransportException.class,
+                        e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessage(message);
     }
 }

@@ -18,9 +18,9 @@ final class SettingsTest {
     void shouldReturnExplicitValuesAndDefaults() {
         assertThat(settings.get(COUNT)).isEqualTo(7);
         assertThat(settings.get(FLAG)).isFalse();
-        assertThat(settings.isGiven(COUNT)).isTrue();
-        assertThat(settings.isGiven(FLAG)).isFalse();
-        assertThat(settings.given()).containsExactly(Map.entry("count", "7"));
+        assertThat(settings.isExplicit(COUNT)).isTrue();
+        assertThat(settings.isExplicit(FLAG)).isFalse();
+        assertThat(settings.explicitValues()).containsExactly(Map.entry("count", "7"));
         assertThat(settings.declaredOptions()).containsExactly(COUNT, FLAG);
         assertThat(settings).hasToString("here{count=7}");
     }
@@ -38,9 +38,9 @@ final class SettingsTest {
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> Settings.of("here", List.of(COUNT, FLAG), Map.of("cuont", "7")))
                 .isInstanceOf(TransportException.class)
-                .hasMessage("here has no option 'cuont': the known ones are count, flag");
+                .hasMessage("unknown option 'cuont' for here; valid options: count, flag");
         assertThatThrownBy(() -> Settings.of("there", List.of(), Map.of("x", "y")))
-                .hasMessage("there has no option 'x': the known ones are none");
+                .hasMessage("unknown option 'x' for there, which has no options");
     }
 
     @Test

@@ -46,7 +46,7 @@ interface ContractContext {
     /** Returns the number of concurrent connections that one node must support. */
     int connectionCount();
 
-    /** Returns the max number of bytes that a connection may accept while its peer does not read. */
+    /** Returns the maximum number of bytes that a connection may accept while its peer does not read. */
     long maxBufferedBytes();
 
     /** Returns the allocation limit per echoed message. */

@@ -98,7 +98,7 @@ public abstract class TransportConformance
     }
 
     /**
-     * Returns the max number of bytes that a connection may accept while its peer does not read, including local,
+     * Returns the maximum number of bytes that a connection may accept while its peer does not read, including local,
      * kernel and peer buffers. Accepting more counts as unbounded memory use. The default is 64 MiB.
      */
     @Override

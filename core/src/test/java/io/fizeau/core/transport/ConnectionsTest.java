@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -43,7 +43,7 @@ final class ConnectionsTest {
             assertThatThrownBy(() -> Connections.awaitOpen(node, connection, Duration.ofSeconds(10)))
                     .isInstanceOfSatisfying(
                             TransportException.class,
-                            e -> assertThat(e.nextStep()).isEqualTo(NextStep.RETRY))
+                            e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.RETRY))
                     .hasMessage("cannot connect to " + unboundAddress.text() + ": UNREACHABLE");
         }
     }

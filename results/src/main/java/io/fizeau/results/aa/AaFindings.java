@@ -19,18 +19,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The results of an A/A run: the host's false-positive rate and the minimum detectable difference.
+ * The results of an A/A run, which compares identical variants: the host's false-positive rate and the minimum
+ * detectable difference.
  *
- * @param comparisons the comparisons of each scenario's lead metric that have two valid sides and at least two paired
- *     rounds.
+ * @param comparisons the comparisons of each scenario's lead metric in which both baseline and candidate are valid and
+ *     have at least two paired rounds.
  */
 public record AaFindings(RunEvaluation evaluation, List<MetricComparison> comparisons) {
-    private static final int BLOCK_ROUNDS = 6;
+    private static final int ROUNDS_PER_BLOCK = 6;
     private static final List<Integer> ROUND_COUNTS = List.of(6, 10, 20, 50);
 
     /** Returns the findings, or empty if the run is not an A/A run. */
     public static Optional<AaFindings> of(final RunEvaluation evaluation) {
-        if (!evaluation.run().manifest().comparison().isAa()) {
+        if (!evaluation.run().manifest().comparison().isAaRun()) {
             return Optional.empty();
         }
         return Optional.of(new AaFindings(
@@ -44,27 +45,33 @@ public record AaFindings(RunEvaluation evaluation, List<MetricComparison> compar
                         .toList()));
     }
 
-    /** Returns how often a paired test over a block of rounds is significant without correction. No round is used twice. */
+    /**
+     * Returns how often a paired test over a block of rounds is significant without multiple-testing correction. No
+     * round is used twice.
+     */
     public Proportion falsePositives() {
-        return significanceRate(samples -> blocks(samples.baseline().size(), BLOCK_ROUNDS)
-                .map(block ->
-                        new ComparisonSamples(true, block.of(samples.baseline()), block.of(samples.candidate()))));
+        return significanceRate(samples -> blocks(samples.baseline().size(), ROUNDS_PER_BLOCK)
+                .map(block -> new ComparisonSamples(
+                        true, block.slice(samples.baseline()), block.slice(samples.candidate()))));
     }
 
-    /** Returns how often earlier rounds of the baseline differ from later ones, as two consecutive runs would. */
+    /**
+     * Returns how often earlier rounds of the baseline differ significantly from later rounds. This simulates a
+     * comparison of two consecutive runs.
+     */
     public Proportion falsePositivesWithoutInterleaving() {
-        return significanceRate(samples -> blocks(samples.baseline().size(), 2 * BLOCK_ROUNDS)
-                .map(block -> block.of(samples.baseline()))
+        return significanceRate(samples -> blocks(samples.baseline().size(), 2 * ROUNDS_PER_BLOCK)
+                .map(block -> block.slice(samples.baseline()))
                 .map(values -> new ComparisonSamples(
                         false,
                         values.subList(0, values.size() / 2),
                         values.subList(values.size() / 2, values.size()))));
     }
 
-    private Proportion significanceRate(final Function<ComparisonSamples, Stream<ComparisonSamples>> split) {
+    private Proportion significanceRate(final Function<ComparisonSamples, Stream<ComparisonSamples>> splitter) {
         final List<Double> pValues = comparisons.stream()
                 .map(MetricComparison::samples)
-                .flatMap(split)
+                .flatMap(splitter)
                 .map(samples -> samples.ratio().pValue())
                 .filter(p -> !p.isNaN())
                 .toList();
@@ -72,31 +79,34 @@ public record AaFindings(RunEvaluation evaluation, List<MetricComparison> compar
                 (int) pValues.stream().filter(p -> p < Verdict.SIGNIFICANCE).count(), pValues.size());
     }
 
-    private static Stream<Block> blocks(final int rounds, final int minSize) {
-        final int count = rounds / minSize;
-        return IntStream.range(0, count).mapToObj(i -> new Block(i * rounds / count, (i + 1) * rounds / count));
+    private static Stream<RoundRange> blocks(final int rounds, final int minSize) {
+        final int blockCount = rounds / minSize;
+        return IntStream.range(0, blockCount)
+                .mapToObj(i -> new RoundRange(i * rounds / blockCount, (i + 1) * rounds / blockCount));
     }
 
     /** Returns the findings as sentences. */
     public List<String> sentences() {
-        final Proportion paired = falsePositives();
-        final Proportion separate = falsePositivesWithoutInterleaving();
+        final Proportion interleavedRate = falsePositives();
+        final Proportion nonInterleavedRate = falsePositivesWithoutInterleaving();
         final List<String> sentences = new ArrayList<>();
         sentences.add("The variants are identical, so every difference is a false positive. "
-                + (paired.trials() == 0
-                        ? "A false-positive rate needs " + BLOCK_ROUNDS + " valid rounds: use --rounds 20."
-                        : "False-positive rate: " + rate(paired) + "; 5 % is expected.")
-                + (separate.trials() == 0 ? "" : " Without interleaving: " + rate(separate) + '.'));
+                + (interleavedRate.trials() == 0
+                        ? "A false-positive rate needs " + ROUNDS_PER_BLOCK + " valid rounds: use --rounds 20."
+                        : "False-positive rate: " + formatRate(interleavedRate) + "; 5 % is expected.")
+                + (nonInterleavedRate.trials() == 0
+                        ? ""
+                        : " Without interleaving: " + formatRate(nonInterleavedRate) + '.'));
         comparisons.stream()
-                .max(Comparator.comparingDouble(comparison -> comparison.ratio().sdLog()))
+                .max(Comparator.comparingDouble(comparison -> comparison.ratio().logRatioStdDev()))
                 .ifPresent(noisiest -> sentences.add("Detectable difference of a single test with "
                         + NumberFormats.pluralize(noisiest.ratio().pairs(), "round") + ": "
                         + NumberFormats.percent(noisiest.ratio().detectableEffect(1)) + " in the noisiest scenario ("
-                        + name(noisiest) + ")."));
+                        + title(noisiest) + ")."));
         return sentences;
     }
 
-    private static String rate(final Proportion rate) {
+    private static String formatRate(final Proportion rate) {
         return rate.successes() + " of " + NumberFormats.pluralize(rate.trials(), "test") + " (95 % CI "
                 + NumberFormats.percent(rate.low()) + " to " + NumberFormats.percent(rate.high()) + ')';
     }
@@ -108,15 +118,18 @@ public record AaFindings(RunEvaluation evaluation, List<MetricComparison> compar
                         ROUND_COUNTS.stream().map(rounds -> GridColumn.right(rounds + " rounds")))
                 .toArray(GridColumn[]::new));
         comparisons.forEach(comparison -> grid.add(Stream.concat(
-                        Stream.of(name(comparison)),
+                        Stream.of(title(comparison)),
                         ROUND_COUNTS.stream()
                                 .map(rounds -> NumberFormats.percent(DetectableEffect.relative(
-                                        comparison.ratio().sdLog(), rounds))))
+                                        comparison.ratio().logRatioStdDev(), rounds))))
                 .toList()));
         return grid;
     }
 
-    /** Returns the false-positive rates for JSON. The records of the run contain the detectable differences. */
+    /**
+     * Returns the false-positive rates for JSON output. The detectable differences are part of the run's comparison
+     * records instead.
+     */
     public Fields fields() {
         return new Fields()
                 .with("falsePositives", fields(falsePositives()))
@@ -131,14 +144,14 @@ public record AaFindings(RunEvaluation evaluation, List<MetricComparison> compar
                 .with("high", rate.high());
     }
 
-    private String name(final MetricComparison comparison) {
+    private String title(final MetricComparison comparison) {
         return evaluation.scenario(comparison.row()).fullTitle() + ", "
                 + comparison.metric().label();
     }
 
-    private record Block(int from, int to) {
-        List<Double> of(final List<Double> values) {
-            return values.subList(from, to);
+    private record RoundRange(int fromIndex, int toIndex) {
+        List<Double> slice(final List<Double> values) {
+            return values.subList(fromIndex, toIndex);
         }
     }
 }

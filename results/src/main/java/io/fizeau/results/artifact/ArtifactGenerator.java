@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Regenerates the reference runs, tables and figures of the docs, and checks the docs' claims. Every step has a
- * timeout. A failed step is reported and keeps the previous output. Not thread-safe.
+ * Regenerates the research artifact: the reference runs, tables and figures of the docs. It also checks the claims in
+ * the docs. Every step has a timeout. A failed step is reported and keeps the previous output. Not thread-safe.
  */
 public final class ArtifactGenerator {
     private static final String TABLES = "tables";
@@ -26,7 +26,7 @@ public final class ArtifactGenerator {
     private final Path projectRoot;
     private final CommandRunner runner;
     private final PrintWriter out;
-    private final LongSupplier nanoTime;
+    private final LongSupplier nanoClock;
 
     /**
      * Creates a generator.
@@ -34,14 +34,14 @@ public final class ArtifactGenerator {
      * @param projectRoot the root of the working tree.
      * @param runner runs {@code ./fizeau} and {@code ./mvnw}.
      * @param out receives a line at the start and end of each step.
-     * @param nanoTime a clock like {@link System#nanoTime}.
+     * @param nanoClock a clock like {@link System#nanoTime}.
      */
     public ArtifactGenerator(
-            final Path projectRoot, final CommandRunner runner, final PrintWriter out, final LongSupplier nanoTime) {
+            final Path projectRoot, final CommandRunner runner, final PrintWriter out, final LongSupplier nanoClock) {
         this.projectRoot = projectRoot;
         this.runner = runner;
         this.out = out;
-        this.nanoTime = nanoTime;
+        this.nanoClock = nanoClock;
     }
 
     /**
@@ -58,15 +58,16 @@ public final class ArtifactGenerator {
             throws IOException {
         if (runNames.equals(List.of(TABLES))) {
             return new DocTables(projectRoot, runner)
-                    .refresh().stream().map(this::report).allMatch(StepResult::ok);
+                    .refresh().stream().map(this::report).allMatch(StepResult::isSuccessful);
         }
-        final List<PlannedRun> planned = selectRuns(profile, runNames);
-        final double minutes = planned.stream().mapToDouble(PlannedRun::minutes).sum();
+        final List<PlannedRun> plannedRuns = selectRuns(profile, runNames);
+        final double minutes =
+                plannedRuns.stream().mapToDouble(PlannedRun::minutes).sum();
         print(String.format(
                 Locale.ROOT,
                 "artifact, profile %s: %d runs, about %.0f min, then tables, figures and claims, about 5 min",
                 profile.label(),
-                planned.size(),
+                plannedRuns.size(),
                 minutes));
         if (loadAverage > MAX_LOAD_AVERAGE) {
             print(String.format(
@@ -74,17 +75,17 @@ public final class ArtifactGenerator {
         }
         final ReferenceRuns runs = new ReferenceRuns(projectRoot, runner);
         final List<StepResult> results = new ArrayList<>();
-        for (int i = 0; i < planned.size(); i++) {
-            final PlannedRun run = planned.get(i);
+        for (int i = 0; i < plannedRuns.size(); i++) {
+            final PlannedRun run = plannedRuns.get(i);
             print(String.format(
                     Locale.ROOT,
                     "[%d/%d] %s, about %.0f min: ./fizeau %s",
                     i + 1,
-                    planned.size(),
+                    plannedRuns.size(),
                     run.name(),
                     Math.ceil(run.minutes()),
                     String.join(" ", run.command())));
-            results.add(report(runs.measure(run, new ThrottledProgress(this::print, nanoTime))));
+            results.add(report(runs.measure(run, new ThrottledProgress(this::print, nanoClock))));
         }
         runs.install().forEach(result -> results.add(report(result)));
         print("tables");
@@ -94,7 +95,7 @@ public final class ArtifactGenerator {
                 "curves",
                 "mvnw -q -B -ntp verify -DskipITs -pl transports -am -Dtest=CurvesTest"
                         + " -Dsurefire.failIfNoSpecifiedTests=false -Dfizeau.curves=docs/reliability")));
-        return results.stream().allMatch(StepResult::ok);
+        return results.stream().allMatch(StepResult::isSuccessful);
     }
 
     /**
@@ -106,22 +107,22 @@ public final class ArtifactGenerator {
     public boolean checkClaims() {
         final List<ClaimResult> results =
                 new ClaimChecker(projectRoot).check(Claim.read(projectRoot.resolve("docs/claims.json")));
-        ClaimTable.of(results).forEach(out::println);
+        ClaimTable.format(results).forEach(out::println);
         out.flush();
         return results.stream().noneMatch(result -> result.verdict() == ClaimVerdict.BROKEN);
     }
 
     private List<PlannedRun> selectRuns(final ArtifactProfile profile, final List<String> runNames) {
-        final Path plan = projectRoot.resolve("results/reference/plan.json");
-        final List<PlannedRun> all = PlannedRun.read(plan, profile);
-        final List<String> names = all.stream().map(PlannedRun::name).toList();
+        final Path planFile = projectRoot.resolve("results/reference/plan.json");
+        final List<PlannedRun> allRuns = PlannedRun.read(planFile, profile);
+        final List<String> names = allRuns.stream().map(PlannedRun::name).toList();
         for (final String name : runNames) {
             if (!names.contains(name)) {
                 throw new ResultsException(
-                        "--only " + name + ": " + plan + " has no such run; it has " + String.join(", ", names));
+                        "--only " + name + ": " + planFile + " has no such run; it has " + String.join(", ", names));
             }
         }
-        return all.stream()
+        return allRuns.stream()
                 .filter(run -> runNames.isEmpty() || runNames.contains(run.name()))
                 .toList();
     }
@@ -134,20 +135,20 @@ public final class ArtifactGenerator {
         }
         print(name);
         arguments.set(0, program.toString());
-        final Path log = ReferenceRuns.log(projectRoot, name);
+        final Path logFile = ReferenceRuns.logFile(projectRoot, name);
         try {
             final CommandExit exit =
-                    runner.run(arguments, log, INACTIVITY_TIMEOUT, new ThrottledProgress(this::print, nanoTime));
+                    runner.run(arguments, logFile, INACTIVITY_TIMEOUT, new ThrottledProgress(this::print, nanoClock));
             return exit.status() == 0
                     ? StepResult.succeeded(name, "written")
-                    : StepResult.failed(name, exit.describe() + " (log: " + projectRoot.relativize(log) + ")");
+                    : StepResult.failed(name, exit.describe() + " (log: " + projectRoot.relativize(logFile) + ")");
         } catch (final IOException e) {
             return StepResult.failed(name, String.valueOf(e.getMessage()));
         }
     }
 
     private StepResult report(final StepResult result) {
-        print("  " + result.name() + ": " + (result.ok() ? "" : "FAILED, ") + result.text());
+        print("  " + result.name() + ": " + (result.isSuccessful() ? "" : "FAILED, ") + result.description());
         return result;
     }
 
@@ -162,20 +163,20 @@ public final class ArtifactGenerator {
         private static final int MAX_LINE_LENGTH = 100;
 
         private final Consumer<String> delegate;
-        private final LongSupplier nanoTime;
-        private long lastNs; // guarded by this
+        private final LongSupplier nanoClock;
+        private long lastPrintNs; // guarded by this
 
-        ThrottledProgress(final Consumer<String> delegate, final LongSupplier nanoTime) {
+        ThrottledProgress(final Consumer<String> delegate, final LongSupplier nanoClock) {
             this.delegate = delegate;
-            this.nanoTime = nanoTime;
-            this.lastNs = nanoTime.getAsLong();
+            this.nanoClock = nanoClock;
+            this.lastPrintNs = nanoClock.getAsLong();
         }
 
         @Override
         public synchronized void accept(final String line) {
-            final long now = nanoTime.getAsLong();
-            if (now - lastNs >= INTERVAL_NS && !line.isBlank()) {
-                lastNs = now;
+            final long nowNs = nanoClock.getAsLong();
+            if (nowNs - lastPrintNs >= INTERVAL_NS && !line.isBlank()) {
+                lastPrintNs = nowNs;
                 delegate.accept("    " + (line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) : line));
             }
         }

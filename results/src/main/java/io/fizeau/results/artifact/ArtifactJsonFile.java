@@ -43,28 +43,28 @@ final class ArtifactJsonFile {
     }
 
     /** Returns the elements of a top-level array. */
-    List<JsonNode> list(final String field) {
+    List<JsonNode> requireArray(final String field) {
         if (!root.path(field).isArray()) {
             throw invalid("has no list \"" + field + "\"");
         }
         return root.path(field).valueStream().toList();
     }
 
-    String text(final JsonNode node, final String context, final String field) {
+    String requireText(final JsonNode node, final String context, final String field) {
         if (!node.path(field).isTextual() || node.path(field).asText().isBlank()) {
             throw invalid(context + " has no text \"" + field + "\"");
         }
         return node.path(field).asText();
     }
 
-    double number(final JsonNode node, final String context, final String field) {
+    double requireNumber(final JsonNode node, final String context, final String field) {
         if (!node.path(field).isNumber()) {
             throw invalid(context + " has no number \"" + field + "\"");
         }
         return node.path(field).doubleValue();
     }
 
-    static Map<String, String> texts(final JsonNode object) {
+    static Map<String, String> toStringMap(final JsonNode object) {
         final Map<String, String> texts = new TreeMap<>();
         object.properties()
                 .forEach(field -> texts.put(field.getKey(), field.getValue().asText()));

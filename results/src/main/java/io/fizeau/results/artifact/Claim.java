@@ -29,30 +29,30 @@ record Claim(String id, String doc, String quote, Optional<ClaimCriterion> crite
      *
      * @throws ResultsException if the file is unreadable or invalid.
      */
-    static List<Claim> read(final Path claims) {
-        final ArtifactJsonFile file = ArtifactJsonFile.read(claims, SCHEMA);
-        final List<Claim> parsed = new ArrayList<>();
-        for (final JsonNode node : file.list("claims")) {
-            final String id = file.text(node, "a claim", "id");
+    static List<Claim> read(final Path claimsFile) {
+        final ArtifactJsonFile file = ArtifactJsonFile.read(claimsFile, SCHEMA);
+        final List<Claim> parsedClaims = new ArrayList<>();
+        for (final JsonNode node : file.requireArray("claims")) {
+            final String id = file.requireText(node, "a claim", "id");
             final String context = "claim " + id;
-            if (parsed.stream().anyMatch(claim -> claim.id().equals(id))) {
+            if (parsedClaims.stream().anyMatch(claim -> claim.id().equals(id))) {
                 throw file.invalid("has " + context + " twice");
             }
-            final boolean isRecorded = node.has("recorded");
-            parsed.add(new Claim(
+            final boolean isUncheckable = node.has("recorded");
+            parsedClaims.add(new Claim(
                     id,
-                    file.text(node, context, "doc"),
-                    file.text(node, context, "quote"),
-                    isRecorded ? Optional.empty() : Optional.of(parseCriterion(file, node, context)),
-                    isRecorded ? file.text(node, context, "recorded") : ""));
+                    file.requireText(node, context, "doc"),
+                    file.requireText(node, context, "quote"),
+                    isUncheckable ? Optional.empty() : Optional.of(parseCriterion(file, node, context)),
+                    isUncheckable ? file.requireText(node, context, "recorded") : ""));
         }
-        return List.copyOf(parsed);
+        return List.copyOf(parsedClaims);
     }
 
     private static ClaimCriterion parseCriterion(
             final ArtifactJsonFile file, final JsonNode node, final String context) {
         final MetricSelector selector =
-                parseSelector(file, node, context, Map.of(), file.text(node, context, METRIC_KEY));
+                parseSelector(file, node, context, Map.of(), file.requireText(node, context, METRIC_KEY));
         final Optional<MetricSelector> denominator = node.has(DENOMINATOR_KEY)
                 ? Optional.of(parseSelector(
                         file, node.path(DENOMINATOR_KEY), context, selector.params(), selector.metricName()))
@@ -60,22 +60,27 @@ record Claim(String id, String doc, String quote, Optional<ClaimCriterion> crite
         double low = Double.NEGATIVE_INFINITY;
         double high = Double.POSITIVE_INFINITY;
         if (node.has("value")) {
-            final double value = file.number(node, context, "value");
-            final double tolerance = file.number(node, context, "tolerance");
+            final double value = file.requireNumber(node, context, "value");
+            final double tolerance = file.requireNumber(node, context, "tolerance");
             low = value / (1 + tolerance);
             high = value * (1 + tolerance);
         }
         if (node.has("atLeast")) {
-            low = file.number(node, context, "atLeast");
+            low = file.requireNumber(node, context, "atLeast");
         }
         if (node.has("atMost")) {
-            high = file.number(node, context, "atMost");
+            high = file.requireNumber(node, context, "atMost");
         }
         if (!(low <= high) || (Double.isInfinite(low) && Double.isInfinite(high))) {
             throw file.invalid(context + " has neither a value with a tolerance nor atLeast or atMost");
         }
         return new ClaimCriterion(
-                file.text(node, context, "run"), selector, denominator, file.text(node, context, "unit"), low, high);
+                file.requireText(node, context, "run"),
+                selector,
+                denominator,
+                file.requireText(node, context, "unit"),
+                low,
+                high);
     }
 
     /** Parses a selector. A denominator inherits omitted parameters and the metric from its numerator. */
@@ -86,10 +91,10 @@ record Claim(String id, String doc, String quote, Optional<ClaimCriterion> crite
             final Map<String, String> inheritedParams,
             final String metricName) {
         final Map<String, String> params = new TreeMap<>(inheritedParams);
-        params.putAll(ArtifactJsonFile.texts(node.path("params")));
+        params.putAll(ArtifactJsonFile.toStringMap(node.path("params")));
         return new MetricSelector(
-                file.text(node, context, "benchmark"),
+                file.requireText(node, context, "benchmark"),
                 params,
-                node.has(METRIC_KEY) ? file.text(node, context, METRIC_KEY) : metricName);
+                node.has(METRIC_KEY) ? file.requireText(node, context, METRIC_KEY) : metricName);
     }
 }

@@ -25,17 +25,17 @@ import java.util.stream.Stream;
 /**
  * Checks the claims in the docs against the reference runs. A value is the geometric mean over forks, and a ratio pairs
  * forks by round. Both have a 95% confidence interval from Student's t on the logarithms ({@link RatioEstimate}). A
- * claim holds if the interval is entirely within its bounds, and is broken if it is entirely outside. Invalid rows are
- * inconclusive. Not thread-safe.
+ * claim holds if the interval is entirely within the claimed bounds, and is broken if the interval is entirely outside
+ * them. A claim about an invalid row is inconclusive. Not thread-safe.
  */
 final class ClaimChecker {
     private final Path projectRoot;
-    private final ReferenceDirectory reference;
+    private final ReferenceDirectory referenceDirectory;
     private final Map<String, Run> runs = new HashMap<>();
 
     ClaimChecker(final Path projectRoot) {
         this.projectRoot = projectRoot;
-        this.reference = new ReferenceDirectory(projectRoot);
+        this.referenceDirectory = new ReferenceDirectory(projectRoot);
     }
 
     List<ClaimResult> check(final List<Claim> claims) {
@@ -58,48 +58,48 @@ final class ClaimChecker {
             return new ClaimResult(claim, ClaimVerdict.RECORDED, Optional.empty(), claim.reproductionNote());
         }
         final ClaimCriterion criterion = claim.criterion().get();
-        final Path runPath = reference.resolve(criterion.run());
-        if (!Files.exists(runPath) && PackedRun.file(runPath).isEmpty()) {
+        final Path runPath = referenceDirectory.resolve(criterion.runName());
+        if (!Files.exists(runPath) && PackedRun.resolveArchive(runPath).isEmpty()) {
             return broken(
                     claim,
-                    "there is no run " + criterion.run() + ": results/reference/artifact --only " + criterion.run()
-                            + " creates it");
+                    "there is no run " + criterion.runName() + ": results/reference/artifact --only "
+                            + criterion.runName() + " creates it");
         }
-        final Run run = runs.computeIfAbsent(criterion.run(), name -> RunReader.read(runPath));
-        final Optional<String> missingRow = Stream.concat(
+        final Run run = runs.computeIfAbsent(criterion.runName(), name -> RunReader.read(runPath));
+        final Optional<String> rowError = Stream.concat(
                         Stream.of(criterion.selector()), criterion.denominator().stream())
-                .filter(selector -> rows(run, selector).size() != 1)
-                .map(selector -> "the run has " + rows(run, selector).size() + " rows " + selector.benchmark() + ' '
-                        + new TreeMap<>(selector.params()))
+                .filter(selector -> matchingRows(run, selector).size() != 1)
+                .map(selector -> "the run has " + matchingRows(run, selector).size() + " rows " + selector.benchmark()
+                        + ' ' + new TreeMap<>(selector.params()))
                 .findFirst();
-        if (missingRow.isPresent()) {
-            return broken(claim, missingRow.get());
+        if (rowError.isPresent()) {
+            return broken(claim, rowError.get());
         }
         final Row row = row(run, criterion.selector());
         final RowMetric metric = findMetric(row, criterion.selector());
         final RatioEstimate estimate;
         if (criterion.denominator().isPresent()) {
-            final Row other = row(run, criterion.denominator().get());
+            final Row denominatorRow = row(run, criterion.denominator().get());
             final RowMetric denominator =
-                    findMetric(other, criterion.denominator().get());
+                    findMetric(denominatorRow, criterion.denominator().get());
             if (!metric.unit().equals(denominator.unit()) && !(isTime(metric.unit()) && isTime(denominator.unit()))) {
                 return inconclusive(claim, "the metrics are in " + metric.unit() + " and " + denominator.unit());
             }
-            estimate = ratio(row, metric, other, denominator);
+            estimate = ratio(row, metric, denominatorRow, denominator);
         } else if (metric.unit().equals(criterion.unit())) {
             estimate = absoluteEstimate(row, metric);
         } else {
             return inconclusive(claim, "the metric is in " + metric.unit() + " and the claim in " + criterion.unit());
         }
-        final int uncertainForks =
+        final int uncertainForkCount =
                 ForkMetrics.summarize(row, metric.forkMetric()).uncertainCount();
         final ClaimResult result = evaluate(claim, criterion, estimate);
-        return uncertainForks > 0 && result.verdict() == ClaimVerdict.HOLDS
+        return uncertainForkCount > 0 && result.verdict() == ClaimVerdict.HOLDS
                 ? new ClaimResult(
                         claim,
                         ClaimVerdict.INCONCLUSIVE,
                         Optional.of(estimate),
-                        metric.name() + " is uncertain in " + uncertainForks + " forks: too few messages")
+                        metric.id() + " is uncertain in " + uncertainForkCount + " forks: too few messages")
                 : result;
     }
 
@@ -112,10 +112,10 @@ final class ClaimChecker {
                     Optional.of(estimate),
                     estimate.pairs() + " fork has a value: no confidence interval");
         }
-        if (estimate.low() >= criterion.low() && estimate.high() <= criterion.high()) {
+        if (estimate.low() >= criterion.lowerBound() && estimate.high() <= criterion.upperBound()) {
             return new ClaimResult(claim, ClaimVerdict.HOLDS, Optional.of(estimate), "");
         }
-        final boolean isOutside = estimate.high() < criterion.low() || estimate.low() > criterion.high();
+        final boolean isOutside = estimate.high() < criterion.lowerBound() || estimate.low() > criterion.upperBound();
         return new ClaimResult(
                 claim,
                 isOutside ? ClaimVerdict.BROKEN : ClaimVerdict.INCONCLUSIVE,
@@ -145,7 +145,7 @@ final class ClaimChecker {
         return text.replaceAll("\\s+", " ").strip();
     }
 
-    private static List<Row> rows(final Run run, final MetricSelector selector) {
+    private static List<Row> matchingRows(final Run run, final MetricSelector selector) {
         return run.rows().stream()
                 .filter(row -> row.key().simpleName().equals(selector.benchmark()))
                 .filter(row -> selector.params().entrySet().stream()
@@ -154,7 +154,7 @@ final class ClaimChecker {
     }
 
     private static Row row(final Run run, final MetricSelector selector) {
-        final Row row = rows(run, selector).get(0);
+        final Row row = matchingRows(run, selector).get(0);
         final Validity validity = Validity.of(run, row);
         if (!validity.isValid()) {
             throw new ResultsException(
@@ -170,19 +170,19 @@ final class ClaimChecker {
 
     private static RatioEstimate absoluteEstimate(final Row row, final RowMetric metric) {
         final double[] values =
-                row.successfulForks().stream().mapToDouble(metric::of).toArray();
+                row.successfulForks().stream().mapToDouble(metric::valueIn).toArray();
         final double[] ones = new double[values.length];
         Arrays.fill(ones, 1);
         return RatioEstimate.paired(ones, values);
     }
 
     private static RatioEstimate ratio(
-            final Row row, final RowMetric metric, final Row other, final RowMetric otherMetric) {
-        final double[][] values = ForkMetrics.byRound(
-                other,
-                fork -> otherMetric.of(fork) * nanosPerUnit(otherMetric.unit()),
+            final Row row, final RowMetric metric, final Row denominatorRow, final RowMetric denominatorMetric) {
+        final double[][] values = ForkMetrics.valuesByRound(
+                denominatorRow,
+                fork -> denominatorMetric.valueIn(fork) * nanosPerUnit(denominatorMetric.unit()),
                 row,
-                fork -> metric.of(fork) * nanosPerUnit(metric.unit()));
+                fork -> metric.valueIn(fork) * nanosPerUnit(metric.unit()));
         return RatioEstimate.paired(values[0], values[1]);
     }
 

@@ -10,32 +10,33 @@ import java.util.Optional;
 
 /** Formats claim results, one per line. Broken claims come last, where they are most visible. Stateless. */
 final class ClaimTable {
-    private static final List<ClaimVerdict> ORDER =
+    private static final List<ClaimVerdict> VERDICT_ORDER =
             List.of(ClaimVerdict.RECORDED, ClaimVerdict.HOLDS, ClaimVerdict.INCONCLUSIVE, ClaimVerdict.BROKEN);
 
     private ClaimTable() {}
 
-    static List<String> of(final List<ClaimResult> results) {
+    static List<String> format(final List<ClaimResult> results) {
         final int idWidth =
-                width(results.stream().map(result -> result.claim().id()).toList());
-        final int claimedWidth = width(results.stream().map(ClaimTable::claimed).toList());
+                maxWidth(results.stream().map(result -> result.claim().id()).toList());
+        final int claimedColumnWidth =
+                maxWidth(results.stream().map(ClaimTable::formatClaimed).toList());
         final List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "%-12s  %-" + idWidth + "s  %-" + claimedWidth + "s  measured (95 %%)",
+                "%-12s  %-" + idWidth + "s  %-" + claimedColumnWidth + "s  measured (95 %%)",
                 "verdict",
                 "claim",
                 "claimed"));
-        for (final ClaimVerdict verdict : ORDER) {
+        for (final ClaimVerdict verdict : VERDICT_ORDER) {
             results.stream()
                     .filter(result -> result.verdict() == verdict)
                     .map(result -> String.format(
                                     Locale.ROOT,
-                                    "%-12s  %-" + idWidth + "s  %-" + claimedWidth + "s  %s",
+                                    "%-12s  %-" + idWidth + "s  %-" + claimedColumnWidth + "s  %s",
                                     verdict,
                                     result.claim().id(),
-                                    claimed(result),
-                                    measured(result))
+                                    formatClaimed(result),
+                                    formatMeasured(result))
                             .stripTrailing())
                     .forEach(lines::add);
         }
@@ -46,38 +47,38 @@ final class ClaimTable {
         return lines;
     }
 
-    private static int width(final List<String> cells) {
+    private static int maxWidth(final List<String> cells) {
         return cells.stream().mapToInt(String::length).max().orElse(0);
     }
 
-    private static String claimed(final ClaimResult result) {
+    private static String formatClaimed(final ClaimResult result) {
         final Optional<ClaimCriterion> criterion = result.claim().criterion();
         if (criterion.isEmpty()) {
             return "";
         }
-        final double low = criterion.get().low();
-        final double high = criterion.get().high();
+        final double low = criterion.get().lowerBound();
+        final double high = criterion.get().upperBound();
         final String unit = criterion.get().unit();
         if (Double.isInfinite(low)) {
-            return "at most " + quantity(high, unit);
+            return "at most " + formatQuantity(high, unit);
         }
         return Double.isInfinite(high)
-                ? "at least " + quantity(low, unit)
-                : quantity(low, unit) + " to " + quantity(high, unit);
+                ? "at least " + formatQuantity(low, unit)
+                : formatQuantity(low, unit) + " to " + formatQuantity(high, unit);
     }
 
-    private static String measured(final ClaimResult result) {
+    private static String formatMeasured(final ClaimResult result) {
         final String explanation = result.verdict() == ClaimVerdict.BROKEN ? "" : result.explanation();
         if (result.estimate().isEmpty()) {
             return result.verdict() == ClaimVerdict.RECORDED ? "not checked: " + explanation : explanation;
         }
-        final RatioEstimate measured = result.estimate().get();
+        final RatioEstimate estimate = result.estimate().get();
         final String unit = result.claim().criterion().map(ClaimCriterion::unit).orElse("");
-        return quantity(measured.ratio(), unit)
-                + (measured.pairs() < 2
+        return formatQuantity(estimate.ratio(), unit)
+                + (estimate.pairs() < 2
                         ? ""
-                        : " (" + quantity(measured.low(), unit) + " to " + quantity(measured.high(), unit) + ", "
-                                + measured.pairs() + " forks)")
+                        : " (" + formatQuantity(estimate.low(), unit) + " to " + formatQuantity(estimate.high(), unit)
+                                + ", " + estimate.pairs() + " forks)")
                 + (explanation.isEmpty() ? "" : "; " + explanation);
     }
 
@@ -88,7 +89,7 @@ final class ClaimTable {
                 + result.claim().doc() + ": \"" + result.claim().quote() + "\"");
         result.claim()
                 .criterion()
-                .ifPresent(criterion -> lines.add("  " + criterion.run() + ": " + criterion.selector()
+                .ifPresent(criterion -> lines.add("  " + criterion.runName() + ": " + criterion.selector()
                         + criterion
                                 .denominator()
                                 .map(denominator -> ", over " + denominator)
@@ -111,18 +112,19 @@ final class ClaimTable {
     }
 
     /** Formats a value, scaling times and rates with an SI prefix. */
-    private static String quantity(final double value, final String unit) {
+    private static String formatQuantity(final double value, final String unit) {
         return switch (unit) {
             case "ns" ->
                 value >= 1e6
-                        ? threeDigits(value / 1e6) + " ms"
-                        : value >= 1e3 ? threeDigits(value / 1e3) + " us" : threeDigits(value) + " ns";
-            case "1/s" -> value >= 1e6 ? threeDigits(value / 1e6) + " M/s" : threeDigits(value / 1e3) + " k/s";
-            default -> threeDigits(value) + ' ' + unit;
+                        ? formatThreeDigits(value / 1e6) + " ms"
+                        : value >= 1e3 ? formatThreeDigits(value / 1e3) + " us" : formatThreeDigits(value) + " ns";
+            case "1/s" ->
+                value >= 1e6 ? formatThreeDigits(value / 1e6) + " M/s" : formatThreeDigits(value / 1e3) + " k/s";
+            default -> formatThreeDigits(value) + ' ' + unit;
         };
     }
 
-    private static String threeDigits(final double value) {
+    private static String formatThreeDigits(final double value) {
         return Double.isFinite(value)
                 ? new BigDecimal(value).round(new MathContext(3)).toPlainString()
                 : "-";

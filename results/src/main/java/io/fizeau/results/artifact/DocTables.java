@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * is kept. Not thread-safe.
  */
 final class DocTables {
-    private static final Pattern BLOCK =
+    private static final Pattern BLOCK_PATTERN =
             Pattern.compile("(<!-- fizeau: (.+?)(?: \\| part (\\d))? -->\n)(.*?)(<!-- /fizeau -->)", Pattern.DOTALL);
     private static final Duration INACTIVITY_TIMEOUT = Duration.ofMinutes(2);
 
@@ -54,29 +54,30 @@ final class DocTables {
 
     private void refresh(final Path page, final List<StepResult> results) throws IOException {
         final String original = Files.readString(page);
-        final Matcher block = BLOCK.matcher(original);
+        final Matcher blockMatcher = BLOCK_PATTERN.matcher(original);
         final StringBuilder text = new StringBuilder();
-        while (block.find()) {
-            final String arguments = block.group(2).strip();
+        while (blockMatcher.find()) {
+            final String arguments = blockMatcher.group(2).strip();
             final String name = projectRoot.relativize(page) + ": " + arguments;
             final List<String> command = new ArrayList<>();
             command.add(projectRoot.resolve("fizeau").toString());
             command.addAll(List.of(arguments.split(" +")));
             final CommandExit exit =
-                    runner.run(command, ReferenceRuns.log(projectRoot, "table"), INACTIVITY_TIMEOUT, line -> {});
-            final String table = part(block.group(3), exit.output().strip());
+                    runner.run(command, ReferenceRuns.logFile(projectRoot, "table"), INACTIVITY_TIMEOUT, line -> {});
+            final String table = section(blockMatcher.group(3), exit.output().strip());
             if (exit.status() == 0 && !table.isEmpty()) {
-                block.appendReplacement(
+                blockMatcher.appendReplacement(
                         text,
-                        Matcher.quoteReplacement(block.group(1) + "```text\n" + table + "\n```\n" + block.group(5)));
+                        Matcher.quoteReplacement(
+                                blockMatcher.group(1) + "```text\n" + table + "\n```\n" + blockMatcher.group(5)));
                 results.add(StepResult.succeeded(name, "written"));
             } else {
-                block.appendReplacement(text, Matcher.quoteReplacement(block.group()));
+                blockMatcher.appendReplacement(text, Matcher.quoteReplacement(blockMatcher.group()));
                 final String reason = exit.status() == 0 ? "it printed nothing to show" : exit.describe();
                 results.add(StepResult.failed(name, reason + "; the old table is kept"));
             }
         }
-        block.appendTail(text);
+        blockMatcher.appendTail(text);
         if (!text.toString().equals(original)) {
             Files.writeString(page, text);
         }
@@ -86,12 +87,12 @@ final class DocTables {
      * Returns the numbered section of the output: all of it if the number is null, or an empty string if there is no
      * such section.
      */
-    private static String part(final @Nullable String number, final String output) {
-        if (number == null) {
+    private static String section(final @Nullable String sectionNumber, final String output) {
+        if (sectionNumber == null) {
             return output;
         }
-        final String[] parts = output.split("\n\n+", -1);
-        final int index = Integer.parseInt(number) - 1;
-        return index >= 0 && index < parts.length ? parts[index] : "";
+        final String[] sections = output.split("\n\n+", -1);
+        final int index = Integer.parseInt(sectionNumber) - 1;
+        return index >= 0 && index < sections.length ? sections[index] : "";
     }
 }

@@ -17,11 +17,11 @@ record PlannedRun(String name, String description, double minutes, List<String> 
     static final String SCHEMA = "fizeau.artifact-plan/1";
 
     /** Reads the runs of {@code plan.json} in file order. */
-    static List<PlannedRun> read(final Path plan, final ArtifactProfile profile) {
-        final ArtifactJsonFile file = ArtifactJsonFile.read(plan, SCHEMA);
+    static List<PlannedRun> read(final Path planFile, final ArtifactProfile profile) {
+        final ArtifactJsonFile file = ArtifactJsonFile.read(planFile, SCHEMA);
         final List<PlannedRun> runs = new ArrayList<>();
-        for (final JsonNode node : file.list("runs")) {
-            final String name = file.text(node, "a run", "name");
+        for (final JsonNode node : file.requireArray("runs")) {
+            final String name = file.requireText(node, "a run", "name");
             final String context = "run " + name;
             if (runs.stream().anyMatch(run -> run.name().equals(name))) {
                 throw file.invalid("names the run " + name + " twice");
@@ -37,18 +37,18 @@ record PlannedRun(String name, String description, double minutes, List<String> 
             }
             runs.add(new PlannedRun(
                     name,
-                    file.text(node, context, "description"),
-                    file.number(profileNode, context, "minutes"),
+                    file.requireText(node, context, "description"),
+                    file.requireNumber(profileNode, context, "minutes"),
                     command));
         }
         return List.copyOf(runs);
     }
 
     /** Returns the arguments with the redaction, label and output options inserted before any JMH options. */
-    List<String> arguments(final String out) {
+    List<String> arguments(final String outputDirectory) {
         final int separatorIndex = command.contains("--") ? command.indexOf("--") : command.size();
         final List<String> arguments = new ArrayList<>(command.subList(0, separatorIndex));
-        arguments.addAll(List.of("--redact", "--label", name, "--out", out));
+        arguments.addAll(List.of("--redact", "--label", name, "--out", outputDirectory));
         arguments.addAll(command.subList(separatorIndex, command.size()));
         return arguments;
     }

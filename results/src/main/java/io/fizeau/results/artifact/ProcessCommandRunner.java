@@ -27,11 +27,11 @@ public final class ProcessCommandRunner implements CommandRunner {
     @Override
     public CommandExit run(
             final List<String> command,
-            final Path log,
+            final Path logFile,
             final Duration inactivityTimeout,
             final Consumer<String> progress)
             throws IOException {
-        Files.createDirectories(log.toAbsolutePath().getParent());
+        Files.createDirectories(logFile.toAbsolutePath().getParent());
         final Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
@@ -46,7 +46,7 @@ public final class ProcessCommandRunner implements CommandRunner {
         }
         final StringBuilder output = new StringBuilder();
         final AtomicLong lastOutputNs = new AtomicLong(System.nanoTime());
-        try (PrintStream out = new PrintStream(Files.newOutputStream(log), true, StandardCharsets.UTF_8)) {
+        try (PrintStream out = new PrintStream(Files.newOutputStream(logFile), true, StandardCharsets.UTF_8)) {
             final Consumer<String> onLine = line -> {
                 lastOutputNs.set(System.nanoTime());
                 out.println(line);
@@ -60,20 +60,20 @@ public final class ProcessCommandRunner implements CommandRunner {
                     },
                     out);
             final Thread stderrReader = startReader(process.errorReader(StandardCharsets.UTF_8), onLine, out);
-            boolean isDone = false;
+            boolean hasExited = false;
             long remainingNs = inactivityTimeout.toNanos();
-            while (!isDone && remainingNs > 0) {
-                isDone = process.waitFor(remainingNs, TimeUnit.NANOSECONDS);
+            while (!hasExited && remainingNs > 0) {
+                hasExited = process.waitFor(remainingNs, TimeUnit.NANOSECONDS);
                 remainingNs = lastOutputNs.get() + inactivityTimeout.toNanos() - System.nanoTime();
             }
-            if (!isDone) {
+            if (!hasExited) {
                 terminate(process);
             }
             process.waitFor();
             // A surviving descendant may keep the output open.
             stdoutReader.join(OUTPUT_DRAIN_TIMEOUT.toMillis());
             stderrReader.join(OUTPUT_DRAIN_TIMEOUT.toMillis());
-            return new CommandExit(isDone ? process.exitValue() : CommandExit.TIMED_OUT, output.toString());
+            return new CommandExit(hasExited ? process.exitValue() : CommandExit.TIMED_OUT, output.toString());
         } catch (final InterruptedException e) {
             terminate(process);
             Thread.currentThread().interrupt();
@@ -88,7 +88,8 @@ public final class ProcessCommandRunner implements CommandRunner {
         final Thread thread = new Thread(() -> reader.lines().forEach(consumer), "command-output");
         thread.setDaemon(true);
         // Killing the process closes its output, possibly mid-line.
-        thread.setUncaughtExceptionHandler((t, e) -> log.println("its output ended: " + e.getMessage()));
+        thread.setUncaughtExceptionHandler(
+                (t, e) -> log.println("cannot read the rest of the command's output: " + e.getMessage()));
         thread.start();
         return thread;
     }

@@ -22,16 +22,16 @@ final class ReferenceDirectory {
     /** Files excluded from the committed copy, in addition to those that packing always omits. */
     private static final Set<String> EXCLUDED_FILES = Set.of("jmh.log", "jmh.json", "report.html", "traces");
 
-    private final Path reference;
+    private final Path directory;
     private final Path projectRoot;
 
     ReferenceDirectory(final Path projectRoot) {
         this.projectRoot = projectRoot;
-        this.reference = projectRoot.resolve("results").resolve("reference");
+        this.directory = projectRoot.resolve("results").resolve("reference");
     }
 
     Path resolve(final String name) {
-        return reference.resolve(name);
+        return directory.resolve(name);
     }
 
     /**
@@ -40,25 +40,26 @@ final class ReferenceDirectory {
      * @throws ResultsException if it is missing, incomplete, or not redacted.
      */
     Path validate(final Path outputDirectory) throws IOException {
-        final List<Path> found;
+        final List<Path> runFolders;
         try (Stream<Path> paths = Files.list(outputDirectory)) {
-            found = paths.filter(folder -> Files.exists(folder.resolve("manifest.json")))
+            runFolders = paths.filter(folder -> Files.exists(folder.resolve("manifest.json")))
                     .sorted()
                     .toList();
         }
-        if (found.size() != 1) {
-            throw new ResultsException("created " + found.size() + " run folders instead of one");
+        if (runFolders.size() != 1) {
+            throw new ResultsException("created " + runFolders.size() + " run folders instead of one");
         }
-        final Path folder = found.get(0);
+        final Path folder = runFolders.get(0);
         final Run run = RunReader.read(folder);
         if (!run.manifest().complete()) {
             throw new ResultsException(
                     "the run is incomplete: " + run.manifest().incompleteReason());
         }
-        final long failed =
+        final long failedForkCount =
                 run.manifest().forks().stream().filter(fork -> !fork.ok()).count();
-        if (failed > 0) {
-            throw new ResultsException(failed + " of " + run.manifest().forks().size() + " forks failed");
+        if (failedForkCount > 0) {
+            throw new ResultsException(
+                    failedForkCount + " of " + run.manifest().forks().size() + " forks failed");
         }
         for (final String name : EXCLUDED_FILES) {
             ScratchDirectory.deleteEntry(outputDirectory, folder.resolve(name));
@@ -67,15 +68,19 @@ final class ReferenceDirectory {
         return folder;
     }
 
-    /** Packs a checked folder as the named run. Returns the new path of an unpacked folder of that name, if any. */
+    /**
+     * Packs a validated folder as the named run. If an unpacked folder of that name exists, moves it to a backup
+     * directory and returns its new path.
+     */
     Optional<Path> replace(final String name, final Path folder) throws IOException {
-        Files.createDirectories(reference);
-        RunFiles.open(folder).pack(reference.resolve(name + ".zip"));
+        Files.createDirectories(directory);
+        RunFiles.open(folder).pack(directory.resolve(name + ".zip"));
         if (!Files.exists(resolve(name))) {
             return Optional.empty();
         }
-        // The user unpacked this folder and may have added files, but it would hide the archive.
-        final Path backups = Files.createDirectories(reference.resolveSibling("replaced"));
+        // An unpacked folder would hide the archive. Move it instead of deleting it, because the user may have added
+        // files.
+        final Path backups = Files.createDirectories(directory.resolveSibling("replaced"));
         return Optional.of(Files.move(
                 resolve(name), Files.createTempDirectory(backups, name + '-').resolve(name)));
     }
@@ -91,7 +96,8 @@ final class ReferenceDirectory {
                 // Latin-1 decodes any byte sequence, so binary content cannot cause a decoding error.
                 if (path.length() > 1
                         && Files.readString(file, StandardCharsets.ISO_8859_1).contains(path)) {
-                    throw new ResultsException(folder.relativize(file) + " names " + path + ", a path of this machine");
+                    throw new ResultsException(
+                            folder.relativize(file) + " contains the local path " + path + ", which must be redacted");
                 }
             }
         }

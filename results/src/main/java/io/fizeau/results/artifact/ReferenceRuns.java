@@ -21,41 +21,42 @@ import java.util.function.Consumer;
 final class ReferenceRuns {
     /** Relative to the working tree, so that the command line in the manifest contains no local path. */
     private static final String WORK_DIRECTORY = "results/target/artifact";
-    /** Each fork prints a line. A hung run must not block the others. */
+    /** The maximum time without output. Each fork prints a line, and a hung run must not block the other runs. */
     private static final Duration INACTIVITY_TIMEOUT = Duration.ofMinutes(5);
 
     private final Path projectRoot;
     private final CommandRunner runner;
-    private final ReferenceDirectory reference;
+    private final ReferenceDirectory referenceDirectory;
     /** The validated run folders that await installation, by run name. */
     private final Map<String, Path> pendingRuns = new LinkedHashMap<>();
 
     ReferenceRuns(final Path projectRoot, final CommandRunner runner) {
         this.projectRoot = projectRoot;
         this.runner = runner;
-        this.reference = new ReferenceDirectory(projectRoot);
+        this.referenceDirectory = new ReferenceDirectory(projectRoot);
     }
 
-    static Path log(final Path projectRoot, final String name) {
+    static Path logFile(final Path projectRoot, final String name) {
         return projectRoot.resolve(WORK_DIRECTORY).resolve(name + ".log");
     }
 
     StepResult measure(final PlannedRun run, final Consumer<String> progress) {
-        final String out = WORK_DIRECTORY + '/' + run.name();
-        final Path outputDirectory = projectRoot.resolve(out);
+        final String relativeOutputDirectory = WORK_DIRECTORY + '/' + run.name();
+        final Path outputDirectory = projectRoot.resolve(relativeOutputDirectory);
         final List<String> command = new ArrayList<>();
         command.add(projectRoot.resolve("fizeau").toString());
-        command.addAll(run.arguments(out));
+        command.addAll(run.arguments(relativeOutputDirectory));
         final long startNs = System.nanoTime();
         try {
             ScratchDirectory.recreate(outputDirectory);
-            final CommandExit exit = runner.run(command, log(projectRoot, run.name()), INACTIVITY_TIMEOUT, progress);
+            final CommandExit exit =
+                    runner.run(command, logFile(projectRoot, run.name()), INACTIVITY_TIMEOUT, progress);
             // For a sweep, status 1 means that a transport sustained no rate, which is a valid result. For a run, it
             // means that forks failed, which validation detects.
             if (exit.status() != 0 && exit.status() != 1) {
                 return failure(run, exit.describe());
             }
-            pendingRuns.put(run.name(), reference.validate(outputDirectory));
+            pendingRuns.put(run.name(), referenceDirectory.validate(outputDirectory));
             final double minutes = (System.nanoTime() - startNs) / 60e9;
             return StepResult.succeeded(run.name(), String.format(Locale.ROOT, "measured in %.1f min", minutes));
         } catch (final ResultsException | IOException e) {
@@ -68,14 +69,14 @@ final class ReferenceRuns {
         final List<StepResult> results = new ArrayList<>();
         pendingRuns.forEach((name, folder) -> {
             try {
-                final String backup = reference
+                final String backupNotice = referenceDirectory
                         .replace(name, folder)
                         .map(path -> "; the unpacked folder was moved to " + path)
                         .orElse("");
                 ScratchDirectory.deleteEntry(Objects.requireNonNull(folder.getParent()), folder);
-                results.add(StepResult.succeeded("results/reference/" + name, "installed" + backup));
+                results.add(StepResult.succeeded("results/reference/" + name, "installed" + backupNotice));
             } catch (final IOException e) {
-                results.add(StepResult.failed("results/reference/" + name, e + "; the new one is in " + folder));
+                results.add(StepResult.failed("results/reference/" + name, e + "; the new run is in " + folder));
             }
         });
         pendingRuns.clear();

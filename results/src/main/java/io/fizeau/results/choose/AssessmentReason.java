@@ -4,7 +4,7 @@ package io.fizeau.results.choose;
 enum AssessmentReason {
     /** All requirements are met. */
     MET(AssessmentVerdict.MEETS, ""),
-    /** No row has a conclusive scenario. */
+    /** No measured scenario is comparable with the requirements. */
     NOT_MEASURED(AssessmentVerdict.UNKNOWN, "not measured"),
     /** The row is invalid. */
     INVALID(AssessmentVerdict.UNKNOWN, "invalid"),
@@ -14,13 +14,13 @@ enum AssessmentReason {
     UNCERTAIN(AssessmentVerdict.UNKNOWN, "uncertain"),
     /** Only some forks met the requirements. */
     FORKS_DISAGREE(AssessmentVerdict.UNKNOWN, "forks disagree"),
-    /** One row meets the requirements, and another that is no more demanding fails. */
+    /** One row meets the requirements, but a row with the same or a less demanding scenario fails them. */
     ROWS_DISAGREE(AssessmentVerdict.UNKNOWN, "rows disagree"),
     /** The transport lacks a required guarantee. */
     MISSING_GUARANTEE(AssessmentVerdict.FAILS, "missing guarantee"),
     /** The transport does not accept messages of this size. */
     MESSAGE_TOO_LONG(AssessmentVerdict.FAILS, "message too long"),
-    /** The bandwidth is too low, even with the compression of the transport. */
+    /** The link bandwidth is below the required rate, even after compression. */
     LINK_TOO_SLOW(AssessmentVerdict.FAILS, "link too slow"),
     /** The transport cannot run on the host. */
     UNAVAILABLE(AssessmentVerdict.FAILS, "unavailable"),

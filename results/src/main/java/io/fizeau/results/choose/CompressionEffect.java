@@ -14,17 +14,23 @@ import java.util.Optional;
  * @param breakEvenMbit the bandwidth at which goodput is the same without compression.
  */
 record CompressionEffect(String spec, double ratio, double breakEvenMbit) {
-    /** Returns empty unless the row has these metrics for the given data. */
+    /**
+     * Reads the effect from a row of the compression suite. Returns empty unless the row has these metrics for the
+     * given data.
+     */
     static Optional<CompressionEffect> of(final Row row, final String data) {
-        final double breakEven = median(row, Metrics.BREAK_EVEN);
-        return Double.isNaN(breakEven) || !row.key().param("data").equals(data)
+        final double breakEvenMbit = median(row, Metrics.BREAK_EVEN);
+        return Double.isNaN(breakEvenMbit) || !row.key().param("data").equals(data)
                 ? Optional.empty()
                 : Optional.of(new CompressionEffect(
-                        row.key().transport(), median(row, Metrics.COMPRESSION_RATIO), breakEven));
+                        row.key().transport(), median(row, Metrics.COMPRESSION_RATIO), breakEvenMbit));
     }
 
-    /** Returns the factor by which goodput changes. The ratio limits it on a slow link, the compressor on a fast one. */
-    double gain(final double bandwidthMbit) {
+    /**
+     * Returns the factor by which goodput changes. On a slow link, the compression ratio limits this factor; on a fast
+     * link, the compressor's speed does.
+     */
+    double goodputFactor(final double bandwidthMbit) {
         return Math.min(ratio, breakEvenMbit / bandwidthMbit);
     }
 

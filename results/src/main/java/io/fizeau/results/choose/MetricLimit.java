@@ -10,7 +10,7 @@ public record MetricLimit(Metric metric, double limitNs) {
         return Metrics.PERCENTILES.contains(metric.id());
     }
 
-    /** Returns the fraction of messages above the percentile; 0 for the max. */
+    /** Returns the fraction of messages above the percentile; 0 for the maximum. */
     double tailFraction() {
         return metric.equals(Metrics.MAX)
                 ? 0

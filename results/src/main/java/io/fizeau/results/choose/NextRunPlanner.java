@@ -17,7 +17,10 @@ record NextRunPlanner(Requirements requirements, Network network) {
     private static final int ROUNDS = 6;
     private static final int ROUNDS_IF_FORKS_DISAGREE = 12;
 
-    /** A percentile needs ten independent samples beyond it. Twice as many allow for correlation. */
+    /**
+     * The number of samples required above a percentile. Ten independent samples are needed; twice as many allow for
+     * correlation.
+     */
     private static final double TAIL_SAMPLES = 20;
     /** The factor for the measurement time if the samples were still too few, as with losses in bursts. */
     private static final int DURATION_FACTOR = 4;
@@ -47,7 +50,10 @@ record NextRunPlanner(Requirements requirements, Network network) {
         return plugins;
     }
 
-    /** Returns no command if all candidates are decided, or if the user started the server. */
+    /**
+     * Returns the commands. The list is empty if all candidates are decided, or if the runs used a server that the user
+     * started.
+     */
     List<String> commands(final List<TransportCandidate> candidates) {
         if (!network.isLoopback() && network.hosts().isEmpty()) {
             return List.of();
@@ -61,8 +67,12 @@ record NextRunPlanner(Requirements requirements, Network network) {
                 .toList();
     }
 
-    /** Only a file can declare a variant. The run's own file may have keys that conflict with the required scenario. */
-    private static String commandPrefix(final CandidateSubject subject) {
+    /**
+     * Returns the start of the command, which selects the subject's variant. Only an experiment file can declare a
+     * variant. A new file is written, because the original run's file may have keys that conflict with the required
+     * scenario.
+     */
+    private static String commandPrefix(final TransportVariant subject) {
         if (subject.variant().isEmpty()) {
             final String jvmArgs =
                     subject.jvmArgs().isEmpty() ? "" : " --jvm-args=" + shellQuote(String.join(" ", subject.jvmArgs()));
@@ -71,13 +81,13 @@ record NextRunPlanner(Requirements requirements, Network network) {
                     .collect(Collectors.joining("", "./fizeau run", jvmArgs));
         }
         final Variant variant = subject.variant().get();
-        final Map<String, Object> keys = new LinkedHashMap<>();
-        keys.put("build", variant.against());
-        keys.put("plugin", variant.plugins());
-        keys.put("java", variant.java());
-        keys.put("jvmArgs", variant.jvmArgs());
-        keys.values().removeAll(List.of("", List.of()));
-        final Fields experiment = new Fields().with("variants", Map.of(variant.name(), keys));
+        final Map<String, Object> variantFields = new LinkedHashMap<>();
+        variantFields.put("build", variant.against());
+        variantFields.put("plugin", variant.plugins());
+        variantFields.put("java", variant.java());
+        variantFields.put("jvmArgs", variant.jvmArgs());
+        variantFields.values().removeAll(List.of("", List.of()));
+        final Fields experiment = new Fields().with("variants", Map.of(variant.name(), variantFields));
         return "printf %s " + shellQuote(experiment.toString()) + " > " + EXPERIMENT_FILE + " && ./fizeau run "
                 + EXPERIMENT_FILE;
     }
@@ -98,17 +108,18 @@ record NextRunPlanner(Requirements requirements, Network network) {
             arguments.addAll(List.of("--hosts", network.toString()));
         }
         arguments.add("--rounds");
-        arguments.add(
-                Integer.toString(has(undecided, AssessmentReason.FORKS_DISAGREE) ? ROUNDS_IF_FORKS_DISAGREE : ROUNDS));
-        final List<String> jmh = jmhOptions(has(undecided, AssessmentReason.UNCERTAIN) ? DURATION_FACTOR : 1);
-        if (!jmh.isEmpty()) {
+        arguments.add(Integer.toString(
+                hasReason(undecided, AssessmentReason.FORKS_DISAGREE) ? ROUNDS_IF_FORKS_DISAGREE : ROUNDS));
+        final List<String> jmhArguments =
+                jmhOptions(hasReason(undecided, AssessmentReason.UNCERTAIN) ? DURATION_FACTOR : 1);
+        if (!jmhArguments.isEmpty()) {
             arguments.add("--");
-            arguments.addAll(jmh);
+            arguments.addAll(jmhArguments);
         }
         return arguments.stream().map(NextRunPlanner::shellQuote).collect(Collectors.joining(" "));
     }
 
-    private static boolean has(final List<TransportCandidate> candidates, final AssessmentReason reason) {
+    private static boolean hasReason(final List<TransportCandidate> candidates, final AssessmentReason reason) {
         return candidates.stream().anyMatch(candidate -> candidate.assessment().reason() == reason);
     }
 
@@ -119,14 +130,14 @@ record NextRunPlanner(Requirements requirements, Network network) {
         return requirements.isImpaired() ? "LossRecoveryBenchmark.closed" : "roundtrip";
     }
 
-    private List<String> jmhOptions(final int factor) {
+    private List<String> jmhOptions(final int durationFactor) {
         final double rate =
                 requirements.ratePerSecond().orElse(NS_PER_SECOND / Math.max(ROUND_TRIP_NS, requirements.rttNs()));
         final List<MetricLimit> limits =
                 requirements.limits().stream().filter(MetricLimit::isPercentile).toList();
         final double seconds = limits.stream()
                 .filter(limit -> limit.tailFraction() > 0)
-                .mapToDouble(limit -> factor * TAIL_SAMPLES / limit.tailFraction() / rate)
+                .mapToDouble(limit -> durationFactor * TAIL_SAMPLES / limit.tailFraction() / rate)
                 .max()
                 .orElse(0);
         final double maxLimitNs =
@@ -142,16 +153,18 @@ record NextRunPlanner(Requirements requirements, Network network) {
         return options;
     }
 
-    /** The link delays each direction by half of the RTT. */
+    /** Returns the impairment for the required loss and RTT. The link delays each direction by half of the RTT. */
     private String impairment() {
         final List<String> settings = new ArrayList<>();
-        if (requirements.loss() > 0) {
-            settings.add("loss=" + formatDecimal(100 * requirements.loss()) + '%');
+        if (requirements.lossFraction() > 0) {
+            settings.add("loss=" + formatDecimal(100 * requirements.lossFraction()) + '%');
         }
         if (requirements.rttNs() > 0) {
-            final long ns = Math.round(requirements.rttNs() / 2);
+            final long delayNs = Math.round(requirements.rttNs() / 2);
             settings.add("delay="
-                    + (ns % 1_000_000 == 0 ? ns / 1_000_000 + "ms" : ns % 1_000 == 0 ? ns / 1_000 + "us" : ns + "ns"));
+                    + (delayNs % 1_000_000 == 0
+                            ? delayNs / 1_000_000 + "ms"
+                            : delayNs % 1_000 == 0 ? delayNs / 1_000 + "us" : delayNs + "ns"));
         }
         return String.join(":", settings);
     }

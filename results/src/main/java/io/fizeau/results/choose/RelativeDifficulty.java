@@ -25,11 +25,11 @@ enum RelativeDifficulty {
     private static final Set<String> BURST_LOSS_MODELS = Set.of("burst", "gilbert");
 
     /** Compares a quantity for which more is harder. The tolerance is a fraction of the required value. */
-    static RelativeDifficulty of(final double measured, final double required, final double tolerance) {
-        if (Math.abs(measured - required) <= tolerance * required) {
+    static RelativeDifficulty of(final double measuredValue, final double requiredValue, final double tolerance) {
+        if (Math.abs(measuredValue - requiredValue) <= tolerance * requiredValue) {
             return SAME;
         }
-        return measured > required ? HARDER : measured < required ? EASIER : INCOMPARABLE;
+        return measuredValue > requiredValue ? HARDER : measuredValue < requiredValue ? EASIER : INCOMPARABLE;
     }
 
     /** Compares an impairment such as {@code loss=1%:up.delay=2ms}, or an empty one, with the required loss and RTT. */
@@ -43,22 +43,23 @@ enum RelativeDifficulty {
                 settings.put(pair[0], pair[1]);
             } else if (pair.length == 2 && !name.equals("seed")) {
                 // Whether bursts hurt more than independent losses depends on the protocol.
-                combined = combined.and(
-                        BURST_LOSS_MODELS.contains(name) && requirements.loss() > 0 ? INCOMPARABLE : HARDER);
+                combined = combined.combine(
+                        BURST_LOSS_MODELS.contains(name) && requirements.lossFraction() > 0 ? INCOMPARABLE : HARDER);
             }
         }
         double rttNs = 0;
         for (final String direction : new String[] {"up.", "down."}) {
             final String loss = settings.getOrDefault(direction + "loss", settings.getOrDefault("loss", "0"));
-            combined = combined.and(of(RequirementsParser.fraction(loss), requirements.loss(), LINK_TOLERANCE));
-            rttNs += RequirementsParser.nanoseconds(
+            combined = combined.combine(
+                    of(RequirementsParser.parseFraction(loss), requirements.lossFraction(), LINK_TOLERANCE));
+            rttNs += RequirementsParser.parseNanos(
                     settings.getOrDefault(direction + "delay", settings.getOrDefault("delay", "0ns")));
         }
-        return combined.and(of(rttNs, requirements.rttNs(), LINK_TOLERANCE));
+        return combined.combine(of(rttNs, requirements.rttNs(), LINK_TOLERANCE));
     }
 
     /** Combines the results of two dimensions. */
-    RelativeDifficulty and(final RelativeDifficulty other) {
+    RelativeDifficulty combine(final RelativeDifficulty other) {
         return this == SAME ? other : other == SAME || other == this ? this : INCOMPARABLE;
     }
 }

@@ -10,32 +10,33 @@ import java.util.stream.Stream;
 /**
  * The requirements for a transport. {@link RequirementsParser} creates and validates them.
  *
- * @param ratePerSecond empty for a closed loop with one message in flight.
+ * @param ratePerSecond the message rate, or empty for a closed loop with one message in flight.
  * @param sizeBytes the message size, including the header.
  * @param rttNs the RTT of the network; 0 for none.
- * @param loss the fraction of packets lost in each direction.
- * @param bandwidthMbit infinite if unlimited.
- * @param data the kind of payload, as the compression suite names it; empty if compression is of no interest.
- * @param limits at most one for each metric.
- * @param guarantees as {@code fizeau list} names them.
+ * @param lossFraction the fraction of packets lost in each direction.
+ * @param bandwidthMbit the link bandwidth in Mbit/s; infinite if unlimited.
+ * @param dataType the kind of payload, as the compression suite names it; empty to ignore compression.
+ * @param limits the upper limits, at most one for each metric.
+ * @param guarantees the required guarantees, as {@code fizeau list} names them.
  */
 public record Requirements(
         OptionalDouble ratePerSecond,
         int sizeBytes,
         double rttNs,
-        double loss,
+        double lossFraction,
         double bandwidthMbit,
-        String data,
+        String dataType,
         List<MetricLimit> limits,
         List<String> guarantees) {
     private static final double BITS_PER_MBIT = 1e6;
 
     /** Returns a copy with a bandwidth limit, which also requires {@code cross-host}. */
     Requirements withBandwidth(final double mbit, final String dataType) {
-        final List<String> required = Stream.concat(guarantees.stream(), Stream.of("cross-host"))
+        final List<String> requiredGuarantees = Stream.concat(guarantees.stream(), Stream.of("cross-host"))
                 .distinct()
                 .toList();
-        return new Requirements(ratePerSecond, sizeBytes, rttNs, loss, mbit, dataType, limits, required);
+        return new Requirements(
+                ratePerSecond, sizeBytes, rttNs, lossFraction, mbit, dataType, limits, requiredGuarantees);
     }
 
     /** Returns the uncompressed payload rate; 0 for a closed loop. */
@@ -45,7 +46,7 @@ public record Requirements(
 
     /** Returns whether the network has delay or loss. */
     public boolean isImpaired() {
-        return rttNs > 0 || loss > 0;
+        return rttNs > 0 || lossFraction > 0;
     }
 
     /** Returns a one-line description. */
@@ -57,14 +58,14 @@ public record Requirements(
         if (rttNs > 0) {
             parts.add("rtt " + NumberFormats.duration(rttNs));
         }
-        if (loss > 0) {
-            parts.add("loss " + NumberFormats.percent(loss) + " each way");
+        if (lossFraction > 0) {
+            parts.add("loss " + NumberFormats.percent(lossFraction) + " each way");
         }
         if (Double.isFinite(bandwidthMbit)) {
             parts.add("a link of " + NumberFormats.significant(bandwidthMbit) + " Mbit/s");
         }
-        if (!data.isEmpty()) {
-            parts.add("data " + data);
+        if (!dataType.isEmpty()) {
+            parts.add("data " + dataType);
         }
         limits.forEach(limit -> parts.add(limit.toString()));
         parts.addAll(guarantees);
@@ -78,9 +79,9 @@ public record Requirements(
                 .with("ratePerSecond", ratePerSecond.orElse(Double.NaN))
                 .with("sizeBytes", sizeBytes)
                 .with("rttNs", rttNs)
-                .with("loss", loss)
+                .with("loss", lossFraction)
                 .with("bandwidthMbit", bandwidthMbit)
-                .with("data", data)
+                .with("data", dataType)
                 .with("limitsNs", limitsNs)
                 .with("guarantees", guarantees);
     }

@@ -36,13 +36,13 @@ public final class RequirementsParser {
             "allocates");
 
     private static final Map<String, Double> UNIT_NS = Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9);
-    private static final Pattern TIME = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s)");
+    private static final Pattern TIME_PATTERN = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s)");
     private static final Map<String, Double> UNIT_MBIT = Map.of("kbit", 1e-3, "mbit", 1.0, "gbit", 1e3);
-    private static final Pattern BANDWIDTH = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(kbit|mbit|gbit)");
-    private static final Pattern DATA = Pattern.compile("text|ticks|[1-9]\\d{0,2}(\\.\\d{1,3})?");
-    private static final Pattern SIZE = Pattern.compile("[1-9]\\d{0,7}");
-    /** The max RTT of an emulated link, which also exceeds every open-loop deadline. */
-    private static final double MAX_NS = 20e9;
+    private static final Pattern BANDWIDTH_PATTERN = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(kbit|mbit|gbit)");
+    private static final Pattern DATA_PATTERN = Pattern.compile("text|ticks|[1-9]\\d{0,2}(\\.\\d{1,3})?");
+    private static final Pattern SIZE_PATTERN = Pattern.compile("[1-9]\\d{0,7}");
+    /** The maximum RTT of an emulated link, which also exceeds every open-loop deadline. */
+    private static final double MAX_TIME_NS = 20e9;
     /** The resolution of an emulated link's loss rate. */
     private static final double MIN_LOSS = 1e-6;
 
@@ -60,10 +60,10 @@ public final class RequirementsParser {
      *
      * @param rate the messages per second, such as {@code 100k}; empty for a closed loop.
      * @param size the message size in bytes, such as {@code 256}.
-     * @param rtt such as {@code 2ms}; empty for none.
-     * @param loss such as {@code 1%}; empty for none.
-     * @param limits such as {@code p99=5ms}.
-     * @param guarantees such as {@code reliable}.
+     * @param rtt the round-trip time, such as {@code 2ms}; empty for none.
+     * @param loss the packet loss, such as {@code 1%}; empty for none.
+     * @param limits the metric limits, such as {@code p99=5ms}.
+     * @param guarantees the required guarantees, such as {@code reliable}.
      * @throws ResultsException if a value is invalid, or neither a rate nor a limit is given.
      */
     public static Requirements parse(
@@ -78,28 +78,28 @@ public final class RequirementsParser {
                     "no performance requirement: give --rate, --slo or both, such as --rate 10k --slo p99=5ms;"
                             + " the guarantees of each transport are in 'fizeau list'");
         }
-        if (!SIZE.matcher(size).matches()) {
+        if (!SIZE_PATTERN.matcher(size).matches()) {
             throw new ResultsException((size.isEmpty() ? "--size is missing" : "--size " + size + " is not allowed")
                     + ": it takes the message size in bytes, such as --size 256");
         }
         final Requirements requirements = new Requirements(
-                rate.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(rate(rate)),
+                rate.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(parseRate(rate)),
                 Integer.parseInt(size),
-                rtt.isEmpty() ? 0 : time("--rtt " + rtt, rtt, true),
-                loss.isEmpty() ? 0 : loss(loss),
+                rtt.isEmpty() ? 0 : parseTimeNs("--rtt " + rtt, rtt, true),
+                loss.isEmpty() ? 0 : parseLoss(loss),
                 Double.POSITIVE_INFINITY,
                 "",
-                limits(limits),
-                guarantees(guarantees));
+                parseLimits(limits),
+                parseGuarantees(guarantees));
         return requirements.isImpaired()
-                ? requirements.withBandwidth(requirements.bandwidthMbit(), requirements.data())
+                ? requirements.withBandwidth(requirements.bandwidthMbit(), requirements.dataType())
                 : requirements;
     }
 
     /**
      * Returns the requirements with a bandwidth limit and payload type added.
      *
-     * @param bandwidth such as {@code 100mbit}; empty for unlimited.
+     * @param bandwidth the link bandwidth, such as {@code 100mbit}; empty for unlimited.
      * @param data the payload type, such as {@code text}; empty to ignore compression.
      * @throws ResultsException if a value is invalid.
      */
@@ -108,7 +108,7 @@ public final class RequirementsParser {
         if (bandwidth.isEmpty() && data.isEmpty()) {
             return requirements;
         }
-        final Matcher matcher = BANDWIDTH.matcher(bandwidth.toLowerCase(Locale.ROOT));
+        final Matcher matcher = BANDWIDTH_PATTERN.matcher(bandwidth.toLowerCase(Locale.ROOT));
         final double mbit = matcher.matches()
                 ? Double.parseDouble(matcher.group(1)) * UNIT_MBIT.getOrDefault(matcher.group(2), Double.NaN)
                 : Double.NaN;
@@ -118,7 +118,7 @@ public final class RequirementsParser {
                             + ": it takes the link bandwidth in kbit, mbit or gbit per second, such as"
                             + " --bandwidth 100mbit");
         }
-        if (!data.isEmpty() && !DATA.matcher(data).matches()) {
+        if (!data.isEmpty() && !DATA_PATTERN.matcher(data).matches()) {
             throw new ResultsException("--data " + data
                     + " is not allowed: it takes text, ticks, or a compression ratio, such as"
                     + " --data text");
@@ -126,10 +126,12 @@ public final class RequirementsParser {
         return requirements.withBandwidth(mbit, data);
     }
 
-    private static double rate(final String text) {
-        final String lower = text.toLowerCase(Locale.ROOT);
-        final double factor = lower.endsWith("k") ? 1e3 : lower.endsWith("m") ? 1e6 : 1;
-        final double rate = number(factor == 1 ? lower : lower.substring(0, lower.length() - 1)) * factor;
+    private static double parseRate(final String text) {
+        final String lowerCaseText = text.toLowerCase(Locale.ROOT);
+        final double factor = lowerCaseText.endsWith("k") ? 1e3 : lowerCaseText.endsWith("m") ? 1e6 : 1;
+        final double rate =
+                parseNumber(factor == 1 ? lowerCaseText : lowerCaseText.substring(0, lowerCaseText.length() - 1))
+                        * factor;
         if (!(rate > 0 && rate <= MAX_RATE)) {
             throw new ResultsException(
                     "--rate " + text + " is not allowed: it takes messages per second, above 0 and up to"
@@ -138,8 +140,8 @@ public final class RequirementsParser {
         return rate;
     }
 
-    private static double loss(final String text) {
-        final double lossFraction = fraction(text);
+    private static double parseLoss(final String text) {
+        final double lossFraction = parseFraction(text);
         if (!(lossFraction == 0 || (lossFraction >= MIN_LOSS && lossFraction < 1))) {
             throw new ResultsException(
                     "--loss " + text + " is not allowed: it takes the fraction of packets that is lost each"
@@ -148,33 +150,33 @@ public final class RequirementsParser {
         return lossFraction;
     }
 
-    private static double number(final String digits) {
+    private static double parseNumber(final String digits) {
         return digits.matches("\\d{1,12}(\\.\\d{1,9})?") ? Double.parseDouble(digits) : Double.NaN;
     }
 
     /** Parses {@code 1%} or {@code 0.01}; returns NaN for any other form. */
-    static double fraction(final String text) {
-        return text.endsWith("%") ? number(text.substring(0, text.length() - 1)) / 100 : number(text);
+    static double parseFraction(final String text) {
+        return text.endsWith("%") ? parseNumber(text.substring(0, text.length() - 1)) / 100 : parseNumber(text);
     }
 
     /** Parses a duration such as {@code 2ms}; returns NaN for any other form. */
-    static double nanoseconds(final String text) {
-        final Matcher matcher = TIME.matcher(text);
+    static double parseNanos(final String text) {
+        final Matcher matcher = TIME_PATTERN.matcher(text);
         return matcher.matches()
                 ? Double.parseDouble(matcher.group(1)) * UNIT_NS.getOrDefault(matcher.group(2), 1.0)
                 : Double.NaN;
     }
 
-    private static double time(final String optionText, final String text, final boolean mayBeZero) {
-        final double ns = nanoseconds(text);
-        if (ns <= MAX_NS && (ns > 0 || mayBeZero)) {
+    private static double parseTimeNs(final String optionText, final String text, final boolean isZeroAllowed) {
+        final double ns = parseNanos(text);
+        if (ns <= MAX_TIME_NS && (ns > 0 || isZeroAllowed)) {
             return ns;
         }
         throw new ResultsException(
                 optionText + " is not allowed: it takes a time with its unit (ns, us, ms or s) up to 20s, such as 2ms");
     }
 
-    private static List<MetricLimit> limits(final List<String> texts) {
+    private static List<MetricLimit> parseLimits(final List<String> texts) {
         final List<MetricLimit> limits = new ArrayList<>();
         for (final String text : texts) {
             final String[] pair = text.split("=", 2);
@@ -190,12 +192,12 @@ public final class RequirementsParser {
             if (limits.stream().anyMatch(other -> other.metric().equals(metric.get()))) {
                 throw new ResultsException("--slo names " + pair[0] + " twice");
             }
-            limits.add(new MetricLimit(metric.get(), time("--slo " + text, pair[1], false)));
+            limits.add(new MetricLimit(metric.get(), parseTimeNs("--slo " + text, pair[1], false)));
         }
         return limits;
     }
 
-    private static List<String> guarantees(final List<String> names) {
+    private static List<String> parseGuarantees(final List<String> names) {
         for (final String name : names) {
             if (!GUARANTEES.contains(name)) {
                 throw new ResultsException(

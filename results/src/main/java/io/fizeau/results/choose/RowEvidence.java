@@ -20,29 +20,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A row, assessed as if its scenario were the required one.
+ * A row, assessed as if its scenario were the required scenario.
  *
- * @param run the name of the run.
+ * @param runName the name of the run.
  * @param qualifiers the settings that distinguish candidates with the same transport, such as TCP's congestion control.
- * @param link compares the emulated link with the required network.
- * @param difficulty compares link, rate and message size together.
- * @param checks one for each limit; none if the row is invalid or did not reach its rate.
- * @param warnings about lost messages and the warm-up.
+ * @param linkDifficulty the difficulty of the emulated link, compared with the required network.
+ * @param difficulty the combined difficulty of link, rate and message size.
+ * @param checks one check for each limit; empty if the row is invalid or did not reach its rate.
+ * @param warnings the warnings about lost messages and the warm-up.
  */
 record RowEvidence(
-        String run,
+        String runName,
         RowKey key,
         String qualifiers,
-        RelativeDifficulty link,
+        RelativeDifficulty linkDifficulty,
         RelativeDifficulty difficulty,
-        int forks,
+        int forkCount,
         List<LimitCheck> checks,
         CandidateAssessment assessment,
         List<String> warnings) {
     private static final int MIN_FORKS = 3;
     private static final double RATE_TOLERANCE = 0.005;
 
-    /** Rows with other values measure a workload that the requirements cannot describe. */
+    /**
+     * The default workload parameters. Rows with other values measure a workload that the requirements cannot describe.
+     */
     private static final Map<String, String> DEFAULT_WORKLOAD =
             Map.of("service", "none", "connections", "1", "arrivals", "constant");
 
@@ -54,36 +56,38 @@ record RowEvidence(
         if (!isRelevant(row, requirements)) {
             return Optional.empty();
         }
-        final RelativeDifficulty link = RelativeDifficulty.ofLink(key.param("impair"), requirements);
-        final RelativeDifficulty rate = requirements.ratePerSecond().isPresent()
+        final RelativeDifficulty linkDifficulty = RelativeDifficulty.ofLink(key.param("impair"), requirements);
+        final RelativeDifficulty rateDifficulty = requirements.ratePerSecond().isPresent()
                 ? RelativeDifficulty.of(
                         key.number("rate"), requirements.ratePerSecond().getAsDouble(), RATE_TOLERANCE)
                 : RelativeDifficulty.SAME;
-        final int forks = row.successfulForks().size();
-        final long forksAtRate = row.successfulForks().stream()
+        final int forkCount = row.successfulForks().size();
+        final long forkCountAtRate = row.successfulForks().stream()
                 .filter(RowEvidence::isRateReached)
                 .count();
         // If no fork reached the rate, overload is the result and does not invalidate the row.
-        final Validity validity =
-                Validity.of(run, row).only(kind -> forksAtRate > 0 || kind.category() != FindingCategory.DELIVERY);
-        final Optional<CandidateAssessment> unusable = unusable(run, validity, forks);
-        final List<LimitCheck> checks = unusable.isPresent() || forksAtRate == 0
+        final Validity validity = Validity.of(run, row)
+                .filter(kind -> forkCountAtRate > 0 || kind.category() != FindingCategory.DELIVERY);
+        final Optional<CandidateAssessment> unusableAssessment = checkUsable(run, validity, forkCount);
+        final List<LimitCheck> checks = unusableAssessment.isPresent() || forkCountAtRate == 0
                 ? List.of()
                 : requirements.limits().stream()
                         .map(limit -> LimitCheck.of(row, limit))
                         .toList();
-        final Validity relevant = validity.only(
+        final Validity relevantFindings = validity.filter(
                 kind -> kind == FindingKind.WARM_UP_UNSETTLED || kind.category() == FindingCategory.DELIVERY);
         return Optional.of(new RowEvidence(
                 run.name(),
                 key,
                 qualifiers(row),
-                link,
-                link.and(rate).and(RelativeDifficulty.of(key.number("messageBytes"), requirements.sizeBytes(), 0)),
-                forks,
+                linkDifficulty,
+                linkDifficulty
+                        .combine(rateDifficulty)
+                        .combine(RelativeDifficulty.of(key.number("messageBytes"), requirements.sizeBytes(), 0)),
+                forkCount,
                 checks,
-                unusable.orElseGet(() -> assess(checks, forks, forksAtRate)),
-                relevant.warnings()));
+                unusableAssessment.orElseGet(() -> assess(checks, forkCount, forkCountAtRate)),
+                relevantFindings.warnings()));
     }
 
     AssessmentVerdict verdict() {
@@ -100,7 +104,7 @@ record RowEvidence(
     }
 
     /** Returns the check with the smallest margin. */
-    Optional<LimitCheck> tightest() {
+    Optional<LimitCheck> tightestCheck() {
         return checks.stream().min(Comparator.comparingDouble(LimitCheck::margin));
     }
 
@@ -133,41 +137,43 @@ record RowEvidence(
     }
 
     private static boolean isRateReached(final ForkResult fork) {
-        return !fork.note("sweepRateAchieved").equals("false") && OpenLoopMetrics.isRateReached(fork);
+        return !fork.note("sweepRateAchieved").equals("false") && OpenLoopMetrics.isRateSustained(fork);
     }
 
-    private static Optional<CandidateAssessment> unusable(final Run run, final Validity validity, final int forks) {
+    private static Optional<CandidateAssessment> checkUsable(
+            final Run run, final Validity validity, final int forkCount) {
         if (!run.manifest().complete() && run.manifest().sweep().isPresent()) {
             return Optional.of(new CandidateAssessment(
                     AssessmentReason.INVALID, "the sweep was stopped, so forks may be missing"));
         }
         return validity.firstReason()
                 .map(finding -> new CandidateAssessment(AssessmentReason.INVALID, finding.text()))
-                .or(() -> forks < MIN_FORKS
+                .or(() -> forkCount < MIN_FORKS
                         ? Optional.of(new CandidateAssessment(
-                                AssessmentReason.TOO_FEW_FORKS, forks + " of the required " + MIN_FORKS))
+                                AssessmentReason.TOO_FEW_FORKS, forkCount + " of the required " + MIN_FORKS))
                         : Optional.empty());
     }
 
-    private static CandidateAssessment assess(final List<LimitCheck> checks, final int forks, final long forksAtRate) {
-        if (forksAtRate == 0) {
+    private static CandidateAssessment assess(
+            final List<LimitCheck> checks, final int forkCount, final long forkCountAtRate) {
+        if (forkCountAtRate == 0) {
             return new CandidateAssessment(AssessmentReason.RATE_NOT_REACHED, "");
         }
         for (final LimitCheck check : checks) {
-            if (check.forksBeyond() == forks) {
+            if (check.failedForkCount() == forkCount) {
                 return new CandidateAssessment(
                         AssessmentReason.LIMIT_EXCEEDED, check.limit().metric().id());
             }
         }
-        if (forksAtRate < forks) {
+        if (forkCountAtRate < forkCount) {
             return new CandidateAssessment(
-                    AssessmentReason.FORKS_DISAGREE, forksAtRate + " of " + forks + " reached the rate");
+                    AssessmentReason.FORKS_DISAGREE, forkCountAtRate + " of " + forkCount + " reached the rate");
         }
         for (final LimitCheck check : checks) {
-            if (check.forksWithin() < forks) {
+            if (check.passedForkCount() < forkCount) {
                 return new CandidateAssessment(
-                        check.forksBeyond() > 0 ? AssessmentReason.FORKS_DISAGREE : AssessmentReason.UNCERTAIN,
-                        check.limit() + " is confirmed by " + check.forksWithin() + " of " + forks + " forks");
+                        check.failedForkCount() > 0 ? AssessmentReason.FORKS_DISAGREE : AssessmentReason.UNCERTAIN,
+                        check.limit() + " is confirmed by " + check.passedForkCount() + " of " + forkCount + " forks");
             }
         }
         return new CandidateAssessment(AssessmentReason.MET, "");

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param maxRatePerSecond the highest rate at which the other requirements were met; NaN if there is none.
  */
 record TransportCandidate(
-        CandidateSubject subject,
+        TransportVariant subject,
         String qualifiers,
         CandidateAssessment assessment,
         Optional<RowEvidence> evidence,
@@ -25,49 +25,53 @@ record TransportCandidate(
             .thenComparingDouble(candidate -> -candidate.maxRatePerSecond())
             .thenComparing(TransportCandidate::name);
 
-    /** Among harder scenarios, the first is closest to the required one; among easier ones, the last. */
+    /**
+     * Orders rows by load. The first of the harder scenarios, and the last of the easier scenarios, is closest to the
+     * required scenario.
+     */
     private static final Comparator<RowEvidence> BY_LOAD = Comparator.comparingDouble(RowEvidence::ratePerSecond)
             .thenComparingDouble(row -> row.key().number("messageBytes"));
 
     /** Assesses a subject by its rows, which are ordered from newest to oldest. */
     static TransportCandidate of(
-            final CandidateSubject subject, final String qualifiers, final List<RowEvidence> rows) {
-        final Map<String, RowEvidence> newest = new LinkedHashMap<>();
-        rows.stream().filter(RowEvidence::isUsable).forEach(row -> newest.putIfAbsent(row.scenario(), row));
-        final List<RowEvidence> usable = List.copyOf(newest.values());
-        final Optional<RowEvidence> same = usable.stream()
+            final TransportVariant subject, final String qualifiers, final List<RowEvidence> rows) {
+        final Map<String, RowEvidence> newestByScenario = new LinkedHashMap<>();
+        rows.stream().filter(RowEvidence::isUsable).forEach(row -> newestByScenario.putIfAbsent(row.scenario(), row));
+        final List<RowEvidence> usableRows = List.copyOf(newestByScenario.values());
+        final Optional<RowEvidence> sameScenarioRow = usableRows.stream()
                 .filter(row -> row.difficulty() == RelativeDifficulty.SAME)
                 .findFirst();
-        final Optional<RowEvidence> harder =
-                closest(usable, RelativeDifficulty.HARDER, AssessmentVerdict.MEETS, BY_LOAD);
-        final Optional<RowEvidence> easier =
-                closest(usable, RelativeDifficulty.EASIER, AssessmentVerdict.FAILS, BY_LOAD.reversed());
-        if (same.isEmpty() && harder.isPresent() && easier.isPresent()) {
-            final String detail = "failed at " + easier.get().scenario() + " in "
-                    + easier.get().run();
+        final Optional<RowEvidence> passedHarderRow =
+                closest(usableRows, RelativeDifficulty.HARDER, AssessmentVerdict.MEETS, BY_LOAD);
+        final Optional<RowEvidence> failedEasierRow =
+                closest(usableRows, RelativeDifficulty.EASIER, AssessmentVerdict.FAILS, BY_LOAD.reversed());
+        if (sameScenarioRow.isEmpty() && passedHarderRow.isPresent() && failedEasierRow.isPresent()) {
+            final String detail = "failed at " + failedEasierRow.get().scenario() + " in "
+                    + failedEasierRow.get().runName();
             return new TransportCandidate(
                     subject,
                     qualifiers,
                     new CandidateAssessment(AssessmentReason.ROWS_DISAGREE, detail),
-                    harder,
+                    passedHarderRow,
                     Double.NaN);
         }
-        final Optional<RowEvidence> decisive = same.or(() -> harder)
-                .or(() -> easier)
+        final Optional<RowEvidence> decisiveRow = sameScenarioRow
+                .or(() -> passedHarderRow)
+                .or(() -> failedEasierRow)
                 .or(() -> rows.stream()
                         .filter(row -> isAtLeastAsHard(row.difficulty()))
-                        .min(Comparator.comparing(RowEvidence::link).thenComparing(BY_LOAD))
+                        .min(Comparator.comparing(RowEvidence::linkDifficulty).thenComparing(BY_LOAD))
                         .filter(row -> row.verdict() == AssessmentVerdict.UNKNOWN));
         final CandidateAssessment assessment =
-                decisive.map(RowEvidence::assessment).orElseGet(() -> notMeasured(rows));
-        final double maxRate = usable.stream()
+                decisiveRow.map(RowEvidence::assessment).orElseGet(() -> notMeasured(rows));
+        final double maxRate = usableRows.stream()
                 .filter(row ->
                         assessment.verdict() == AssessmentVerdict.MEETS && row.verdict() == AssessmentVerdict.MEETS)
                 .filter(row -> isAtLeastAsHard(row.difficulty()) && row.ratePerSecond() > 0)
                 .mapToDouble(RowEvidence::ratePerSecond)
                 .max()
                 .orElse(Double.NaN);
-        return new TransportCandidate(subject, qualifiers, assessment, decisive, maxRate);
+        return new TransportCandidate(subject, qualifiers, assessment, decisiveRow, maxRate);
     }
 
     AssessmentVerdict verdict() {
@@ -76,7 +80,9 @@ record TransportCandidate(
 
     /** Returns the unused fraction of the tightest limit, or NaN if no limit was checked. */
     double margin() {
-        return evidence.flatMap(RowEvidence::tightest).map(LimitCheck::margin).orElse(Double.NaN);
+        return evidence.flatMap(RowEvidence::tightestCheck)
+                .map(LimitCheck::margin)
+                .orElse(Double.NaN);
     }
 
     String name() {
@@ -90,25 +96,25 @@ record TransportCandidate(
         return Document.joinNonEmpty(" ", qualifiers, String.join(" ", subject.jvmArgs()));
     }
 
-    private static boolean isAtLeastAsHard(final RelativeDifficulty demand) {
-        return demand == RelativeDifficulty.SAME || demand == RelativeDifficulty.HARDER;
+    private static boolean isAtLeastAsHard(final RelativeDifficulty difficulty) {
+        return difficulty == RelativeDifficulty.SAME || difficulty == RelativeDifficulty.HARDER;
     }
 
     private static Optional<RowEvidence> closest(
             final List<RowEvidence> rows,
-            final RelativeDifficulty demand,
+            final RelativeDifficulty difficulty,
             final AssessmentVerdict verdict,
             final Comparator<RowEvidence> order) {
         return rows.stream()
-                .filter(row -> row.difficulty() == demand && row.verdict() == verdict)
-                .min(Comparator.comparing(RowEvidence::link).thenComparing(order));
+                .filter(row -> row.difficulty() == difficulty && row.verdict() == verdict)
+                .min(Comparator.comparing(RowEvidence::linkDifficulty).thenComparing(order));
     }
 
     private static CandidateAssessment notMeasured(final List<RowEvidence> rows) {
         return new CandidateAssessment(
                 AssessmentReason.NOT_MEASURED,
                 rows.stream()
-                        .filter(row -> row.link() == RelativeDifficulty.SAME)
+                        .filter(row -> row.linkDifficulty() == RelativeDifficulty.SAME)
                         .max(BY_LOAD)
                         .map(row -> "highest measured load: " + row.scenario())
                         .orElse(""));

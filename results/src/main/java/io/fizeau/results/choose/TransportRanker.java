@@ -25,19 +25,22 @@ import java.util.stream.Stream;
 public final class TransportRanker {
     private final Requirements requirements;
     private final List<String> hosts;
-    private final List<RunExtract> runs = new ArrayList<>();
+    private final List<RunMeasurements> runs = new ArrayList<>();
 
-    /** Variants of different runs are the same if their definitions are, whatever their names. */
-    private record SubjectKey(String spec, String definition) {}
+    /**
+     * Identifies a transport and variant across runs. Variants of different runs are the same if their definitions are
+     * equal, regardless of their names.
+     */
+    private record VariantKey(String spec, String definition) {}
 
-    /** The part of a run that stays in memory. */
-    private record RunExtract(
+    /** The data of a run that is kept in memory for ranking. */
+    private record RunMeasurements(
             String name,
             String startedAt,
             String jdk,
             Network network,
-            Map<SubjectKey, CandidateSubject> subjects,
-            Map<SubjectKey, List<RowEvidence>> evidence,
+            Map<VariantKey, TransportVariant> subjects,
+            Map<VariantKey, List<RowEvidence>> evidence,
             List<CompressionEffect> compressions) {}
 
     /**
@@ -60,30 +63,30 @@ public final class TransportRanker {
     public void add(final Run run) {
         final String startedAt = run.manifest().startedAt();
         final List<String> jvmArgs = JvmDescription.runOptions(run.manifest());
-        final Map<SubjectKey, CandidateSubject> subjects = new LinkedHashMap<>();
-        final Map<SubjectKey, List<RowEvidence>> evidence = new LinkedHashMap<>();
+        final Map<VariantKey, TransportVariant> subjects = new LinkedHashMap<>();
+        final Map<VariantKey, List<RowEvidence>> evidence = new LinkedHashMap<>();
         final List<CompressionEffect> compressions = new ArrayList<>();
         for (final Row row : run.rows()) {
             final Optional<Variant> variant =
                     run.manifest().comparison().variant(row.key().variant());
-            final SubjectKey key = new SubjectKey(
+            final VariantKey key = new VariantKey(
                     row.key().transport(), variant.map(Variant::definition).orElse(String.join(" ", jvmArgs)));
-            final Optional<Variant> distinct =
+            final Optional<Variant> nonDefaultVariant =
                     variant.filter(any -> !key.definition().isEmpty());
             run.transport(row.key()).filter(ManifestTransport::isRanked).ifPresent(transport -> {
                 subjects.putIfAbsent(
                         key,
-                        new CandidateSubject(
+                        new TransportVariant(
                                 transport,
-                                distinct,
+                                nonDefaultVariant,
                                 variant.isPresent() ? List.of() : NextRunPlanner.plugins(run),
                                 jvmArgs));
                 RowEvidence.of(run, row, requirements)
                         .ifPresent(evidence.computeIfAbsent(key, any -> new ArrayList<>())::add);
-                CompressionEffect.of(row, requirements.data()).ifPresent(compressions::add);
+                CompressionEffect.of(row, requirements.dataType()).ifPresent(compressions::add);
             });
         }
-        runs.add(new RunExtract(
+        runs.add(new RunMeasurements(
                 run.name(),
                 startedAt,
                 JvmDescription.of(run.manifest().jvm()).version(),
@@ -95,15 +98,15 @@ public final class TransportRanker {
 
     /** Returns the ranking from the runs so far. It has no candidates if no run was made in the selected network. */
     public TransportRanking rank() {
-        runs.sort(Comparator.comparing(RunExtract::startedAt).reversed());
+        runs.sort(Comparator.comparing(RunMeasurements::startedAt).reversed());
         final Network network = network();
-        final List<RunExtract> selectedRuns =
+        final List<RunMeasurements> selectedRuns =
                 runs.stream().filter(run -> run.network().equals(network)).toList();
         // Compression is measured on one host, and does not depend on the network.
         final Map<String, CompressionEffect> compressions = new TreeMap<>();
         runs.forEach(run ->
                 run.compressions().forEach(compression -> compressions.putIfAbsent(compression.spec(), compression)));
-        final Map<SubjectKey, CandidateSubject> subjects = new LinkedHashMap<>();
+        final Map<VariantKey, TransportVariant> subjects = new LinkedHashMap<>();
         selectedRuns.forEach(run -> run.subjects().forEach(subjects::putIfAbsent));
         final List<TransportCandidate> candidates = new ArrayList<>();
         subjects.forEach((key, subject) -> {
@@ -120,24 +123,27 @@ public final class TransportRanker {
         return new TransportRanking(
                 requirements,
                 network,
-                selectedRuns.stream().map(RunExtract::name).toList(),
+                selectedRuns.stream().map(RunMeasurements::name).toList(),
                 candidates,
                 List.copyOf(compressions.values()));
     }
 
-    /** Returns a line for each network whose runs the last {@link #rank} skipped, and one if it mixed JDKs. */
+    /**
+     * Returns one notice for each network whose runs the last {@link #rank} skipped, and one notice if the ranked runs
+     * used different JDKs.
+     */
     public List<String> notices() {
         final Network network = network();
         final Set<String> jdks = runs.stream()
                 .filter(run -> run.network().equals(network) && !run.jdk().isEmpty())
-                .map(RunExtract::jdk)
+                .map(RunMeasurements::jdk)
                 .collect(Collectors.toCollection(TreeSet::new));
-        final Stream<String> mixed = jdks.size() < 2
+        final Stream<String> mixedJdkNotices = jdks.size() < 2
                 ? Stream.empty()
                 : Stream.of("the runs use different JDKs (" + String.join(", ", jdks)
-                        + "); name the runs of one to rank it alone");
-        final Stream<String> skipped = runs.stream()
-                .map(RunExtract::network)
+                        + "); to rank one JDK alone, specify only its runs");
+        final Stream<String> skippedRunNotices = runs.stream()
+                .map(RunMeasurements::network)
                 .filter(other -> !other.equals(network) && !other.hosts().isEmpty())
                 .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()))
                 .entrySet()
@@ -145,11 +151,12 @@ public final class TransportRanker {
                 .map(other -> "skipped " + NumberFormats.pluralize(other.getValue(), "run")
                         + " in another network; select it with --hosts " + other.getKey()
                         + (requirements.isImpaired() ? " instead of --rtt and --loss" : ""));
-        return Stream.concat(skipped, mixed).toList();
+        return Stream.concat(skippedRunNotices, mixedJdkNotices).toList();
     }
 
     private Network network() {
-        final List<Network> networks = runs.stream().map(RunExtract::network).toList();
+        final List<Network> networks =
+                runs.stream().map(RunMeasurements::network).toList();
         if (hosts.isEmpty()) {
             return requirements.isImpaired() || networks.isEmpty() || networks.contains(Network.LOOPBACK)
                     ? Network.LOOPBACK
@@ -162,16 +169,20 @@ public final class TransportRanker {
                         + networks.stream()
                                 .map(Network::toString)
                                 .distinct()
-                                .collect(Collectors.joining("; ", "; the runs have: ", ""))));
+                                .collect(Collectors.joining("; ", "; the available networks are: ", ""))));
     }
 
-    /** Returns a candidate for each setting that was measured over the required link, or else over a worse one. */
-    private static Stream<TransportCandidate> candidates(final CandidateSubject subject, final List<RowEvidence> rows) {
-        final RelativeDifficulty link = rows.stream().anyMatch(row -> row.link() == RelativeDifficulty.SAME)
-                ? RelativeDifficulty.SAME
-                : RelativeDifficulty.HARDER;
+    /**
+     * Returns a candidate for each setting that was measured over the required link or, if there is none, over a harder
+     * link.
+     */
+    private static Stream<TransportCandidate> candidates(final TransportVariant subject, final List<RowEvidence> rows) {
+        final RelativeDifficulty linkDifficulty =
+                rows.stream().anyMatch(row -> row.linkDifficulty() == RelativeDifficulty.SAME)
+                        ? RelativeDifficulty.SAME
+                        : RelativeDifficulty.HARDER;
         final List<String> settings = rows.stream()
-                .filter(row -> row.link() == link)
+                .filter(row -> row.linkDifficulty() == linkDifficulty)
                 .map(RowEvidence::qualifiers)
                 .distinct()
                 .toList();
@@ -188,11 +199,12 @@ public final class TransportRanker {
     /** Returns a failing assessment if the transport cannot meet the requirements regardless of measurements. */
     private Optional<CandidateAssessment> exclusionReason(
             final ManifestTransport transport, final Optional<CompressionEffect> effect) {
-        final List<String> missing = requirements.guarantees().stream()
+        final List<String> missingGuarantees = requirements.guarantees().stream()
                 .filter(guarantee -> !transport.guarantees().contains(guarantee))
                 .toList();
-        if (!missing.isEmpty()) {
-            return Optional.of(new CandidateAssessment(AssessmentReason.MISSING_GUARANTEE, String.join(", ", missing)));
+        if (!missingGuarantees.isEmpty()) {
+            return Optional.of(
+                    new CandidateAssessment(AssessmentReason.MISSING_GUARANTEE, String.join(", ", missingGuarantees)));
         }
         if (transport.maxMessageBytes() > 0 && transport.maxMessageBytes() < requirements.sizeBytes()) {
             return Optional.of(new CandidateAssessment(
@@ -201,7 +213,7 @@ public final class TransportRanker {
         final double goodputMbit = requirements.bandwidthMbit()
                 * Math.max(
                         1,
-                        effect.map(compression -> compression.gain(requirements.bandwidthMbit()))
+                        effect.map(compression -> compression.goodputFactor(requirements.bandwidthMbit()))
                                 .orElse(1.0));
         if (requirements.requiredMbit() > goodputMbit) {
             return Optional.of(new CandidateAssessment(

@@ -35,19 +35,19 @@ public final class TransportRanking implements CommandOutput {
 
     private final Requirements requirements;
     private final Network network;
-    private final List<String> runs;
+    private final List<String> runNames;
     private final List<TransportCandidate> candidates;
     private final List<CompressionEffect> compressions;
 
     TransportRanking(
             final Requirements requirements,
             final Network network,
-            final List<String> runs,
+            final List<String> runNames,
             final List<TransportCandidate> candidates,
             final List<CompressionEffect> compressions) {
         this.requirements = requirements;
         this.network = network;
-        this.runs = List.copyOf(runs);
+        this.runNames = List.copyOf(runNames);
         this.candidates = List.copyOf(candidates);
         this.compressions = List.copyOf(compressions);
     }
@@ -66,7 +66,7 @@ public final class TransportRanking implements CommandOutput {
         return candidates;
     }
 
-    List<String> nextRuns() {
+    List<String> nextRunCommands() {
         return new NextRunPlanner(requirements, network).commands(candidates);
     }
 
@@ -84,25 +84,25 @@ public final class TransportRanking implements CommandOutput {
                 GridColumn.left("measured at"),
                 GridColumn.left("run or reason"));
         final Footnotes footnotes = new Footnotes();
-        final List<TransportCandidate> listed = candidates.stream()
+        final List<TransportCandidate> measuredCandidates = candidates.stream()
                 .filter(candidate -> !isUnmeasured(candidate))
                 .toList();
-        listed.forEach(candidate -> grid.add(cells(candidate, footnotes)));
+        measuredCandidates.forEach(candidate -> grid.add(cells(candidate, footnotes)));
         final List<LabeledText> metadata = new ArrayList<>(List.of(
                 new LabeledText("needs", requirements.text()),
                 new LabeledText("network", network.toString()),
                 new LabeledText(
                         "runs",
-                        String.join(", ", runs.subList(0, Math.min(runs.size(), MAX_RUN_NAMES)))
-                                + (runs.size() > MAX_RUN_NAMES
-                                        ? " and " + (runs.size() - MAX_RUN_NAMES) + " more"
+                        String.join(", ", runNames.subList(0, Math.min(runNames.size(), MAX_RUN_NAMES)))
+                                + (runNames.size() > MAX_RUN_NAMES
+                                        ? " and " + (runNames.size() - MAX_RUN_NAMES) + " more"
                                         : ""))));
-        if (!requirements.data().isEmpty()) {
+        if (!requirements.dataType().isEmpty()) {
             metadata.add(new LabeledText("compress", compressionAdvice()));
         }
         final List<LabeledText> footer = new ArrayList<>(
                 LabeledText.of("UNKNOWN", List.of(unmeasuredSummary())).toList());
-        LabeledText.of("next", nextRuns()).forEach(footer::add);
+        LabeledText.of("next", nextRunCommands()).forEach(footer::add);
         footer.add(new LabeledText(
                 "legend",
                 "metric: the tightest limit. value: geometric mean over forks. worst: the highest fork; an uncertain percentile"
@@ -112,7 +112,7 @@ public final class TransportRanking implements CommandOutput {
                 Document.WIDE_WIDTH,
                 "Transports ranked by your requirements",
                 metadata,
-                listed.isEmpty() ? List.of() : List.of(new DocumentTable(grid)),
+                measuredCandidates.isEmpty() ? List.of() : List.of(new DocumentTable(grid)),
                 footnotes.lines(),
                 footer);
     }
@@ -137,18 +137,18 @@ public final class TransportRanking implements CommandOutput {
 
     private static List<String> cells(final TransportCandidate candidate, final Footnotes footnotes) {
         final Optional<RowEvidence> evidence = candidate.evidence();
-        final Optional<LimitCheck> check = evidence.flatMap(RowEvidence::tightest);
+        final Optional<LimitCheck> check = evidence.flatMap(RowEvidence::tightestCheck);
         final CandidateAssessment assessment = candidate.assessment();
-        final boolean isLong = assessment.detail().length() > MAX_CELL_LENGTH;
+        final boolean isDetailLong = assessment.detail().length() > MAX_CELL_LENGTH;
         final String reason = candidate.verdict() == AssessmentVerdict.MEETS
-                ? evidence.map(RowEvidence::run).orElse("")
-                : Document.joinNonEmpty(": ", assessment.reason().label(), isLong ? "" : assessment.detail());
+                ? evidence.map(RowEvidence::runName).orElse("")
+                : Document.joinNonEmpty(": ", assessment.reason().label(), isDetailLong ? "" : assessment.detail());
         return List.of(
                 candidate.name(),
                 candidate.subject().transport().waitStrategy(),
                 candidate.verdict().name(),
-                check.map(found -> found.limit().metric().id()).orElse(""),
-                check.map(found -> found.value().text()).orElse(""),
+                check.map(limitCheck -> limitCheck.limit().metric().id()).orElse(""),
+                check.map(limitCheck -> limitCheck.value().text()).orElse(""),
                 check.map(LimitCheck::worstNs)
                         .filter(Double::isFinite)
                         .map(NumberFormats::duration)
@@ -162,21 +162,21 @@ public final class TransportRanking implements CommandOutput {
                 evidence.map(RowEvidence::scenario).orElse(""),
                 reason
                         + footnotes.references(Stream.concat(
-                                isLong ? Stream.of(assessment.detail()) : Stream.empty(),
+                                isDetailLong ? Stream.of(assessment.detail()) : Stream.empty(),
                                 evidence.stream().flatMap(row -> row.warnings().stream()))));
     }
 
     private String compressionAdvice() {
         final double mbit = requirements.bandwidthMbit();
         if (compressions.isEmpty()) {
-            return "unknown for data " + requirements.data() + ": ./fizeau run --suites compression -- -p data="
-                    + requirements.data();
+            return "unknown for data " + requirements.dataType() + ": ./fizeau run --suites compression -- -p data="
+                    + requirements.dataType();
         }
         final String benefits = compressions.stream()
-                .filter(compression -> compression.gain(mbit) > 1)
-                .sorted(Comparator.comparingDouble(compression -> -compression.gain(mbit)))
-                .map(compression -> compression.spec() + " has " + NumberFormats.significant(compression.gain(mbit))
-                        + " times the goodput")
+                .filter(compression -> compression.goodputFactor(mbit) > 1)
+                .sorted(Comparator.comparingDouble(compression -> -compression.goodputFactor(mbit)))
+                .map(compression -> compression.spec() + " has "
+                        + NumberFormats.significant(compression.goodputFactor(mbit)) + " times the goodput")
                 .collect(Collectors.joining(", "));
         final CompressionEffect best =
                 Collections.max(compressions, Comparator.comparingDouble(CompressionEffect::breakEvenMbit));
@@ -192,7 +192,7 @@ public final class TransportRanking implements CommandOutput {
                 .with("schema", "fizeau.choice/2")
                 .with("needs", requirements.fields())
                 .with("network", network)
-                .with("runs", runs)
+                .with("runs", runNames)
                 .with(
                         "candidates",
                         candidates.stream()
@@ -205,9 +205,9 @@ public final class TransportRanking implements CommandOutput {
                                         .with("transport", compression.spec())
                                         .with("ratio", compression.ratio())
                                         .with("breakEvenMbit", compression.breakEvenMbit())
-                                        .with("gain", compression.gain(requirements.bandwidthMbit())))
+                                        .with("gain", compression.goodputFactor(requirements.bandwidthMbit())))
                                 .toList())
-                .with("nextRuns", nextRuns());
+                .with("nextRuns", nextRunCommands());
     }
 
     /** Returns a record for each candidate and limit, or one for a candidate without checked limits. */
@@ -217,7 +217,7 @@ public final class TransportRanking implements CommandOutput {
         for (final TransportCandidate candidate : candidates) {
             final List<Fields> limits = limits(candidate);
             (limits.isEmpty() ? List.of(new Fields()) : limits)
-                    .forEach(limit -> records.add(fields(candidate).with(limit).columns()));
+                    .forEach(limit -> records.add(fields(candidate).with(limit).withCsvNames()));
         }
         return new CsvRecords(CSV_HEADER, records);
     }
@@ -234,12 +234,12 @@ public final class TransportRanking implements CommandOutput {
                 .with("maxRatePerSecond", candidate.maxRatePerSecond());
         candidate
                 .evidence()
-                .ifPresent(row -> fields.with("run", row.run())
+                .ifPresent(row -> fields.with("run", row.runName())
                         .with("benchmark", row.key().simpleName())
                         .with("messageBytes", row.key().number("messageBytes"))
                         .with("rate", row.key().number("rate"))
                         .with("impair", row.key().param("impair"))
-                        .with("forks", row.forks())
+                        .with("forks", row.forkCount())
                         .with("warnings", row.warnings()));
         return fields;
     }
@@ -254,8 +254,8 @@ public final class TransportRanking implements CommandOutput {
                         .with("minNs", check.value().forks().min())
                         .with("maxNs", check.value().forks().max())
                         .with("worstNs", check.worstNs())
-                        .with("forksWithin", check.forksWithin())
-                        .with("forksBeyond", check.forksBeyond())
+                        .with("forksWithin", check.passedForkCount())
+                        .with("forksBeyond", check.failedForkCount())
                         .with("margin", check.margin()))
                 .toList();
     }

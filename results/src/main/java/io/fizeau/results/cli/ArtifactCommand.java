@@ -40,7 +40,7 @@ public final class ArtifactCommand implements Callable<Integer> {
             paramLabel = "NAME[,NAME...]",
             description =
                     "repeat only these runs of results/reference/plan.json, then update tables and figures and check claims; 'tables' updates only the tables in the docs")
-    private List<String> only = List.of();
+    private List<String> runNames = List.of();
 
     @Option(names = "--check", description = "only check the claims against the existing runs")
     private boolean isCheckOnly;
@@ -64,7 +64,7 @@ public final class ArtifactCommand implements Callable<Integer> {
         final Path projectRoot = home.toAbsolutePath().normalize();
         if (!Files.exists(projectRoot.resolve("docs/claims.json"))) {
             throw new ResultsException(
-                    projectRoot + ": has no docs/claims.json, so it is not a Fizeau source tree; clone one");
+                    projectRoot + ": has no docs/claims.json, so it is not a Fizeau source tree; clone the repository");
         }
         final ArtifactGenerator generator = new ArtifactGenerator(
                 projectRoot,
@@ -74,7 +74,7 @@ public final class ArtifactCommand implements Callable<Integer> {
         final boolean isGenerated = isCheckOnly
                 || generator.generate(
                         profile,
-                        only,
+                        runNames,
                         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         return generator.checkClaims() && isGenerated ? ExitStatus.OK : ExitStatus.FAILED;
     }

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
         description = "Ranks the measured transports by your requirements.",
         footer = {
             "",
-            "Without RUN, the runs of this machine under --runs are read. Give --rate, --slo or both.",
-            "Exit status: 0 if at least one meets the requirements, 1 if none does, 2 for bad input or if nothing was measured."
+            "Without RUN, the runs of this machine in the --runs directory are read. Specify --rate, --slo or both.",
+            "Exit status: 0 if at least one transport meets the requirements, 1 if none does, 2 for bad input or if nothing was measured."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -67,7 +67,7 @@ public final class ChooseCommand implements Callable<Integer> {
             names = "--hosts",
             split = ",",
             paramLabel = "HOST",
-            description = "use the runs between these hosts, whose network replaces --rtt and --loss")
+            description = "use the runs between these hosts; the real network between them replaces --rtt and --loss")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
@@ -87,46 +87,47 @@ public final class ChooseCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "LIMIT",
             description = "limits for latency or CPU time, such as p99=5ms or p50=100us,server:cpu.norm=20us")
-    private List<String> slo = new ArrayList<>();
+    private List<String> sloLimits = new ArrayList<>();
 
     @Option(
             names = "--needs",
             split = ",",
             paramLabel = "GUARANTEE",
-            description = "the required guarantees, such as reliable,ordered,encrypted; 'fizeau list' has them all")
+            description =
+                    "the required guarantees, such as reliable,ordered,encrypted; 'fizeau list' shows all guarantees")
     private List<String> guarantees = new ArrayList<>();
 
     @Mixin
-    private FormatOption output = new FormatOption();
+    private FormatOption formatOption = new FormatOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    private final List<String> unreadable = new ArrayList<>();
+    private final List<String> readErrors = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
 
     @Override
     public Integer call() {
         final Requirements requirements = RequirementsParser.withBandwidth(
-                RequirementsParser.parse(rate, size, rtt, loss, slo, guarantees), bandwidth, data);
+                RequirementsParser.parse(rate, size, rtt, loss, sloLimits, guarantees), bandwidth, data);
         final TransportRanking ranking = read(new TransportRanker(requirements, hosts), runs.locations());
         final PrintWriter err = spec.commandLine().getErr();
-        ConsoleMessages.printProblems(err, unreadable);
+        ConsoleMessages.printErrors(err, readErrors);
         ConsoleMessages.printNotices(err, notices);
         if (ranking.isEmpty()) {
             throw new ResultsException("no usable run: measure with './fizeau run', or name the runs");
         }
-        output.print(ranking, true);
+        formatOption.print(ranking, true);
         // An unreadable run that the user named might have changed the ranking.
-        if (runs.areNamed() && !unreadable.isEmpty()) {
+        if (runs.hasExplicitRuns() && !readErrors.isEmpty()) {
             return ExitStatus.BAD_INPUT;
         }
         return ranking.isMet() ? 0 : EXIT_NONE_MEETS;
     }
 
     private TransportRanking read(final TransportRanker ranker, final List<Path> locations) {
-        final Optional<String> thisCpu = runs.areNamed() ? Optional.empty() : localCpu();
-        final Set<Object> seen = new HashSet<>();
+        final Optional<String> localCpuDescription = runs.hasExplicitRuns() ? Optional.empty() : describeLocalCpu();
+        final Set<Object> seenRunIds = new HashSet<>();
         final ExportProgress progress =
                 ConsoleMessages.progress(spec.commandLine().getErr());
         final List<Path> otherHostRuns = new ArrayList<>();
@@ -135,11 +136,11 @@ public final class ChooseCommand implements Callable<Integer> {
                 run -> {
                     notices.addAll(run.files().warnings());
                     run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
-                    if (seen.contains(run.identity())) {
+                    if (seenRunIds.contains(run.identity())) {
                         notices.add(run.location() + ": is a duplicate of another run and counts once");
-                    } else if (thisCpu.isPresent()
+                    } else if (localCpuDescription.isPresent()
                             && Network.of(run.manifest()).isLoopback()
-                            && !cpu(run.manifest()).equals(thisCpu.get())) {
+                            && !describeCpu(run.manifest()).equals(localCpuDescription.get())) {
                         otherHostRuns.add(run.location());
                     } else if (run.hasManifest()) {
                         ranker.add(run);
@@ -147,13 +148,13 @@ public final class ChooseCommand implements Callable<Integer> {
                         notices.add(
                                 run.location() + ": skipped, because without a manifest the guarantees are unknown");
                     }
-                    seen.add(run.identity());
+                    seenRunIds.add(run.identity());
                 },
-                e -> (e.isEmptyRun() ? notices : unreadable).add(String.valueOf(e.getMessage())),
-                done -> progress.update(done, locations.size()));
+                e -> (e.isEmptyRun() ? notices : readErrors).add(String.valueOf(e.getMessage())),
+                readCount -> progress.update(readCount, locations.size()));
         if (!otherHostRuns.isEmpty()) {
             notices.add((otherHostRuns.size() == 1 ? "1 run was" : otherHostRuns.size() + " runs were")
-                    + " made on another machine than this (" + thisCpu.orElse("")
+                    + " made on another machine than this (" + localCpuDescription.orElse("")
                     + ") and skipped; name them to use them");
         }
         final TransportRanking ranking = ranker.rank();
@@ -161,8 +162,8 @@ public final class ChooseCommand implements Callable<Integer> {
         return ranking;
     }
 
-    /** Returns the CPU of this machine in the form of {@link #cpu}, or empty if the system does not report it. */
-    private static Optional<String> localCpu() {
+    /** Returns the CPU of this machine in the form of {@link #describeCpu}, or empty if the system does not report it. */
+    private static Optional<String> describeLocalCpu() {
         try {
             return Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
                     .filter(line -> line.startsWith("model name") && line.indexOf(':') > 0)
@@ -174,7 +175,7 @@ public final class ChooseCommand implements Callable<Integer> {
         }
     }
 
-    private static String cpu(final Manifest manifest) {
+    private static String describeCpu(final Manifest manifest) {
         return manifest.host().getOrDefault("cpuModel", "unknown") + ", "
                 + manifest.host().getOrDefault("availableProcessors", "?") + " CPUs";
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.RunLast;
 /** The error handling of all commands: one line on standard error, and an {@link ExitStatus}. Immutable. */
 public final class CommandErrors {
     /** The option of every command that prints the stack trace of an error. */
-    static final String DEBUG = "--debug";
+    static final String DEBUG_OPTION = "--debug";
 
     private static final int MAX_EDIT_DISTANCE = 2;
 
@@ -41,36 +41,37 @@ public final class CommandErrors {
         root.getSubcommands().values().forEach(command -> addDebugOption(command.getCommandSpec()));
         return root.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((e, arguments) -> onUsageError(e))
-                .setExecutionStrategy(parsed -> errors.execute(root, parsed));
+                .setExecutionStrategy(parseResult -> errors.execute(root, parseResult));
     }
 
     private static void addDebugOption(final CommandSpec command) {
-        command.addOption(OptionSpec.builder(DEBUG)
+        command.addOption(OptionSpec.builder(DEBUG_OPTION)
                 .description("print the stack trace of an error")
                 .build());
     }
 
-    /** Returns the text that suggests the name closest to a misspelt one, or an empty string if none is close. */
-    public static String suggestion(final String misspelt, final Collection<String> names) {
+    /** Returns the text that suggests the name closest to a misspelled name, or an empty string if no name is close. */
+    public static String suggestion(final String misspelledName, final Collection<String> names) {
         return names.stream()
-                .filter(name -> name.startsWith(misspelt) || editDistance(misspelt, name) <= MAX_EDIT_DISTANCE)
-                .min(Comparator.comparingInt(name -> editDistance(misspelt, name)))
+                .filter(name ->
+                        name.startsWith(misspelledName) || editDistance(misspelledName, name) <= MAX_EDIT_DISTANCE)
+                .min(Comparator.comparingInt(name -> editDistance(misspelledName, name)))
                 .map(name -> " Did you mean '" + name + "'?")
                 .orElse("");
     }
 
     /** Returns the Levenshtein distance. */
-    private static int editDistance(final String from, final String to) {
-        final int[] row = IntStream.rangeClosed(0, to.length()).toArray();
-        for (int i = 0; i < from.length(); i++) {
+    private static int editDistance(final String source, final String target) {
+        final int[] row = IntStream.rangeClosed(0, target.length()).toArray();
+        for (int i = 0; i < source.length(); i++) {
             int diagonal = row[0]++;
-            for (int j = 0; j < to.length(); j++) {
-                final int substitution = diagonal + (from.charAt(i) == to.charAt(j) ? 0 : 1);
+            for (int j = 0; j < target.length(); j++) {
+                final int substitution = diagonal + (source.charAt(i) == target.charAt(j) ? 0 : 1);
                 diagonal = row[j + 1];
                 row[j + 1] = Math.min(substitution, Math.min(row[j], diagonal) + 1);
             }
         }
-        return row[to.length()];
+        return row[target.length()];
     }
 
     private static int onUsageError(final ParameterException e) {
@@ -95,35 +96,38 @@ public final class CommandErrors {
                 .toList();
     }
 
-    private int execute(final CommandLine root, final ParseResult parsed) {
+    private int execute(final CommandLine root, final ParseResult parseResult) {
         try {
-            return new RunLast().execute(parsed);
+            return new RunLast().execute(parseResult);
         } catch (final ExecutionException e) {
-            return onFailure(root, parsed, Optional.ofNullable(e.getCause()).orElse(e));
+            return onFailure(
+                    root, parseResult, Optional.ofNullable(e.getCause()).orElse(e));
         } catch (final VirtualMachineError | LinkageError e) {
             // An uncaught error would exit with 1, which reports a regression.
-            return onFailure(root, parsed, e);
+            return onFailure(root, parseResult, e);
         }
     }
 
-    private int onFailure(final CommandLine root, final ParseResult parsed, final Throwable failure) {
-        final boolean isDebug = parsed.originalArgs().contains(DEBUG);
+    private int onFailure(final CommandLine root, final ParseResult parseResult, final Throwable failure) {
+        final boolean isDebug = parseResult.originalArgs().contains(DEBUG_OPTION);
         if (isDebug) {
             failure.printStackTrace(root.getErr());
         }
         if (isBadInput.test(failure) || failure instanceof UncheckedIOException) {
             print(root, String.valueOf(failure.getMessage()));
-            return failure instanceof UncheckedIOException ? ExitStatus.UNWRITABLE : ExitStatus.BAD_INPUT;
+            return failure instanceof UncheckedIOException ? ExitStatus.IO_ERROR : ExitStatus.BAD_INPUT;
         }
         if (failure instanceof OutOfMemoryError || failure instanceof StackOverflowError) {
             print(root, failure + ": raise -Xmx or -Xss in _JAVA_OPTIONS");
         } else {
-            print(root, "internal error: " + failure + (isDebug ? "" : "; add " + DEBUG + " for the stack trace"));
+            print(
+                    root,
+                    "internal error: " + failure + (isDebug ? "" : "; add " + DEBUG_OPTION + " for the stack trace"));
         }
         return ExitStatus.INTERNAL_ERROR;
     }
 
     private static void print(final CommandLine command, final String message) {
-        ConsoleMessages.printProblems(command.getErr(), List.of(message.strip().replaceAll("\\s*\\R\\s*", " ")));
+        ConsoleMessages.printErrors(command.getErr(), List.of(message.strip().replaceAll("\\s*\\R\\s*", " ")));
     }
 }

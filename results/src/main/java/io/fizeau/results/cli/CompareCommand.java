@@ -16,17 +16,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Compares two runs, or several of each side. */
+/**
+ * Compares a baseline run with a candidate run. Each side may consist of several sessions, which are separate runs of
+ * the same build.
+ */
 @Command(
         name = "compare",
         description = {
             "Compares two runs: run folders, or JMH JSON files of any project.",
-            "A verdict needs interleaved runs, or at least two sessions per side. To compare the variants of one run, use show."
+            "A verdict needs interleaved runs, or at least two sessions (separate runs) each of baseline and candidate. To compare the variants of one run, use 'fizeau show'."
         },
         footer = {
             "",
-            "Exit status: 0; 2 for input that cannot be read or compared. With --fail-on-regression: 1 for a regression;"
-                    + " 3 if the gate is undecided."
+            "Exit status: 0 on success, 2 for input that cannot be read or compared. With --fail-on-regression: 1 for a regression,"
+                    + " 3 if the regression gate is undecided."
         },
         mixinStandardHelpOptions = true)
 public final class CompareCommand implements Callable<Integer> {
@@ -41,39 +44,39 @@ public final class CompareCommand implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "CANDIDATE",
-            description = "the run to compare with the baseline, in the same forms")
+            description = "the run to compare with the baseline, specified in the same way as BASE")
     private String candidate = "";
 
     @Option(
             names = "--more-base",
             paramLabel = "RUN",
             description = "another session of the baseline; may be given several times")
-    private List<String> moreBase = new ArrayList<>();
+    private List<String> additionalBaseRuns = new ArrayList<>();
 
     @Option(
             names = "--more-candidate",
             paramLabel = "RUN",
             description = "another session of the candidate; may be given several times")
-    private List<String> moreCandidate = new ArrayList<>();
+    private List<String> additionalCandidateRuns = new ArrayList<>();
 
     @Mixin
     private ComparisonFlags comparisonFlags = new ComparisonFlags();
 
     @Mixin
-    private FormatOption output = new FormatOption();
+    private FormatOption formatOption = new FormatOption();
 
-    @Option(names = "--all", description = "show all lines as text, also those that do not fit on a screen")
-    private boolean isAll;
+    @Option(names = "--all", description = "show all lines of text output, including those that do not fit on a screen")
+    private boolean showAll;
 
     @Option(
             names = "--force",
             description =
-                    "compare also across topologies, and where a parameter has one value in the baseline and another"
-                            + " in the candidate")
+                    "compare even if the topologies differ, or if a parameter has different values in the baseline"
+                            + " and the candidate")
     private boolean isForced;
 
     @Mixin
-    private ReportOptions report = new ReportOptions();
+    private ReportOptions reportOptions = new ReportOptions();
 
     @Mixin
     private RunsDirectoryOption runs = new RunsDirectoryOption();
@@ -83,13 +86,13 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRules.require(spec, report.isHtml(), "--html", "--out", "--open");
-        if (report.isHtml()) {
+        OptionRules.rejectUnless(spec, reportOptions.isHtml(), "--html", "--out", "--open");
+        if (reportOptions.isHtml()) {
             OptionRules.exclude(spec, "--html", "--format", "--all");
         }
         final List<String> readErrors = new ArrayList<>();
-        final ComparisonSide baseSide = readSide(base, moreBase, readErrors);
-        final ComparisonSide candidateSide = readSide(candidate, moreCandidate, readErrors);
+        final ComparisonSide baseSide = readSide(base, additionalBaseRuns, readErrors);
+        final ComparisonSide candidateSide = readSide(candidate, additionalCandidateRuns, readErrors);
         if (comparisonFlags.isGated()
                 && Stream.of(baseSide, candidateSide)
                         .flatMap(side -> side.sessions().stream())
@@ -99,23 +102,24 @@ public final class CompareCommand implements Callable<Integer> {
         }
         final RunComparison comparison =
                 RunComparisons.of(baseSide, candidateSide, comparisonFlags.options(), isForced);
-        final List<String> problems = new ArrayList<>(readErrors);
-        if (report.isHtml()) {
-            problems.addAll(report.writeComparison(comparison));
+        final List<String> errors = new ArrayList<>(readErrors);
+        if (reportOptions.isHtml()) {
+            errors.addAll(reportOptions.writeComparison(comparison));
         } else {
-            output.print(comparison, !isAll);
-            problems.addAll(comparison.problems());
+            formatOption.print(comparison, !showAll);
+            errors.addAll(comparison.errors());
         }
-        ConsoleMessages.printProblems(spec.commandLine().getErr(), problems);
+        ConsoleMessages.printErrors(spec.commandLine().getErr(), errors);
         final int gateStatus = comparisonFlags.applyGate(comparison::gate);
-        return problems.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
+        return errors.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
     }
 
     /** Reads the sessions of one side. Unreadable sessions are reported and skipped; at least one must be readable. */
-    private ComparisonSide readSide(final String first, final List<String> additional, final List<String> readErrors) {
+    private ComparisonSide readSide(
+            final String firstRun, final List<String> additionalRuns, final List<String> readErrors) {
         final List<Run> sessions = new ArrayList<>();
         final List<String> sideErrors = new ArrayList<>();
-        Stream.concat(Stream.of(first), additional.stream()).forEach(name -> {
+        Stream.concat(Stream.of(firstRun), additionalRuns.stream()).forEach(name -> {
             try {
                 sessions.add(runs.read(name));
             } catch (final ResultsException e) {
@@ -123,8 +127,8 @@ public final class CompareCommand implements Callable<Integer> {
             }
         });
         if (sessions.isEmpty()) {
-            ConsoleMessages.printProblems(spec.commandLine().getErr(), readErrors);
-            ConsoleMessages.printProblems(spec.commandLine().getErr(), sideErrors.subList(1, sideErrors.size()));
+            ConsoleMessages.printErrors(spec.commandLine().getErr(), readErrors);
+            ConsoleMessages.printErrors(spec.commandLine().getErr(), sideErrors.subList(1, sideErrors.size()));
             throw new ResultsException(sideErrors.get(0));
         }
         readErrors.addAll(sideErrors);

@@ -23,19 +23,19 @@ final class ComparisonFlags {
             names = "--threshold",
             paramLabel = "FRACTION",
             converter = FractionConverter.class,
-            description = "the equivalence margin, such as 2%% (default: that of each metric)")
+            description = "the equivalence margin, such as 2%% (default: each metric's own margin)")
     private @Nullable Double threshold;
 
     @Option(
             names = "--fail-on-regression",
-            description = "exit with 1 if a metric is worse than its baseline, and with 3 if one has no verdict")
+            description = "exit with 1 if a metric is worse than its baseline, and with 3 if a metric has no verdict")
     private boolean isGated;
 
     @Option(
             names = "--allow-undecided",
             description =
-                    "with --fail-on-regression: list the comparisons without a verdict, and let the others decide")
-    private boolean allowsUndecided;
+                    "with --fail-on-regression: list the comparisons without a verdict, but exclude them from the exit status")
+    private boolean isUndecidedAllowed;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -45,17 +45,17 @@ final class ComparisonFlags {
     }
 
     ComparisonOptions options() {
-        OptionRules.require(spec, isGated, "--fail-on-regression", "--allow-undecided");
+        OptionRules.rejectUnless(spec, isGated, "--fail-on-regression", "--allow-undecided");
         return new ComparisonOptions(
                 metrics, threshold == null ? OptionalDouble.empty() : OptionalDouble.of(threshold));
     }
 
     /** Prints the gate's result to the error output if the gate was requested, and returns the exit status. */
-    int applyGate(final Supplier<RegressionGate> evaluation) {
+    int applyGate(final Supplier<RegressionGate> gateSupplier) {
         if (!isGated) {
             return ExitStatus.OK;
         }
-        final RegressionGate gate = allowsUndecided ? evaluation.get().allowingUndecided() : evaluation.get();
+        final RegressionGate gate = isUndecidedAllowed ? gateSupplier.get().allowingUndecided() : gateSupplier.get();
         gate.lines().forEach(line -> ConsoleMessages.print(spec.commandLine().getErr(), line));
         return ExitStatus.of(gate);
     }

@@ -16,12 +16,12 @@ final class ConsoleMessages {
         return new ExportProgress(line -> printPrefixed(err, line), System::nanoTime);
     }
 
-    /** Prints all problems, one per line, because the user must fix each. */
-    static void printProblems(final PrintWriter err, final List<String> lines) {
+    /** Prints all errors, one per line, because the user must fix each of them. */
+    static void printErrors(final PrintWriter err, final List<String> lines) {
         lines.forEach(line -> printPrefixed(err, line));
     }
 
-    /** Prints informational notices, truncated to a max count. */
+    /** Prints informational notices, up to a maximum number. */
     static void printNotices(final PrintWriter err, final List<String> lines) {
         lines.stream().limit(MAX_NOTICES).forEach(line -> printPrefixed(err, line));
         if (lines.size() > MAX_NOTICES) {

@@ -18,7 +18,7 @@ public final class ExitStatus {
     public static final int INVALID = 3;
 
     /** An I/O error, such as a full disk, stopped the command. Earlier results are kept. */
-    public static final int UNWRITABLE = 4;
+    public static final int IO_ERROR = 4;
 
     /** A bug or a lack of memory stopped the command. This is {@code EX_SOFTWARE} of {@code sysexits.h}. */
     public static final int INTERNAL_ERROR = 70;
@@ -42,7 +42,7 @@ public final class ExitStatus {
         return List.of(
                 "Exit status: " + OK + " success, " + FAILED + " regression or failed check, " + BAD_INPUT
                         + " bad input,",
-                "  " + INVALID + " invalid row or undecided gate, " + UNWRITABLE + " I/O error,",
+                "  " + INVALID + " invalid row or undecided gate, " + IO_ERROR + " I/O error,",
                 "  " + INTERNAL_ERROR + " internal error, " + INTERRUPTED + " interrupted.");
     }
 }

@@ -28,10 +28,10 @@ import picocli.CommandLine.Spec;
         name = "export",
         description = {
             "Exports runs as Parquet tables for 'fizeau query', as CSV tables, or as a ZIP file.",
-            "--format zip packs one run (default: the latest) to keep or to send. Every command reads such a file. It"
+            "--format zip packs one run (default: the latest) for archiving or sharing. Every command can read a packed run. It"
                     + " excludes the console log, the reports and the merged jmh.json."
         },
-        footer = {"", "Exit status: 0; 2 if a run cannot be read, or if the ZIP file exists."},
+        footer = {"", "Exit status: 0 on success, 2 if a run cannot be read or if the ZIP file already exists."},
         mixinStandardHelpOptions = true)
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
@@ -42,7 +42,7 @@ public final class ExportCommand implements Callable<Integer> {
             paramLabel = "PATH",
             description = "the directory of the tables (default: results/store), or the ZIP file (default: next to"
                     + " the run folder)")
-    private @Nullable Path out;
+    private @Nullable Path outputPath;
 
     @Option(
             names = "--format",
@@ -58,7 +58,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRules.require(spec, format == ExportFormat.PARQUET, "--format parquet", "--prune");
+        OptionRules.rejectUnless(spec, format == ExportFormat.PARQUET, "--format parquet", "--prune");
         return format == ExportFormat.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.locations());
     }
 
@@ -66,9 +66,9 @@ public final class ExportCommand implements Callable<Integer> {
         if (run.files().isSingleFile()) {
             throw new ResultsException(run.location() + ": is a single file and needs no packing");
         }
-        // Normalising gives '.' the name of the folder.
+        // Normalizing resolves '.' to the name of the folder.
         final Path folder = run.location().toAbsolutePath().normalize();
-        final Path file = out == null ? folder.resolveSibling(folder.getFileName() + ".zip") : out;
+        final Path file = outputPath == null ? folder.resolveSibling(folder.getFileName() + ".zip") : outputPath;
         RunOutputs.check(file, List.of(run.location()));
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new ResultsException(file + ": already exists; remove it, or name another file with --out");
@@ -82,12 +82,13 @@ public final class ExportCommand implements Callable<Integer> {
             throw new ResultsException(
                     file + ": cannot be written (" + e.getClass().getSimpleName() + "); --out names another file");
         }
-        ConsoleMessages.printProblems(spec.commandLine().getErr(), run.problems());
+        ConsoleMessages.printErrors(spec.commandLine().getErr(), run.problems());
         return ExitStatus.OK;
     }
 
     private int writeTables(final List<Path> locations) {
-        final Path store = out == null ? Path.of(System.getProperty("fizeau.home", "."), "results", "store") : out;
+        final Path store =
+                outputPath == null ? Path.of(System.getProperty("fizeau.home", "."), "results", "store") : outputPath;
         RunOutputs.check(store, locations);
         final ExportProgress progress =
                 ConsoleMessages.progress(spec.commandLine().getErr());
@@ -95,7 +96,7 @@ public final class ExportCommand implements Callable<Integer> {
                 ? CsvExport.write(locations, store, progress)
                 : ParquetStore.update(locations, store, shouldPrune, progress);
         final PrintWriter err = spec.commandLine().getErr();
-        ConsoleMessages.printProblems(err, report.problems());
+        ConsoleMessages.printErrors(err, report.problems());
         ConsoleMessages.printNotices(err, report.notices());
         if (report.readCount() + report.unchangedCount() == 0) {
             throw new ResultsException(

@@ -22,7 +22,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "history",
         description = "Shows metrics over many runs in chronological order, with their change points.",
-        footer = {"", "Exit status: 0; 2 if a run is missing because it could not be used, or if nothing was found."},
+        footer = {"", "Exit status: 0 on success, 2 if a run could not be used or if nothing was found."},
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class HistoryCommand implements Callable<Integer> {
@@ -32,35 +32,40 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--metric",
             paramLabel = "NAME",
-            description = "p50, p99, throughput, client:alloc.norm, ...; default: the primary metrics of each suite")
+            description =
+                    "the metric, such as p50, p99, throughput or client:alloc.norm; default: the primary metrics of each suite")
     private String metric = "";
 
     @Option(
             names = "--benchmark",
             paramLabel = "NAME",
-            description = "part of Class.method, such as RoundTrip or closed")
+            description = "only benchmarks whose Class.method contains this text, such as RoundTrip or closed")
     private String benchmark = "";
 
     @Option(
             names = "--transport",
             paramLabel = "SPEC",
-            description = "such as tcp-nio, with any options; use --param transport=tcp-nio for an exact match")
+            description =
+                    "only this transport, such as tcp-nio, with any options; use --param transport=tcp-nio for an exact match")
     private String transport = "";
 
-    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "such as messageBytes=256; may be repeated")
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            description = "only rows with this parameter value, such as messageBytes=256; may be repeated")
     private Map<String, String> params = new LinkedHashMap<>();
 
-    @Option(names = "--label", defaultValue = "", paramLabel = "LABEL", description = "only runs of this label")
+    @Option(names = "--label", defaultValue = "", paramLabel = "LABEL", description = "only runs with this label")
     private String label = "";
 
     @Option(
             names = "--level",
             paramLabel = "FRACTION",
             description = "the significance level of the change-point test, 0.1%% to 20%%; default: ${DEFAULT-VALUE}")
-    private String level = "5%";
+    private String significanceLevel = "5%";
 
     @Mixin
-    private FormatOption output = new FormatOption();
+    private FormatOption formatOption = new FormatOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -73,17 +78,18 @@ public final class HistoryCommand implements Callable<Integer> {
                 transport,
                 params,
                 label,
-                ChangeDetectionSettings.DEFAULT.withLevel(parseLevel(level)));
+                ChangeDetectionSettings.DEFAULT.withLevel(parseLevel(significanceLevel)));
         final List<Path> locations = runs.locations();
         final PrintWriter err = spec.commandLine().getErr();
         final ExportProgress progress = ConsoleMessages.progress(err);
-        final Histories histories = Histories.read(locations, options, read -> progress.update(read, locations.size()));
-        ConsoleMessages.printProblems(err, histories.problems());
+        final Histories histories =
+                Histories.read(locations, options, readCount -> progress.update(readCount, locations.size()));
+        ConsoleMessages.printErrors(err, histories.problems());
         ConsoleMessages.printNotices(err, histories.notices());
         if (histories.rows().isEmpty()) {
             return ExitStatus.BAD_INPUT;
         }
-        output.print(histories, true);
+        formatOption.print(histories, true);
         return histories.problems().isEmpty() ? 0 : ExitStatus.BAD_INPUT;
     }
 

@@ -22,7 +22,7 @@ final class JobProgress {
         } else {
             ConsoleMessages.print(
                     out, summary + ", " + (parts.startedCount() - parts.completeCount()) + " running or ended early");
-            jobStates(parts.jobs()).forEach(line -> ConsoleMessages.print(out, "job       " + line));
+            jobStates(parts.jobIds()).forEach(line -> ConsoleMessages.print(out, "job       " + line));
         }
     }
 

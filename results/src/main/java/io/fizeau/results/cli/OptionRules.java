@@ -9,12 +9,12 @@ import picocli.CommandLine.ParameterException;
 
 /** Checks that reject an option which would have no effect. They throw a {@link ParameterException}. */
 public final class OptionRules {
-    private static final List<String> ALWAYS_ALLOWED = List.of(CommandErrors.DEBUG, "--runs");
+    private static final List<String> ALWAYS_ALLOWED = List.of(CommandErrors.DEBUG_OPTION, "--runs");
 
     private OptionRules() {}
 
     /** Rejects each of the {@code dependents} unless {@code isMet}; {@code requirement} names what they need. */
-    public static void require(
+    public static void rejectUnless(
             final CommandSpec command, final boolean isMet, final String requirement, final String... dependents) {
         final Optional<String> dependent = matchedOptionNames(command)
                 .filter(List.of(dependents)::contains)
@@ -24,7 +24,7 @@ public final class OptionRules {
         }
     }
 
-    /** Rejects all options except {@code mode} and the {@code allowed} ones. */
+    /** Rejects all options except {@code mode} and the {@code allowed} options. */
     public static void allowOnly(final CommandSpec command, final String mode, final String... allowed) {
         matchedOptionNames(command)
                 .filter(name -> !name.equals(mode) && !ALWAYS_ALLOWED.contains(name))

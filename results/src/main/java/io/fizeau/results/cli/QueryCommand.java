@@ -19,11 +19,11 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "The query \"describe forks\" lists the columns; docs/how-to/store.md documents them.",
-            "Exit status: 0; 2 if there is no store, the SQL is invalid, or the query timed out."
+            "Exit status: 0 on success, 2 if there is no store, the SQL is invalid, or the query timed out."
         },
         mixinStandardHelpOptions = true)
 public final class QueryCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "SQL", description = "one SELECT, in DuckDB's SQL")
+    @Parameters(paramLabel = "SQL", description = "a single SELECT statement in DuckDB's SQL dialect")
     private String sql = "";
 
     @Option(
@@ -42,7 +42,7 @@ public final class QueryCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "LINES",
-            description = "the max number of lines of text output, 0 for all (default: ${DEFAULT-VALUE})")
+            description = "the maximum number of lines of text output, 0 for all (default: ${DEFAULT-VALUE})")
     private int limit = 40;
 
     @Option(

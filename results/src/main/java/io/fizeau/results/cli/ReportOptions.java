@@ -33,7 +33,7 @@ final class ReportOptions {
             names = "--out",
             paramLabel = "FILE",
             description = "the file to write (default: in the run folder, or next to a packed run or JSON file)")
-    private @Nullable Path out;
+    private @Nullable Path outputFile;
 
     @Option(names = "--open", description = "open the file in a browser")
     private boolean shouldOpen;
@@ -45,7 +45,7 @@ final class ReportOptions {
         return isHtml;
     }
 
-    /** Writes the report of a run, and returns one line for each input that it lacks. */
+    /** Writes the report of a run, and returns one error for each input that could not be read. */
     List<String> writeRun(final RunEvaluation evaluation) {
         final Run run = evaluation.run();
         final HtmlReport report = RunReport.of(evaluation, EarlierRuns.of(run.location()), GENERATOR);
@@ -53,7 +53,7 @@ final class ReportOptions {
         return report.problems();
     }
 
-    /** Writes the report of a comparison, and returns one line for each input that it lacks. */
+    /** Writes the report of a comparison, and returns one error for each input that could not be read. */
     List<String> writeComparison(final RunComparison comparison) {
         final HtmlReport report = ComparisonReport.of(comparison, GENERATOR);
         write(
@@ -69,16 +69,17 @@ final class ReportOptions {
     /**
      * Writes a file and prints its path.
      *
-     * @param runs the locations that were read; without {@code --out}, the file goes to the last one.
+     * @param runLocations the locations that were read; without {@code --out}, the file goes to the last one.
      * @throws ResultsException if the file cannot be written.
      */
-    void write(final String content, final String defaultName, final List<Path> runs) {
-        final Path file = out == null ? defaultFile(runs.get(runs.size() - 1), defaultName) : out;
+    void write(final String content, final String defaultName, final List<Path> runLocations) {
+        final Path file =
+                outputFile == null ? defaultFile(runLocations.get(runLocations.size() - 1), defaultName) : outputFile;
         try {
-            if (out == null) {
+            if (outputFile == null) {
                 OutputFile.writeNoFollow(file, content);
             } else {
-                RunOutputs.check(file, runs);
+                RunOutputs.check(file, runLocations);
                 OutputFile.write(file, content);
             }
         } catch (final IOException e) {
@@ -94,7 +95,7 @@ final class ReportOptions {
     }
 
     private static Path defaultFile(final Path run, final String name) {
-        if (PackedRun.file(run).isPresent()) {
+        if (PackedRun.resolveArchive(run).isPresent()) {
             return run.resolveSibling(run.getFileName() + "-" + name);
         }
         return Files.isDirectory(run) ? run.resolve(name) : run.resolveSibling(name);
@@ -115,7 +116,7 @@ final class ReportOptions {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (final IOException e) {
-            ConsoleMessages.printProblems(
+            ConsoleMessages.printErrors(
                     spec.commandLine().getErr(),
                     List.of("cannot start '" + command.get(0) + "': open " + file + " in a browser"));
         }

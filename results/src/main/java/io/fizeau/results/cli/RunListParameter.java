@@ -18,9 +18,9 @@ final class RunListParameter {
     private List<String> arguments = new ArrayList<>();
 
     @Mixin
-    private RunsDirectoryOption runs = new RunsDirectoryOption();
+    private RunsDirectoryOption runsDirectory = new RunsDirectoryOption();
 
-    boolean areNamed() {
+    boolean hasExplicitRuns() {
         return !arguments.isEmpty();
     }
 
@@ -29,12 +29,12 @@ final class RunListParameter {
         if (arguments.size() > 1) {
             throw new ResultsException(option + " takes one run, but " + arguments.size() + " were given");
         }
-        return runs.read(arguments.isEmpty() ? RunResolver.LATEST : arguments.get(0));
+        return runsDirectory.read(arguments.isEmpty() ? RunResolver.LATEST : arguments.get(0));
     }
 
     List<Path> locations() {
         return arguments.isEmpty()
-                ? runs.all()
-                : arguments.stream().map(runs::resolve).toList();
+                ? runsDirectory.listAll()
+                : arguments.stream().map(runsDirectory::resolve).toList();
     }
 }

@@ -23,22 +23,25 @@ final class RunResolver {
      * Resolves the argument as a path, a name in the runs directory, {@value #LATEST}, or the label of a run (the
      * newest wins).
      *
-     * @param runs the runs directory.
+     * @param runsDirectory the runs directory.
      */
-    static Path resolve(final Path runs, final String argument) {
+    static Path resolve(final Path runsDirectory, final String argument) {
         try {
             final Path path = Path.of(argument);
-            for (final Path candidate : List.of(path, runs.resolve(path))) {
-                if (Files.exists(candidate) || PackedRun.file(candidate).isPresent()) {
-                    return PackedRun.shortName(candidate);
+            for (final Path candidate : List.of(path, runsDirectory.resolve(path))) {
+                if (Files.exists(candidate)
+                        || PackedRun.resolveArchive(candidate).isPresent()) {
+                    return PackedRun.stripExtension(candidate);
                 }
             }
             if (argument.equals(LATEST)) {
-                return newest(runs, ".*").orElseThrow(() -> new ResultsException(runs + ": holds no run"));
+                return newest(runsDirectory, ".*")
+                        .orElseThrow(() -> new ResultsException(runsDirectory + ": holds no run"));
             }
             // A number follows the label if several such runs started in one second.
-            return Files.isDirectory(runs)
-                    ? newest(runs, Pattern.quote(argument) + "(-\\d+)?").orElse(path)
+            return Files.isDirectory(runsDirectory)
+                    ? newest(runsDirectory, Pattern.quote(argument) + "(-\\d+)?")
+                            .orElse(path)
                     : path;
         } catch (final InvalidPathException e) {
             throw new ResultsException("RUN '" + argument + "' is not a valid path: " + e.getReason());
@@ -48,20 +51,23 @@ final class RunResolver {
     /**
      * Returns all subdirectories and packed runs, sorted by name, without validating them. Throws if there are none.
      *
-     * @param runs the runs directory.
+     * @param runsDirectory the runs directory.
      */
-    static List<Path> all(final Path runs) {
-        final List<Path> locations = listRuns(runs);
+    static List<Path> listAll(final Path runsDirectory) {
+        final List<Path> locations = listRuns(runsDirectory);
         if (locations.isEmpty()) {
-            throw new ResultsException(runs + ": holds no run");
+            throw new ResultsException(runsDirectory + ": holds no run");
         }
         return locations;
     }
 
-    /** The name of a run folder begins with the time at which the run started. */
-    private static Optional<Path> newest(final Path runs, final String label) {
-        return listRuns(runs).stream()
-                .filter(run -> isRun(run) && run.getFileName().toString().matches("[^-]*-" + label))
+    /**
+     * Returns the newest run whose label matches. The name of a run folder begins with the run's start time, so the
+     * last name is the newest.
+     */
+    private static Optional<Path> newest(final Path runsDirectory, final String labelPattern) {
+        return listRuns(runsDirectory).stream()
+                .filter(run -> isRun(run) && run.getFileName().toString().matches("[^-]*-" + labelPattern))
                 .reduce((earlier, later) -> later);
     }
 
@@ -69,21 +75,21 @@ final class RunResolver {
         return folder.getFileName().toString().matches("\\d{8}T\\d{6}Z-.*");
     }
 
-    private static List<Path> listRuns(final Path runs) {
-        if (!Files.isDirectory(runs)) {
+    private static List<Path> listRuns(final Path runsDirectory) {
+        if (!Files.isDirectory(runsDirectory)) {
             throw new ResultsException(
-                    runs
+                    runsDirectory
                             + ": the directory does not exist, so there is no run yet: ./fizeau run creates one, and results/reference has examples");
         }
-        try (Stream<Path> entries = Files.list(runs)) {
+        try (Stream<Path> entries = Files.list(runsDirectory)) {
             return entries.filter(entry -> Files.isDirectory(entry)
-                            || !PackedRun.shortName(entry).equals(entry))
-                    .map(PackedRun::shortName)
+                            || !PackedRun.stripExtension(entry).equals(entry))
+                    .map(PackedRun::stripExtension)
                     .filter(folder -> !folder.getFileName().toString().startsWith("."))
                     .sorted(Comparator.comparing(folder -> folder.getFileName().toString()))
                     .toList();
         } catch (final IOException e) {
-            throw ResultsException.unreadable(runs, e);
+            throw ResultsException.unreadable(runsDirectory, e);
         }
     }
 }

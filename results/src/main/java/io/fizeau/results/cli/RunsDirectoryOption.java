@@ -26,11 +26,11 @@ final class RunsDirectoryOption {
 
     Run read(final String argument) {
         final Run run = RunReader.read(resolve(argument));
-        ConsoleMessages.printProblems(spec.commandLine().getErr(), run.files().warnings());
+        ConsoleMessages.printErrors(spec.commandLine().getErr(), run.files().warnings());
         return run;
     }
 
-    List<Path> all() {
-        return RunResolver.all(directory);
+    List<Path> listAll() {
+        return RunResolver.listAll(directory);
     }
 }

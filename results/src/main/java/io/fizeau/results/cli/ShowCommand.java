@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Exit status: 0; 1 for a regression, or with --progress until all parts are complete; 2 for bad input or an"
-                    + " incomplete report; 3 if the gate is undecided, or with --strict if a row is invalid."
+            "Exit status: 0 on success; 1 for a regression, or with --progress until all parts are complete; 2 for bad input or an"
+                    + " incomplete report; 3 if the regression gate is undecided, or with --strict if a row is invalid."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -46,15 +46,15 @@ public final class ShowCommand implements Callable<Integer> {
             arity = "0..1",
             description = "a run folder or packed run, its name or label under --runs, a JMH JSON file, or '"
                     + RunResolver.LATEST + "' (the default)")
-    private String run = RunResolver.LATEST;
+    private String runArgument = RunResolver.LATEST;
 
     @Mixin
-    private RunsDirectoryOption runs = new RunsDirectoryOption();
+    private RunsDirectoryOption runsDirectory = new RunsDirectoryOption();
 
     @Mixin
-    private FormatOption output = new FormatOption();
+    private FormatOption formatOption = new FormatOption();
 
-    @Option(names = "--full", description = "all columns and footnotes, guarantees and the legend")
+    @Option(names = "--full", description = "show all columns and footnotes, the guarantees and the legend")
     private boolean isFull;
 
     @Option(
@@ -77,20 +77,20 @@ public final class ShowCommand implements Callable<Integer> {
     private boolean isStrict;
 
     @Option(names = "--progress", description = "print only the progress of a run that was submitted to Slurm")
-    private boolean isProgress;
+    private boolean isProgressOnly;
 
     @Option(names = "--svg", description = "write the report's comparison chart as an SVG file, and print its path")
     private boolean isSvg;
 
     @Mixin
-    private ReportOptions report = new ReportOptions();
+    private ReportOptions reportOptions = new ReportOptions();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     /** Returns the path of the selected run, which may not exist. */
     public Path location() {
-        return runs.resolve(run);
+        return runsDirectory.resolve(runArgument);
     }
 
     @Override
@@ -98,12 +98,12 @@ public final class ShowCommand implements Callable<Integer> {
         checkOptions();
         final ComparisonOptions options = comparisonFlags.options();
         final RunFiles files = RunFiles.open(location());
-        if (isProgress) {
+        if (isProgressOnly) {
             return showProgress(files);
         }
         if (RunParts.isSubmitted(files)) {
             final RunParts parts = new RunParts(files);
-            final boolean isText = output.isText() && !isSvg && !report.isHtml();
+            final boolean isText = formatOption.isText() && !isSvg && !reportOptions.isHtml();
             if (isText
                     && parts.startedCount() == 0
                     && parts.problems().isEmpty()
@@ -116,21 +116,21 @@ public final class ShowCommand implements Callable<Integer> {
                 JobProgress.print(parts, spec.commandLine().getOut());
             }
         }
-        final Run loadedRun = runs.read(run);
+        final Run loadedRun = runsDirectory.read(runArgument);
         if (loadedRun.manifest().sweep().isPresent()) {
             OptionRules.exclude(spec, "a sweep", COMPARISON_OPTIONS);
         }
         return ResultsException.isolate(loadedRun.location(), () -> {
             final RunEvaluation evaluation = RunEvaluation.of(loadedRun, baseline, options);
-            return isSvg || report.isHtml() ? write(evaluation) : show(evaluation);
+            return isSvg || reportOptions.isHtml() ? write(evaluation) : show(evaluation);
         });
     }
 
     private void checkOptions() {
-        OptionRules.require(spec, isSvg || report.isHtml(), "--html or --svg", "--out", "--open");
-        if (isProgress) {
+        OptionRules.rejectUnless(spec, isSvg || reportOptions.isHtml(), "--html or --svg", "--out", "--open");
+        if (isProgressOnly) {
             OptionRules.allowOnly(spec, "--progress");
-        } else if (isSvg || report.isHtml()) {
+        } else if (isSvg || reportOptions.isHtml()) {
             OptionRules.allowOnly(
                     spec, isSvg ? "--svg" : "--html", "--out", "--open", "--baseline", "--metric", "--threshold");
         } else if (!explainedRow.isEmpty()) {
@@ -141,8 +141,8 @@ public final class ShowCommand implements Callable<Integer> {
     private int showProgress(final RunFiles files) {
         final RunParts parts = new RunParts(files);
         final PrintWriter err = spec.commandLine().getErr();
-        ConsoleMessages.printProblems(err, files.warnings());
-        ConsoleMessages.printProblems(err, parts.problems());
+        ConsoleMessages.printErrors(err, files.warnings());
+        ConsoleMessages.printErrors(err, parts.problems());
         JobProgress.print(parts, spec.commandLine().getOut());
         if (!parts.problems().isEmpty()) {
             return ExitStatus.BAD_INPUT;
@@ -157,12 +157,12 @@ public final class ShowCommand implements Callable<Integer> {
             if (chart.isEmpty()) {
                 throw new ResultsException("--svg draws a comparison, and " + loadedRun.location() + " has none");
             }
-            report.write(chart, "comparison.svg", List.of(loadedRun.location()));
+            reportOptions.write(chart, "comparison.svg", List.of(loadedRun.location()));
             return ExitStatus.OK;
         }
-        final List<String> problems = report.writeRun(evaluation);
-        ConsoleMessages.printProblems(spec.commandLine().getErr(), problems);
-        return problems.isEmpty() ? ExitStatus.OK : ExitStatus.BAD_INPUT;
+        final List<String> errors = reportOptions.writeRun(evaluation);
+        ConsoleMessages.printErrors(spec.commandLine().getErr(), errors);
+        return errors.isEmpty() ? ExitStatus.OK : ExitStatus.BAD_INPUT;
     }
 
     private int show(final RunEvaluation evaluation) {
@@ -170,7 +170,7 @@ public final class ShowCommand implements Callable<Integer> {
         final CommandOutput result = !explainedRow.isEmpty()
                 ? RowDetails.of(loadedRun, explainedRow)
                 : loadedRun.manifest().sweep().isPresent() ? SweepTable.of(loadedRun) : new RunTable(evaluation);
-        output.print(result, !isFull);
+        formatOption.print(result, !isFull);
         final int gateStatus = comparisonFlags.applyGate(evaluation::gate);
         return gateStatus == ExitStatus.OK && isStrict && !isValid(loadedRun) ? ExitStatus.INVALID : gateStatus;
     }

@@ -8,15 +8,20 @@ public enum ComparisonDesign {
     PAIRED,
     /** Like {@link #PAIRED}, but with a data-dependent stopping rule; see {@link SequentialStoppingRule}. */
     SEQUENTIAL,
-    /** In several sessions per side: the session is the sample. */
+    /** Baseline and candidate each have several sessions (separate runs): the session is the sample. */
     SESSIONS,
-    /** At different times, with only one session on a side: there is no verdict. */
+    /**
+     * Baseline and candidate were measured at different times, and at least one of them has only one session: there is
+     * no verdict.
+     */
     SESSION_CONFOUNDED;
 
-    /** The confidence level at each look of a sequential run. */
+    /** The confidence level at each interim analysis of a sequential run. */
     private static final double SEQUENTIAL_CONFIDENCE = 0.99;
 
-    /** Returns the confidence level of the intervals. One minus it is the significance level after Holm's correction. */
+    /**
+     * Returns the confidence level of the intervals. Its complement is the significance level after Holm's correction.
+     */
     public double confidence() {
         return this == SEQUENTIAL ? SEQUENTIAL_CONFIDENCE : RatioEstimate.CONFIDENCE;
     }

@@ -28,47 +28,52 @@ final class ComparisonDocument {
 
     private final RunComparison comparison;
     private final boolean isShort;
-    private final RowNames names;
+    private final RowNames rowNames;
 
     ComparisonDocument(final RunComparison comparison, final boolean isShort) {
         this.comparison = comparison;
         this.isShort = isShort;
-        names = comparison.rowNames();
+        rowNames = comparison.rowNames();
     }
 
     Document document() {
         final Map<RowKey, List<MetricComparison>> byRow = comparison.comparisons().stream()
                 .collect(Collectors.groupingBy(MetricComparison::row, LinkedHashMap::new, Collectors.toList()));
-        final List<RowKey> missing = rowsWithOnly(byRow, Verdict.MISSING);
-        final List<RowKey> added = rowsWithOnly(byRow, Verdict.NO_BASELINE);
-        final List<MetricComparison> ranked = comparison.comparisons().stream()
-                .filter(line -> !missing.contains(line.row()) && !added.contains(line.row()))
-                .sorted(Comparator.comparing((MetricComparison line) -> line.verdict() == Verdict.EQUIVALENT)
+        final List<RowKey> missingRows = rowsWithOnly(byRow, Verdict.MISSING);
+        final List<RowKey> addedRows = rowsWithOnly(byRow, Verdict.NO_BASELINE);
+        final List<MetricComparison> sortedComparisons = comparison.comparisons().stream()
+                .filter(metricComparison ->
+                        !missingRows.contains(metricComparison.row()) && !addedRows.contains(metricComparison.row()))
+                .sorted(Comparator.comparing(
+                                (MetricComparison metricComparison) -> metricComparison.verdict() == Verdict.EQUIVALENT)
                         .thenComparing(MetricComparison::verdict)
-                        .thenComparingDouble(line -> -Math.abs(line.logRegression())))
+                        .thenComparingDouble(metricComparison -> -Math.abs(metricComparison.logRegression())))
                 .toList();
-        final List<MetricComparison> shown =
-                ranked.subList(0, isShort ? Math.min(MAX_SHORT_COMPARISONS, ranked.size()) : ranked.size());
+        final List<MetricComparison> shownComparisons = sortedComparisons.subList(
+                0, isShort ? Math.min(MAX_SHORT_COMPARISONS, sortedComparisons.size()) : sortedComparisons.size());
         final Footnotes footnotes = new Footnotes();
-        final List<DocumentTable> tables = shown.isEmpty()
+        final List<DocumentTable> tables = shownComparisons.isEmpty()
                 ? List.of()
-                : List.of(new DocumentTable(ComparisonTable.of(shown, line -> names.of(line.row()), footnotes)));
+                : List.of(new DocumentTable(ComparisonTable.of(
+                        shownComparisons, metricComparison -> rowNames.shortName(metricComparison.row()), footnotes)));
         final List<LabeledText> footer = new ArrayList<>();
-        LabeledText.of("one side", List.of(onlyInSide("baseline", missing), onlyInSide("candidate", added)))
+        LabeledText.of("one side", List.of(onlyInSide("baseline", missingRows), onlyInSide("candidate", addedRows)))
                 .forEach(footer::add);
-        if (shown.size() < ranked.size()) {
+        if (shownComparisons.size() < sortedComparisons.size()) {
             footer.add(new LabeledText(
-                    "not shown", counts(ranked.subList(shown.size(), ranked.size())) + "; --all shows them"));
+                    "not shown",
+                    formatVerdictCounts(sortedComparisons.subList(shownComparisons.size(), sortedComparisons.size()))
+                            + "; --all shows them"));
         }
-        LabeledText.of("problems", comparison.problems()).forEach(footer::add);
+        LabeledText.of("problems", comparison.errors()).forEach(footer::add);
         LabeledText.of("differs", differences()).forEach(footer::add);
         LabeledText.of("legend", legend()).forEach(footer::add);
         return new Document(
                 Document.WIDE_WIDTH,
                 title(),
                 Stream.concat(
-                                LabeledText.of("summary", summary(shown)),
-                                LabeledText.of("all rows", List.of(names.shared())))
+                                LabeledText.of("summary", summary(shownComparisons)),
+                                LabeledText.of("all rows", List.of(rowNames.sharedText())))
                         .toList(),
                 tables,
                 footnotes.lines(),
@@ -77,7 +82,8 @@ final class ComparisonDocument {
 
     private static List<RowKey> rowsWithOnly(final Map<RowKey, List<MetricComparison>> byRow, final Verdict verdict) {
         return byRow.entrySet().stream()
-                .filter(row -> row.getValue().stream().allMatch(line -> line.verdict() == verdict))
+                .filter(row ->
+                        row.getValue().stream().allMatch(metricComparison -> metricComparison.verdict() == verdict))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -86,7 +92,10 @@ final class ComparisonDocument {
         return rows.isEmpty()
                 ? ""
                 : "only in the " + side + ": "
-                        + rows.stream().limit(MAX_NAMES).map(names::of).collect(Collectors.joining(", "))
+                        + rows.stream()
+                                .limit(MAX_NAMES)
+                                .map(rowNames::shortName)
+                                .collect(Collectors.joining(", "))
                         + (rows.size() > MAX_NAMES ? " and " + (rows.size() - MAX_NAMES) + " more" : "");
     }
 
@@ -111,15 +120,15 @@ final class ComparisonDocument {
     }
 
     /** Returns the number of each verdict, and a sentence for each of the largest significant differences. */
-    private List<String> summary(final List<MetricComparison> shown) {
+    private List<String> summary(final List<MetricComparison> shownComparisons) {
         final List<String> lines = new ArrayList<>();
         lines.add(NumberFormats.pluralize(comparison.comparisons().size(), "comparison") + ": "
-                + counts(comparison.comparisons()) + '.');
-        shown.stream()
-                .filter(line -> line.verdict().isDifference())
-                .limit(isShort ? MAX_SENTENCES : shown.size())
-                .forEach(line -> lines.add(
-                        names.of(line.row()) + " is " + line.verdict().label() + ": " + line.valuesText() + '.'));
+                + formatVerdictCounts(comparison.comparisons()) + '.');
+        shownComparisons.stream()
+                .filter(metricComparison -> metricComparison.verdict().isDifference())
+                .limit(isShort ? MAX_SENTENCES : shownComparisons.size())
+                .forEach(metricComparison -> lines.add(rowNames.shortName(metricComparison.row()) + " is "
+                        + metricComparison.verdict().label() + ": " + metricComparison.valuesText() + '.'));
         if (comparison.design() == ComparisonDesign.SESSION_CONFOUNDED) {
             lines.add(
                     "One session per side allows no verdict, because sessions of the same program differ too. Interleave"
@@ -128,7 +137,7 @@ final class ComparisonDocument {
         return lines;
     }
 
-    private static String counts(final List<MetricComparison> lines) {
+    private static String formatVerdictCounts(final List<MetricComparison> lines) {
         return lines.stream()
                 .collect(Collectors.groupingBy(MetricComparison::verdict, TreeMap::new, Collectors.counting()))
                 .entrySet()
@@ -138,28 +147,28 @@ final class ComparisonDocument {
     }
 
     private List<String> legend() {
-        final String test = switch (comparison.design()) {
+        final String testDescription = switch (comparison.design()) {
             case PAIRED, SEQUENTIAL -> "the paired t test on the logarithms of the rounds";
             case SESSIONS -> "Welch's t test on the log means of the sessions";
             case SESSION_CONFOUNDED -> "Welch's t test on the logarithms of the forks, within these sessions only";
         };
         return List.of(
-                "baseline, candidate: geometric means over forks; ratio: candidate over baseline; CI: from " + test
-                        + ". " + ComparisonTable.LEGEND + ' ' + Basis.LEGEND,
+                "baseline, candidate: geometric means over forks; ratio: candidate over baseline; CI: from "
+                        + testDescription + ". " + ComparisonTable.LEGEND + ' ' + Basis.LEGEND,
                 ComparisonTable.verdictLegend(comparison.comparisons()));
     }
 
     private List<String> differences() {
-        final List<ManifestDifference> all = comparison.differences();
+        final List<ManifestDifference> allDifferences = comparison.differences();
         final List<String> lines = new ArrayList<>();
-        all.stream()
+        allDifferences.stream()
                 .limit(MAX_DIFFERENCES)
                 .forEach(difference -> lines.add(difference.field() + ": " + abbreviate(difference.base(), difference)
                         + " -> " + abbreviate(difference.candidate(), difference)));
-        if (all.size() > MAX_DIFFERENCES) {
-            lines.add("and " + (all.size() - MAX_DIFFERENCES) + " more (--format json has all)");
+        if (allDifferences.size() > MAX_DIFFERENCES) {
+            lines.add("and " + (allDifferences.size() - MAX_DIFFERENCES) + " more (--format json has all)");
         }
-        if (all.isEmpty()) {
+        if (allDifferences.isEmpty()) {
             lines.add(isWithoutManifest() ? "unknown: a side has no manifest" : "no relevant differences");
         }
         return lines;
@@ -170,7 +179,7 @@ final class ComparisonDocument {
                 || comparison.candidate().sessions().stream().noneMatch(run -> run.hasManifest());
     }
 
-    /** Abbreviates a long value to the part where it first differs from the other one. */
+    /** Abbreviates a long value to the part where the baseline's and the candidate's values first differ. */
     private static String abbreviate(final String value, final ManifestDifference difference) {
         if (value.isEmpty()) {
             return "(none)";
@@ -186,8 +195,10 @@ final class ComparisonDocument {
                         == difference.candidate().charAt(commonPrefixLength)) {
             commonPrefixLength++;
         }
-        final int from = Math.max(0, Math.min(commonPrefixLength - 8, value.length() - MAX_VALUE_LENGTH));
-        final int to = Math.min(value.length(), from + MAX_VALUE_LENGTH);
-        return (from > 0 ? "..." : "") + value.substring(from, to) + (to < value.length() ? "..." : "");
+        final int startIndex = Math.max(0, Math.min(commonPrefixLength - 8, value.length() - MAX_VALUE_LENGTH));
+        final int endIndex = Math.min(value.length(), startIndex + MAX_VALUE_LENGTH);
+        return (startIndex > 0 ? "..." : "")
+                + value.substring(startIndex, endIndex)
+                + (endIndex < value.length() ? "..." : "");
     }
 }

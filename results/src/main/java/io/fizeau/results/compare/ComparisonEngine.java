@@ -27,10 +27,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Turns pairings into verdicts. All comparisons pass through this class: variants or parameter values within a run, two
- * runs, and several sessions.
+ * Turns {@link RowPairing}s into verdicts. All comparisons pass through this class: variants or parameter values within
+ * a run, two runs, and several sessions.
  *
- * <p>Holm's correction uses two families, so that allocation does not reduce the power for the primary metrics.
+ * <p>Holm's correction treats the allocation metrics as a separate family of tests, so that they do not reduce the
+ * statistical power for the primary metrics.
  */
 final class ComparisonEngine {
     private final ComparisonDesign design;
@@ -41,11 +42,13 @@ final class ComparisonEngine {
 
     /** Returns one comparison for each selected metric of each pairing, in that order. */
     static List<MetricComparison> compare(
-            final List<RowPairing> pairings, final ComparisonDesign design, final ComparisonMetricSelector metrics) {
+            final List<RowPairing> pairings,
+            final ComparisonDesign design,
+            final ComparisonMetricSelector metricSelector) {
         final ComparisonEngine engine = new ComparisonEngine(design);
         final List<MetricComparison> comparisons = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
-            metrics.of(pairing).forEach(metric -> comparisons.add(engine.estimate(pairing, metric)));
+            metricSelector.select(pairing).forEach(metric -> comparisons.add(engine.estimate(pairing, metric)));
         }
         IntStream.range(0, comparisons.size())
                 .filter(i -> comparisons.get(i).verdict().isTested())
@@ -53,39 +56,45 @@ final class ComparisonEngine {
                 .collect(Collectors.partitioningBy(i ->
                         ComparisonMetricSelector.isAllocation(comparisons.get(i).metric())))
                 .values()
-                .forEach(family -> engine.test(comparisons, family));
+                .forEach(family -> engine.applyTests(comparisons, family));
         return List.copyOf(comparisons);
     }
 
     /** Replaces the comparisons at the given indexes with their tested versions. */
-    private void test(final List<MetricComparison> comparisons, final List<Integer> family) {
-        final double[] adjusted = HolmCorrection.adjust(family.stream()
+    private void applyTests(final List<MetricComparison> comparisons, final List<Integer> family) {
+        final double[] adjustedPValues = HolmCorrection.adjust(family.stream()
                 .mapToDouble(i -> comparisons.get(i).ratio().pValue())
                 .toArray());
-        for (int i = 0; i < adjusted.length; i++) {
+        for (int i = 0; i < adjustedPValues.length; i++) {
             final MetricComparison comparison = comparisons.get(family.get(i));
             final Metric metric = comparison.metric();
             final Verdict verdict = Verdict.of(
-                    comparison.ratio(), adjusted[i] < design.significance(), metric.better(), metric.threshold());
+                    comparison.ratio(),
+                    adjustedPValues[i] < design.significance(),
+                    metric.better(),
+                    metric.threshold());
             final boolean hasUncertainFork = Stream.of(comparison.value(), comparison.baselineValue())
                     .anyMatch(value -> value.forks().uncertainCount() > 0 || value.isLowerBound());
             comparisons.set(
                     family.get(i),
                     comparison.withTest(
-                            adjusted.length,
-                            adjusted[i],
+                            adjustedPValues.length,
+                            adjustedPValues[i],
                             verdict == Verdict.EQUIVALENT && hasUncertainFork ? Verdict.INCONCLUSIVE : verdict));
         }
     }
 
-    /** Returns the comparison before the test. It is {@link Verdict#INCONCLUSIVE} if it qualifies for one. */
+    /**
+     * Returns the comparison before the significance test. Its verdict is {@link Verdict#INCONCLUSIVE} if it qualifies
+     * for the test.
+     */
     private MetricComparison estimate(final RowPairing pairing, final Metric metric) {
         final SideValues baseline = new SideValues(usableSessions(pairing.baseline(), pairing.candidate()), metric);
         final SideValues candidate = new SideValues(usableSessions(pairing.candidate(), pairing.baseline()), metric);
         final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
-        final RatioEstimate ratio = hasRatio ? samples.ratio().atConfidence(design.confidence()) : RatioEstimate.NONE;
+        final RatioEstimate ratio = hasRatio ? samples.ratio().withConfidence(design.confidence()) : RatioEstimate.NONE;
         final Verdict verdict;
         if (isInvalid(pairing.candidate())) {
             verdict = Verdict.INVALID;
@@ -96,7 +105,7 @@ final class ComparisonEngine {
         } else if (baseline.value.isPresent() && (metric.better() == MetricDirection.NEITHER || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
         } else {
-            verdict = hasRatio ? eligibility(baseline, candidate, ratio) : Verdict.NO_RATIO;
+            verdict = hasRatio ? preTestVerdict(baseline, candidate, ratio) : Verdict.NO_RATIO;
         }
         return new MetricComparison(
                 pairing.baselineKey(),
@@ -113,7 +122,7 @@ final class ComparisonEngine {
                 notes(pairing, baseline, candidate));
     }
 
-    private Verdict eligibility(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
+    private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
         if (design == ComparisonDesign.SESSION_CONFOUNDED
                 || (design == ComparisonDesign.SESSIONS
                         && Math.min(ratio.baseCount(), ratio.candidateCount()) < Verdict.MIN_SESSIONS)) {
@@ -137,27 +146,34 @@ final class ComparisonEngine {
         return design == ComparisonDesign.PAIRED || design == ComparisonDesign.SEQUENTIAL;
     }
 
-    /** Returns whether too few valid sessions remain. Otherwise the invalid sessions are only excluded. */
+    /**
+     * Returns whether a side has too few valid sessions. If enough remain, the side is valid and its invalid sessions
+     * are excluded.
+     */
     private boolean isInvalid(final List<SessionRow> sessions) {
-        final int required = switch (design) {
+        final int requiredCount = switch (design) {
             case PAIRED, SEQUENTIAL -> 1;
             case SESSIONS -> Verdict.MIN_SESSIONS;
             case SESSION_CONFOUNDED -> sessions.size();
         };
-        return validSessions(sessions).size() < Math.min(required, sessions.size());
+        return validSessions(sessions).size() < Math.min(requiredCount, sessions.size());
     }
 
-    /** Returns the sessions whose forks count. An invalid side keeps all of them, so that its value can be shown. */
-    private List<SessionRow> usableSessions(final List<SessionRow> sessions, final List<SessionRow> others) {
+    /**
+     * Returns the sessions whose forks are used. An invalid side keeps all of its sessions, so that its value can be
+     * shown.
+     */
+    private List<SessionRow> usableSessions(final List<SessionRow> sessions, final List<SessionRow> otherSideSessions) {
         if (isInvalid(sessions)) {
             return sessions;
         }
-        final Set<String> partners =
-                validSessions(others).stream().map(SessionRow::interleavedId).collect(Collectors.toSet());
-        final List<SessionRow> partnered = validSessions(sessions).stream()
-                .filter(session -> partners.contains(session.interleavedId()))
+        final Set<String> otherSideIds = validSessions(otherSideSessions).stream()
+                .map(SessionRow::interleavedId)
+                .collect(Collectors.toSet());
+        final List<SessionRow> pairedSessions = validSessions(sessions).stream()
+                .filter(session -> otherSideIds.contains(session.interleavedId()))
                 .toList();
-        return isPaired() && !partnered.isEmpty() ? partnered : validSessions(sessions);
+        return isPaired() && !pairedSessions.isEmpty() ? pairedSessions : validSessions(sessions);
     }
 
     private static List<SessionRow> validSessions(final List<SessionRow> sessions) {
@@ -167,19 +183,21 @@ final class ComparisonEngine {
     private ComparisonSamples samples(final SideValues baseline, final SideValues candidate) {
         return switch (design) {
             case PAIRED, SEQUENTIAL -> {
-                final Set<String> rounds = new LinkedHashSet<>(baseline.byRound.keySet());
-                rounds.addAll(candidate.byRound.keySet());
+                final Set<String> rounds = new LinkedHashSet<>(baseline.valuesByRound.keySet());
+                rounds.addAll(candidate.valuesByRound.keySet());
                 yield new ComparisonSamples(true, baseline.inRounds(rounds), candidate.inRounds(rounds));
             }
-            case SESSIONS -> new ComparisonSamples(false, baseline.bySession, candidate.bySession);
+            case SESSIONS -> new ComparisonSamples(false, baseline.valuesBySession, candidate.valuesBySession);
             case SESSION_CONFOUNDED ->
                 new ComparisonSamples(
-                        false, List.copyOf(baseline.byRound.values()), List.copyOf(candidate.byRound.values()));
+                        false,
+                        List.copyOf(baseline.valuesByRound.values()),
+                        List.copyOf(candidate.valuesByRound.values()));
         };
     }
 
     private static double geometricMean(final List<Double> values) {
-        return RatioEstimate.geometricMean(ComparisonSamples.array(values));
+        return RatioEstimate.geometricMean(ComparisonSamples.toArray(values));
     }
 
     private static List<String> notes(final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
@@ -187,9 +205,9 @@ final class ComparisonEngine {
                 && !candidate.forks.isEmpty()
                 && !baseline.batchSizes().equals(candidate.batchSizes());
         return Stream.of(
-                        Stream.of(pairing.note()),
-                        reasons("baseline", pairing.baseline()),
-                        reasons("candidate", pairing.candidate()),
+                        Stream.of(pairing.warning()),
+                        invalidReasons("baseline", pairing.baseline()),
+                        invalidReasons("candidate", pairing.candidate()),
                         Stream.of(
                                 batchesDiffer
                                         ? "the batch sizes differ: " + baseline.batchSizes() + " in the baseline, "
@@ -202,7 +220,7 @@ final class ComparisonEngine {
                 .toList();
     }
 
-    private static Stream<String> reasons(final String side, final List<SessionRow> sessions) {
+    private static Stream<String> invalidReasons(final String side, final List<SessionRow> sessions) {
         final Map<Path, String> names = ShortNames.ofFiles(
                 sessions.stream().map(session -> session.run().location()).toList());
         return sessions.stream().flatMap(session -> {
@@ -213,48 +231,49 @@ final class ComparisonEngine {
         });
     }
 
-    /** The values of one metric on one side. */
+    /** The values of one metric for the baseline or the candidate. */
     private static final class SideValues {
         private final List<ForkResult> forks = new ArrayList<>();
-        private final Map<String, Double> byRound = new LinkedHashMap<>();
-        private final List<Double> bySession = new ArrayList<>();
-        private final RowMetric reader;
+        private final Map<String, Double> valuesByRound = new LinkedHashMap<>();
+        private final List<Double> valuesBySession = new ArrayList<>();
+        private final RowMetric rowMetric;
         private final MetricValue value;
 
         SideValues(final List<SessionRow> sessions, final Metric metric) {
-            reader = sessions.isEmpty()
+            rowMetric = sessions.isEmpty()
                     ? new RowMetric(metric, fork -> Double.NaN)
                     : RowMetrics.reported(sessions.get(0).row(), metric);
             for (final SessionRow session : sessions) {
                 final List<ForkResult> sessionForks = session.row().successfulForks();
                 final double[] values = sessionForks.stream()
-                        .mapToDouble(fork -> reader.clampForRatio(reader.of(fork)))
+                        .mapToDouble(fork -> rowMetric.clampForRatio(rowMetric.valueIn(fork)))
                         .toArray();
                 for (int i = 0; i < values.length; i++) {
                     final String round = session.interleavedId()
                             + ' '
                             + sessionForks.get(i).entry().round();
                     // Plain JMH files and separate sessions repeat round numbers.
-                    byRound.put(byRound.containsKey(round) ? round + '#' + byRound.size() : round, values[i]);
+                    valuesByRound.put(
+                            valuesByRound.containsKey(round) ? round + '#' + valuesByRound.size() : round, values[i]);
                 }
                 forks.addAll(sessionForks);
-                bySession.add(RatioEstimate.geometricMean(values));
+                valuesBySession.add(RatioEstimate.geometricMean(values));
             }
-            value = MetricValue.of(reader, forks);
+            value = MetricValue.of(rowMetric, forks);
         }
 
         List<Double> inRounds(final Set<String> rounds) {
             return rounds.stream()
-                    .map(round -> byRound.getOrDefault(round, Double.NaN))
+                    .map(round -> valuesByRound.getOrDefault(round, Double.NaN))
                     .toList();
         }
 
         boolean isPositive() {
-            return reader.clampForRatio(value.forks().min()) > 0;
+            return rowMetric.clampForRatio(value.forks().min()) > 0;
         }
 
         boolean isCensored() {
-            return reader.forkMetric().isMedianCensored(forks);
+            return rowMetric.forkMetric().isMedianCensored(forks);
         }
 
         String batchSizes() {
@@ -268,17 +287,17 @@ final class ComparisonEngine {
 
         Stream<String> warnings() {
             final List<String> warnings = new ArrayList<>();
-            final int absent = forks.size() - value.forks().count();
-            if (value.isPresent() && absent > 0) {
-                warnings.add(
-                        absent + " of " + NumberFormats.pluralize(forks.size(), "fork") + " without " + reader.name());
+            final int absentCount = forks.size() - value.forks().count();
+            if (value.isPresent() && absentCount > 0) {
+                warnings.add(absentCount + " of " + NumberFormats.pluralize(forks.size(), "fork") + " without "
+                        + rowMetric.id());
             }
             WarmUpMetrics.warning(forks).ifPresent(warnings::add);
             if (forks.stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
                 warnings.add(Finding.warning(FindingKind.LEGACY_CORRECTION).text());
             }
             if (value.forks().uncertainCount() > 0) {
-                warnings.add(reader.name() + " is uncertain in "
+                warnings.add(rowMetric.id() + " is uncertain in "
                         + value.forks().uncertainCount() + " of " + NumberFormats.pluralize(forks.size(), "fork")
                         + ": too few messages or episodes, schedule lag, or (beyond p99) time slices");
             }

@@ -17,24 +17,25 @@ import java.util.stream.Stream;
 
 /** Selects the metrics to compare for each pairing, and records those that cannot be compared. Not thread-safe. */
 final class ComparisonMetricSelector {
-    private static final List<String> ALLOCATION = List.of(Metrics.CLIENT_ALLOCATION.id(), Metrics.JVM_ALLOCATION.id());
+    private static final List<String> ALLOCATION_METRIC_IDS =
+            List.of(Metrics.CLIENT_ALLOCATION.id(), Metrics.JVM_ALLOCATION.id());
 
     private final List<RowPairing> pairings;
     private final ComparisonOptions options;
-    private final boolean includesAllocation;
+    private final boolean shouldIncludeAllocation;
     private final Set<RowKey> rawOnlyScenarios;
-    private final List<String> problems = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     /**
      * Creates the selection.
      *
-     * @param includesAllocation whether the client's allocation is compared in addition to the primary metrics.
+     * @param shouldIncludeAllocation whether the client's allocation is compared in addition to the primary metrics.
      */
     ComparisonMetricSelector(
-            final List<RowPairing> pairings, final ComparisonOptions options, final boolean includesAllocation) {
+            final List<RowPairing> pairings, final ComparisonOptions options, final boolean shouldIncludeAllocation) {
         this.pairings = pairings;
         this.options = options;
-        this.includesAllocation = includesAllocation;
+        this.shouldIncludeAllocation = shouldIncludeAllocation;
         rawOnlyScenarios = pairings.stream()
                 .filter(pairing -> pairing.sessions()
                         .filter(session -> session.validity().isValid())
@@ -48,26 +49,32 @@ final class ComparisonMetricSelector {
         return metric.unit().equals(Metrics.CLIENT_ALLOCATION.unit());
     }
 
-    /** Returns the metrics of a pairing with their thresholds. A row without any value still gets one, to be reported. */
-    List<Metric> of(final RowPairing pairing) {
+    /**
+     * Returns the metrics of a pairing with their thresholds. A row without any value still gets one metric, so that
+     * the row is reported.
+     */
+    List<Metric> select(final RowPairing pairing) {
         final List<Metric> selected = new ArrayList<>();
-        for (final String id :
-                withCommonBasis(pairing, options.metrics().isEmpty() ? defaults(pairing) : options.metrics())) {
-            final List<Metric> found = pairing.sessions()
+        for (final String id : withCorrectedP99(
+                pairing, options.metrics().isEmpty() ? defaultMetricIds(pairing) : options.metrics())) {
+            final List<Metric> foundMetrics = pairing.sessions()
                     .flatMap(session -> find(session, id).stream())
                     .toList();
             final Set<String> units =
-                    found.stream().map(Metric::unit).collect(Collectors.toCollection(LinkedHashSet::new));
+                    foundMetrics.stream().map(Metric::unit).collect(Collectors.toCollection(LinkedHashSet::new));
             if (units.size() > 1) {
-                problems.add(pairing.key() + ": " + id + " has the units " + String.join(" and ", units)
+                errors.add(pairing.key() + ": " + id + " has the units " + String.join(" and ", units)
                         + ", which cannot be converted; not compared");
-            } else if (!found.isEmpty()) {
-                selected.add(found.get(0)
-                        .withThreshold(options.threshold().orElse(found.get(0).threshold())));
+            } else if (!foundMetrics.isEmpty()) {
+                selected.add(foundMetrics
+                        .get(0)
+                        .withThreshold(
+                                options.threshold().orElse(foundMetrics.get(0).threshold())));
             }
         }
         if (pairing.sessions()
-                        .allMatch(session -> RowMetrics.headline(session.row()).isEmpty())
+                        .allMatch(session ->
+                                RowMetrics.firstPrimary(session.row()).isEmpty())
                 && selected.isEmpty()) {
             selected.add(RowMetrics.primaryMetrics(
                             pairing.sessions().findFirst().orElseThrow().row())
@@ -77,9 +84,9 @@ final class ComparisonMetricSelector {
         return selected;
     }
 
-    private List<String> defaults(final RowPairing pairing) {
-        final Stream<String> allocation = ALLOCATION.stream()
-                .filter(id -> includesAllocation
+    private List<String> defaultMetricIds(final RowPairing pairing) {
+        final Stream<String> allocation = ALLOCATION_METRIC_IDS.stream()
+                .filter(id -> shouldIncludeAllocation
                         && pairing.sessions()
                                 .allMatch(session -> find(session, id)
                                         .filter(metric -> metric.better() == MetricDirection.LOWER)
@@ -94,16 +101,19 @@ final class ComparisonMetricSelector {
     }
 
     /**
-     * Puts the stall-corrected p99 before the raw p99 if every valid row of the scenario has it. By default this applies
-     * only to open loops, because the corrected point value of a closed loop equals the raw one.
+     * Inserts the stall-corrected p99 before the raw p99 if every valid row of the scenario has a corrected p99. By
+     * default this applies only to open loops, because in a closed loop the corrected point estimate equals the raw
+     * value.
      */
-    private Set<String> withCommonBasis(final RowPairing pairing, final List<String> ids) {
-        final boolean isWanted = options.metrics().isEmpty()
+    private Set<String> withCorrectedP99(final RowPairing pairing, final List<String> ids) {
+        final boolean isCorrectionRequested = options.metrics().isEmpty()
                 ? pairing.sessions().allMatch(session -> OpenLoopMetrics.isOpenLoop(session.row()))
                 : ids.contains(Metrics.CORRECTED_P99_ID);
         final Set<String> result = new LinkedHashSet<>();
         for (final String id : ids) {
-            if (isWanted && rawId(id).equals(Metrics.P99.id()) && !rawOnlyScenarios.contains(pairing.scenario())) {
+            if (isCorrectionRequested
+                    && rawId(id).equals(Metrics.P99.id())
+                    && !rawOnlyScenarios.contains(pairing.scenario())) {
                 result.add(Metrics.CORRECTED_P99_ID);
             }
             result.add(rawId(id));
@@ -126,35 +136,37 @@ final class ComparisonMetricSelector {
         if (baseline.isPresent()
                 && candidate.isPresent()
                 && pairing.sessions().allMatch(session -> session.row().suite().isEmpty())
-                && find(pairing.baseline().get(0), candidate.get().name()).isEmpty()
-                && find(pairing.candidate().get(0), baseline.get().name()).isEmpty()) {
-            problems.add(pairing.key() + ": the baseline has " + baseline.get().name() + " in "
+                && find(pairing.baseline().get(0), candidate.get().id()).isEmpty()
+                && find(pairing.candidate().get(0), baseline.get().id()).isEmpty()) {
+            errors.add(pairing.key() + ": the baseline has " + baseline.get().id() + " in "
                     + baseline.get().unit() + ", the candidate has "
-                    + candidate.get().name() + " in "
+                    + candidate.get().id() + " in "
                     + candidate.get().unit() + ": it was measured in another mode; not compared");
         }
     }
 
     private static Optional<RowMetric> headline(final List<SessionRow> sessions) {
         return sessions.stream()
-                .flatMap(session -> RowMetrics.headline(session.row()).stream())
+                .flatMap(session -> RowMetrics.firstPrimary(session.row()).stream())
                 .findFirst();
     }
 
-    /** Returns one line for each metric that {@link #of} could not compare, and for each requested id that no row has. */
-    List<String> problems() {
-        final List<String> all = new ArrayList<>(problems);
+    /**
+     * Returns one error for each metric that {@link #select} could not compare, and for each requested ID that no row has.
+     */
+    List<String> errors() {
+        final List<String> allErrors = new ArrayList<>(errors);
         for (final String id : options.metrics()) {
             if (sessions().allMatch(session -> find(session, rawId(id)).isEmpty())) {
-                all.add("metric " + id + ": no compared row has it; known metrics: "
+                allErrors.add("metric " + id + ": no compared row has it; known metrics: "
                         + sessions()
                                 .flatMap(session -> RowMetrics.of(session.row()).stream())
-                                .map(RowMetric::name)
+                                .map(RowMetric::id)
                                 .distinct()
                                 .collect(Collectors.joining(", ")));
             }
         }
-        return all;
+        return allErrors;
     }
 
     private Stream<SessionRow> sessions() {

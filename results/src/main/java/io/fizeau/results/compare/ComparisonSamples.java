@@ -13,17 +13,17 @@ public record ComparisonSamples(boolean isPaired, List<Double> baseline, List<Do
     /** Returns the estimate of the ratio. */
     public RatioEstimate ratio() {
         return isPaired
-                ? RatioEstimate.paired(array(baseline), array(candidate))
-                : RatioEstimate.unpaired(array(baseline), array(candidate));
+                ? RatioEstimate.paired(toArray(baseline), toArray(candidate))
+                : RatioEstimate.unpaired(toArray(baseline), toArray(candidate));
     }
 
     RankComparison ranks() {
         return isPaired
-                ? RankComparison.paired(array(baseline), array(candidate))
-                : RankComparison.unpaired(array(baseline), array(candidate));
+                ? RankComparison.paired(toArray(baseline), toArray(candidate))
+                : RankComparison.unpaired(toArray(baseline), toArray(candidate));
     }
 
-    static double[] array(final List<Double> values) {
+    static double[] toArray(final List<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).toArray();
     }
 }

@@ -4,10 +4,10 @@ import io.fizeau.results.run.Run;
 import java.util.List;
 
 /**
- * The baseline or the candidate of a comparison.
+ * One side of a comparison: the baseline or the candidate.
  *
  * @param label the name in tables.
- * @param sessions one or more runs, made at different times.
+ * @param sessions one or more runs of this side, made at different times. Each such run is called a session.
  */
 public record ComparisonSide(String label, List<Run> sessions) {
     /** Copies the list. */

@@ -18,18 +18,18 @@ public final class ComparisonTable {
     public static final String LEGEND =
             "rank p: Wilcoxon if paired, else Mann-Whitney; delta: Cliff's; MDE: minimum detectable effect at 80 % power.";
 
-    private static final double MIN_P = 0.001;
+    private static final double MIN_DISPLAYED_P = 0.001;
 
     private ComparisonTable() {}
 
     /**
      * Returns the table.
      *
-     * @param names returns the heading under which a comparison is listed.
+     * @param nameFunction returns the heading under which a comparison is listed.
      */
     public static Grid of(
             final List<MetricComparison> comparisons,
-            final Function<MetricComparison, String> names,
+            final Function<MetricComparison, String> nameFunction,
             final Footnotes footnotes) {
         final Grid grid = new Grid(
                 GridColumn.left("row, metric"),
@@ -47,7 +47,7 @@ public final class ComparisonTable {
                 GridColumn.right("MDE"),
                 GridColumn.left("verdict"));
         comparisons.stream()
-                .collect(Collectors.groupingBy(names, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(nameFunction, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, rowComparisons) -> {
                     grid.addHeading(name);
                     rowComparisons.forEach(comparison -> grid.add(cells(comparison, footnotes)));
@@ -79,8 +79,8 @@ public final class ComparisonTable {
                 comparison.value().text(),
                 NumberFormats.significant(comparison.reportedRatio()),
                 comparison.intervalText(),
-                pValue(comparison.holmP()),
-                pValue(ranks.pValue()),
+                formatPValue(comparison.holmPValue()),
+                formatPValue(ranks.pValue()),
                 Double.isNaN(ranks.cliffsDelta())
                         ? NumberFormats.NONE
                         : String.format(Locale.ROOT, "%.2f", ranks.cliffsDelta())
@@ -89,10 +89,10 @@ public final class ComparisonTable {
                 comparison.verdict().label() + footnotes.references(comparison.notes().stream()));
     }
 
-    private static String pValue(final double p) {
+    private static String formatPValue(final double p) {
         if (Double.isNaN(p)) {
             return NumberFormats.NONE;
         }
-        return p < MIN_P ? "<.001" : String.format(Locale.ROOT, "%.3f", p);
+        return p < MIN_DISPLAYED_P ? "<.001" : String.format(Locale.ROOT, "%.3f", p);
     }
 }

@@ -56,7 +56,7 @@ final class DuplicateRunDetector {
     private static Path enclosingRunFolder(final Run run) throws IOException {
         final Path location = run.location();
         if (!run.files().isSingleFile()) {
-            return PackedRun.file(location).orElse(location);
+            return PackedRun.resolveArchive(location).orElse(location);
         }
         final Optional<Path> parent = Optional.ofNullable(location.toRealPath().getParent());
         for (final Path folder : Stream.concat(parent.stream(), parent.map(Path::getParent).stream())
@@ -86,7 +86,7 @@ final class DuplicateRunDetector {
         return hashes;
     }
 
-    /** Returns whether the hash lists are equal, or one is a single file that the other contains. */
+    /** Returns whether the hash lists are equal, or one list consists of a single hash that the other list contains. */
     private static boolean isSameContent(final List<String> first, final List<String> second) {
         return first.equals(second)
                 || (first.size() == 1 && second.containsAll(first))

@@ -15,20 +15,21 @@ import java.util.Optional;
 import java.util.function.DoublePredicate;
 
 /**
- * The ratio of two time-sliced rows at each of two levels of core-to-core latency. A hypervisor or scheduler that moves the
- * CPUs between cache domains causes such levels. Immutable.
+ * The ratio of two time-sliced rows in each of two host states. A host state is a level of core-to-core latency; a
+ * hypervisor or scheduler that moves the CPUs between cache domains causes such levels. Immutable.
  *
  * @param lowLatency the state with the lower core-to-core latency.
- * @param highLatency the state with the higher one.
+ * @param highLatency the state with the higher core-to-core latency.
  */
 public record HostStates(HostState lowLatency, HostState highLatency) {
-    /** The min factor between the two levels. */
+    /** The minimum factor between the core-to-core latencies of the two states. */
     private static final double MIN_SEPARATION = 1.8;
 
     private static final int MIN_CYCLES_PER_ROUND = 3;
     private static final int MIN_ROUNDS = 3;
     private static final double SIGNIFICANCE = 0.01;
 
+    /** One slice of each of the two rows, with the core-to-core latency at the start of this cycle and of the next. */
     private record Cycle(double coreToCoreNs, double nextCoreToCoreNs, double logRatio) {}
 
     /**
@@ -37,12 +38,13 @@ public record HostStates(HostState lowLatency, HostState highLatency) {
      */
     public static Optional<HostStates> of(final Row baseline, final Row row, final Metric metric) {
         final List<List<Cycle>> rounds = new ArrayList<>();
-        for (final ForkResult base : baseline.successfulForks()) {
+        for (final ForkResult baselineFork : baseline.successfulForks()) {
             row.successfulForks().stream()
-                    .filter(fork -> fork.entry().round() == base.entry().round() && Slices.isSameGroup(base, fork))
-                    .forEach(fork -> rounds.add(cycles(base, fork, metric)));
+                    .filter(fork -> fork.entry().round() == baselineFork.entry().round()
+                            && Slices.isSameGroup(baselineFork, fork))
+                    .forEach(fork -> rounds.add(cycles(baselineFork, fork, metric)));
         }
-        final double thresholdNs = splitNs(rounds.stream()
+        final double thresholdNs = otsuThresholdNs(rounds.stream()
                 .flatMap(List::stream)
                 .mapToDouble(Cycle::coreToCoreNs)
                 .toArray());
@@ -53,26 +55,29 @@ public record HostStates(HostState lowLatency, HostState highLatency) {
             return Optional.empty();
         }
         final HostState lowLatency =
-                new HostState(levelNs(rounds, isLowLatency), RatioEstimate.geometricMean(lowLatencyRatios));
-        final HostState highLatency =
-                new HostState(levelNs(rounds, isLowLatency.negate()), RatioEstimate.geometricMean(highLatencyRatios));
-        final boolean differs =
+                new HostState(medianCoreToCoreNs(rounds, isLowLatency), RatioEstimate.geometricMean(lowLatencyRatios));
+        final HostState highLatency = new HostState(
+                medianCoreToCoreNs(rounds, isLowLatency.negate()), RatioEstimate.geometricMean(highLatencyRatios));
+        final boolean isDifferent =
                 RatioEstimate.unpaired(lowLatencyRatios, highLatencyRatios).pValue() < SIGNIFICANCE
                         && Math.abs(Math.log(highLatency.ratio() / lowLatency.ratio()))
                                 > Math.log1p(metric.threshold());
-        return differs && highLatency.coreToCoreNs() >= MIN_SEPARATION * lowLatency.coreToCoreNs()
+        return isDifferent && highLatency.coreToCoreNs() >= MIN_SEPARATION * lowLatency.coreToCoreNs()
                 ? Optional.of(new HostStates(lowLatency, highLatency))
                 : Optional.empty();
     }
 
     private static List<Cycle> cycles(final ForkResult baseline, final ForkResult fork, final Metric metric) {
         final double[] coreToCoreNs = Slices.values(baseline, Slices.CORE_TO_CORE);
-        final double[] base = values(baseline, metric);
+        final double[] baselineValues = values(baseline, metric);
         final double[] candidateValues = values(fork, metric);
         final List<Cycle> cycles = new ArrayList<>();
-        for (int i = 0; i < Math.min(coreToCoreNs.length - 1, Math.min(base.length, candidateValues.length)); i++) {
-            if (coreToCoreNs[i] > 0 && coreToCoreNs[i + 1] > 0 && base[i] > 0 && candidateValues[i] > 0) {
-                cycles.add(new Cycle(coreToCoreNs[i], coreToCoreNs[i + 1], Math.log(candidateValues[i] / base[i])));
+        for (int i = 0;
+                i < Math.min(coreToCoreNs.length - 1, Math.min(baselineValues.length, candidateValues.length));
+                i++) {
+            if (coreToCoreNs[i] > 0 && coreToCoreNs[i + 1] > 0 && baselineValues[i] > 0 && candidateValues[i] > 0) {
+                cycles.add(new Cycle(
+                        coreToCoreNs[i], coreToCoreNs[i + 1], Math.log(candidateValues[i] / baselineValues[i])));
             }
         }
         return cycles;
@@ -93,15 +98,15 @@ public record HostStates(HostState lowLatency, HostState highLatency) {
      * Returns the highest value of the lower of two classes, chosen to maximise the variance between their logarithms (N. Otsu,
      * IEEE Transactions on Systems, Man, and Cybernetics 9, 1979).
      */
-    private static double splitNs(final double[] valuesNs) {
+    private static double otsuThresholdNs(final double[] valuesNs) {
         Arrays.sort(valuesNs);
-        final double total = Arrays.stream(valuesNs).map(Math::log).sum();
+        final double totalLogSum = Arrays.stream(valuesNs).map(Math::log).sum();
         double bestNs = 0;
         double bestVariance = 0;
-        double lower = 0;
+        double lowerLogSum = 0;
         for (int count = 1; count < valuesNs.length; count++) {
-            lower += Math.log(valuesNs[count - 1]);
-            final double gap = (total - lower) / (valuesNs.length - count) - lower / count;
+            lowerLogSum += Math.log(valuesNs[count - 1]);
+            final double gap = (totalLogSum - lowerLogSum) / (valuesNs.length - count) - lowerLogSum / count;
             final double variance = gap * gap * count * (valuesNs.length - count);
             if (variance > bestVariance) {
                 bestVariance = variance;
@@ -118,12 +123,12 @@ public record HostStates(HostState lowLatency, HostState highLatency) {
                         .filter(cycle -> isInState.test(cycle.coreToCoreNs) && isInState.test(cycle.nextCoreToCoreNs))
                         .mapToDouble(Cycle::logRatio)
                         .toArray())
-                .filter(logs -> logs.length >= MIN_CYCLES_PER_ROUND)
-                .mapToDouble(logs -> Math.exp(TwoWayFit.trimmedMean(logs)))
+                .filter(logRatios -> logRatios.length >= MIN_CYCLES_PER_ROUND)
+                .mapToDouble(logRatios -> Math.exp(TwoWayFit.trimmedMean(logRatios)))
                 .toArray();
     }
 
-    private static double levelNs(final List<List<Cycle>> rounds, final DoublePredicate isInState) {
+    private static double medianCoreToCoreNs(final List<List<Cycle>> rounds, final DoublePredicate isInState) {
         return Summary.of(rounds.stream()
                         .flatMap(List::stream)
                         .mapToDouble(Cycle::coreToCoreNs)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param baseline the baseline's row; the same key as {@code row} if two runs are compared.
  * @param metric the metric, with the threshold that was applied.
  * @param ratio the estimate of {@code value} divided by {@code baselineValue}.
- * @param holmP the p-value after Holm's correction; NaN if there was no test.
+ * @param holmPValue the p-value after Holm's correction; NaN if there was no test.
  * @param familySize the number of comparisons that were corrected together; 1 if there was no test.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
@@ -31,16 +31,16 @@ public record MetricComparison(
         ComparisonDesign design,
         ComparisonSamples samples,
         RatioEstimate ratio,
-        double holmP,
+        double holmPValue,
         int familySize,
         Verdict verdict,
         List<String> notes) {
-    /** From this factor on, a multiple is easier to read than a percentage. */
+    /** The ratio from which a change is printed as a multiple, which is easier to read than a percentage. */
     private static final double MIN_FACTOR = 2;
 
-    MetricComparison withTest(final int size, final double adjustedP, final Verdict newVerdict) {
-        final boolean ranksDiffer =
-                newVerdict == Verdict.INCONCLUSIVE && samples.ranks().pValue() < design.significance() / size;
+    MetricComparison withTest(final int testFamilySize, final double adjustedP, final Verdict testVerdict) {
+        final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
+                && samples.ranks().pValue() < design.significance() / testFamilySize;
         final Stream<String> rankNote = ranksDiffer
                 ? Stream.of(String.format(
                         Locale.ROOT,
@@ -57,8 +57,8 @@ public record MetricComparison(
                 samples,
                 ratio,
                 adjustedP,
-                size,
-                newVerdict,
+                testFamilySize,
+                testVerdict,
                 Stream.concat(notes.stream(), rankNote).toList());
     }
 
@@ -116,23 +116,23 @@ public record MetricComparison(
                 : Double.NaN;
     }
 
-    /** Returns the logarithm of the ratio, with the sign that makes worse positive; 0 without a ratio. */
+    /** Returns the logarithm of the ratio, signed so that a regression is positive; 0 without a ratio. */
     public double logRegression() {
-        final double log = reportedRatio() > 0 ? Math.log(reportedRatio()) : 0;
-        return metric.better() == MetricDirection.HIGHER ? -log : log;
+        final double logRatio = reportedRatio() > 0 ? Math.log(reportedRatio()) : 0;
+        return metric.better() == MetricDirection.HIGHER ? -logRatio : logRatio;
     }
 
     /** Returns the CSV columns for the ratio, the test and the verdict. */
     public Fields columns() {
-        final RatioEstimate shown = hasInterval() ? ratio : RatioEstimate.NONE;
+        final RatioEstimate reportedEstimate = hasInterval() ? ratio : RatioEstimate.NONE;
         return new Fields()
                 .with("ratio", reportedRatio())
-                .with("ratio_low", shown.low())
-                .with("ratio_high", shown.high())
+                .with("ratio_low", reportedEstimate.low())
+                .with("ratio_high", reportedEstimate.high())
                 .with("confidence", hasInterval() ? design.confidence() : Double.NaN)
                 .with("pairs", ratio.pairs())
-                .with("p", verdict == Verdict.SESSION_CONFOUNDED ? Double.NaN : shown.pValue())
-                .with("p_holm", holmP)
+                .with("p", verdict == Verdict.SESSION_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
+                .with("p_holm", holmPValue)
                 .with("threshold", metric.threshold())
                 .with("detectable", detectableEffect())
                 .with("verdict", verdict.name());

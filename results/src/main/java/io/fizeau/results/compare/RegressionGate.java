@@ -10,50 +10,51 @@ import java.util.function.Function;
  * The result of the regression gate.
  *
  * @param details the counts first, then each regression and each comparison without a verdict.
- * @param tested the number of comparisons that were tested.
+ * @param testedCount the number of comparisons that were tested.
  */
-public record RegressionGate(GateOutcome outcome, List<String> details, int tested) {
+public record RegressionGate(GateOutcome outcome, List<String> details, int testedCount) {
 
     /**
      * Evaluates comparisons.
      *
-     * @param names returns the name of a comparison's row.
-     * @param otherUndecided other reasons why the gate cannot pass, one line each.
+     * @param nameFunction returns the name of a comparison's row.
+     * @param otherUndecidedReasons other reasons why the gate cannot pass, one line each.
      */
     static RegressionGate of(
             final List<MetricComparison> comparisons,
-            final Function<MetricComparison, String> names,
-            final List<String> otherUndecided) {
-        final List<String> worse = comparisons.stream()
+            final Function<MetricComparison, String> nameFunction,
+            final List<String> otherUndecidedReasons) {
+        final List<String> regressionLines = comparisons.stream()
                 .filter(comparison -> comparison.verdict() == Verdict.WORSE)
-                .map(comparison -> "Worse: " + names.apply(comparison) + ": " + comparison.valuesText() + '.')
+                .map(comparison -> "Worse: " + nameFunction.apply(comparison) + ": " + comparison.valuesText() + '.')
                 .toList();
-        final List<String> undecided = new ArrayList<>();
+        final List<String> undecidedReasons = new ArrayList<>();
         comparisons.stream()
                 .filter(comparison -> isUndecided(comparison, comparisons))
-                .map(comparison ->
-                        names.apply(comparison) + ": " + comparison.metric().label() + ": "
-                                + comparison.verdict().explanation())
-                .forEach(undecided::add);
-        undecided.addAll(otherUndecided);
-        final int tested = (int) comparisons.stream()
+                .map(comparison -> nameFunction.apply(comparison) + ": "
+                        + comparison.metric().label() + ": "
+                        + comparison.verdict().explanation())
+                .forEach(undecidedReasons::add);
+        undecidedReasons.addAll(otherUndecidedReasons);
+        final int testedCount = (int) comparisons.stream()
                 .filter(comparison -> comparison.verdict().isTested())
                 .count();
-        if (tested == 0 && undecided.isEmpty()) {
-            undecided.add("no row has a baseline to be compared with");
+        if (testedCount == 0 && undecidedReasons.isEmpty()) {
+            undecidedReasons.add("no row has a baseline to be compared with");
         }
-        final GateOutcome outcome = !worse.isEmpty()
+        final GateOutcome outcome = !regressionLines.isEmpty()
                 ? GateOutcome.REGRESSED
-                : undecided.isEmpty() ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
-        final long inconclusive = comparisons.stream()
+                : undecidedReasons.isEmpty() ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
+        final long inconclusiveCount = comparisons.stream()
                 .filter(comparison -> comparison.verdict() == Verdict.INCONCLUSIVE)
                 .count();
         final List<String> lines = new ArrayList<>();
-        lines.add(NumberFormats.pluralize(tested, "comparison") + " tested: " + worse.size() + " worse, " + inconclusive
-                + " inconclusive" + (undecided.isEmpty() ? "." : "; " + undecided.size() + " without a verdict."));
-        lines.addAll(worse);
-        undecided.forEach(line -> lines.add("No verdict: " + line + '.'));
-        return new RegressionGate(outcome, List.copyOf(lines), tested);
+        lines.add(NumberFormats.pluralize(testedCount, "comparison") + " tested: " + regressionLines.size() + " worse, "
+                + inconclusiveCount + " inconclusive"
+                + (undecidedReasons.isEmpty() ? "." : "; " + undecidedReasons.size() + " without a verdict."));
+        lines.addAll(regressionLines);
+        undecidedReasons.forEach(line -> lines.add("No verdict: " + line + '.'));
+        return new RegressionGate(outcome, List.copyOf(lines), testedCount);
     }
 
     /** Returns the text for the user, starting with the outcome. */
@@ -65,19 +66,19 @@ public record RegressionGate(GateOutcome outcome, List<String> details, int test
 
     /** Returns a gate that passes if at least one comparison was tested and none is worse. */
     public RegressionGate allowingUndecided() {
-        return outcome == GateOutcome.UNDECIDED && tested > 0
-                ? new RegressionGate(GateOutcome.PASSED, details, tested)
+        return outcome == GateOutcome.UNDECIDED && testedCount > 0
+                ? new RegressionGate(GateOutcome.PASSED, details, testedCount)
                 : this;
     }
 
-    private static boolean isUndecided(final MetricComparison comparison, final List<MetricComparison> all) {
+    private static boolean isUndecided(final MetricComparison comparison, final List<MetricComparison> comparisons) {
         return switch (comparison.verdict()) {
             // A new row cannot have regressed.
             case WORSE, BETTER, EQUIVALENT, INCONCLUSIVE, NO_BASELINE -> false;
             // Host stalls make a raw p99 uncertain. Its stall-corrected counterpart then decides.
             case UNCERTAIN ->
                 !comparison.metric().id().equals(Metrics.P99.id())
-                        || all.stream()
+                        || comparisons.stream()
                                 .noneMatch(other -> other.row().equals(comparison.row())
                                         && other.metric().id().equals(Metrics.CORRECTED_P99.id())
                                         && other.verdict().isTested());

@@ -20,18 +20,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Pairs the rows of two sides by benchmark and parameters. Not thread-safe.
+ * Pairs the rows of the baseline and the candidate by benchmark and parameters. Not thread-safe.
  *
- * <p>If a parameter has one value in all baseline rows and another in all candidate rows, the benchmark has no matching
- * rows. This may be intended or a mistake, so such rows are compared only when forced.
+ * <p>If a parameter has one value in all baseline rows and another value in all candidate rows, the benchmark has no
+ * matching rows. This may be intended or a mistake, so such rows are compared only when forced.
  */
 final class RowMatcher {
-    private final boolean forced;
+    private final boolean isForced;
     private final List<RowPairing> pairings = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
-    RowMatcher(final ComparisonSide base, final ComparisonSide candidate, final boolean forced) {
-        this.forced = forced;
+    RowMatcher(final ComparisonSide base, final ComparisonSide candidate, final boolean isForced) {
+        this.isForced = isForced;
         final Map<String, Set<String>> conditions = new HashMap<>();
         Stream.concat(base.sessions().stream(), candidate.sessions().stream())
                 .flatMap(run -> run.rows().stream())
@@ -48,13 +48,13 @@ final class RowMatcher {
         return List.copyOf(pairings);
     }
 
-    List<String> problems() {
-        return List.copyOf(problems);
+    List<String> errors() {
+        return List.copyOf(errors);
     }
 
     /**
-     * Groups a side's rows by key. A JMH file adds a condition such as the mode or JDK to its keys only if it has
-     * several values. Conditions that any file adds are added to all keys here, so that the keys match.
+     * Groups a side's rows by key. A JMH file adds a condition such as the mode or JDK to its keys only if the
+     * condition has several values. Conditions that any file adds are added to all keys here, so that the keys match.
      *
      * @param conditions the condition names that occur in any file, by benchmark.
      */
@@ -64,7 +64,7 @@ final class RowMatcher {
         for (final Run run : side.sessions()) {
             for (final Row row : run.rows()) {
                 final RowKey qualifiedKey =
-                        row.withConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
+                        row.keyWithConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
                 byKey.computeIfAbsent(qualifiedKey, key -> new ArrayList<>())
                         .add(new SessionRow(qualifiedKey, run, row, Validity.of(run, row)));
             }
@@ -78,26 +78,26 @@ final class RowMatcher {
         final Set<String> benchmarks = new LinkedHashSet<>(baseKeys.keySet());
         benchmarks.addAll(candidateKeys.keySet());
         for (final String benchmark : benchmarks) {
-            final List<RowKey> inBase = baseKeys.getOrDefault(benchmark, List.of());
-            final List<RowKey> inCandidate = candidateKeys.getOrDefault(benchmark, List.of());
-            final Map<String, String> differing = differingParameters(inBase, inCandidate);
-            if (differing.isEmpty()) {
-                matchBy(Function.identity(), base, inBase, candidate, inCandidate, "");
+            final List<RowKey> baseRowKeys = baseKeys.getOrDefault(benchmark, List.of());
+            final List<RowKey> candidateRowKeys = candidateKeys.getOrDefault(benchmark, List.of());
+            final Map<String, String> differingParams = differingParameters(baseRowKeys, candidateRowKeys);
+            if (differingParams.isEmpty()) {
+                matchBy(Function.identity(), base, baseRowKeys, candidate, candidateRowKeys, "");
                 continue;
             }
-            final String description = differing.entrySet().stream()
+            final String description = differingParams.entrySet().stream()
                     .map(e -> e.getKey() + '=' + e.getValue())
                     .collect(Collectors.joining(", "));
-            if (forced) {
+            if (isForced) {
                 matchBy(
-                        key -> without(key, differing.keySet()),
+                        key -> withoutParams(key, differingParams.keySet()),
                         base,
-                        inBase,
+                        baseRowKeys,
                         candidate,
-                        inCandidate,
+                        candidateRowKeys,
                         "forced: " + description);
             } else {
-                problems.add(new RowKey(benchmark, Map.of()).simpleName() + ": a parameter differs in all rows: "
+                errors.add(new RowKey(benchmark, Map.of()).simpleName() + ": a parameter differs in all rows: "
                         + description + "; not compared (--force compares them anyway)");
             }
         }
@@ -109,16 +109,16 @@ final class RowMatcher {
     }
 
     private void matchBy(
-            final Function<RowKey, RowKey> identity,
+            final Function<RowKey, RowKey> matchKey,
             final Map<RowKey, List<SessionRow>> base,
-            final List<RowKey> inBase,
+            final List<RowKey> baseRowKeys,
             final Map<RowKey, List<SessionRow>> candidate,
-            final List<RowKey> inCandidate,
+            final List<RowKey> candidateRowKeys,
             final String note) {
         final Map<RowKey, RowKey> unmatched = new LinkedHashMap<>();
-        inCandidate.forEach(key -> unmatched.put(identity.apply(key), key));
-        for (final RowKey key : inBase) {
-            final RowKey matchingKey = unmatched.remove(identity.apply(key));
+        candidateRowKeys.forEach(key -> unmatched.put(matchKey.apply(key), key));
+        for (final RowKey key : baseRowKeys) {
+            final RowKey matchingKey = unmatched.remove(matchKey.apply(key));
             pairings.add(
                     matchingKey == null
                             ? new RowPairing(key, base.getOrDefault(key, List.of()), List.of(), "")
@@ -136,9 +136,9 @@ final class RowMatcher {
 
     /** Returns the parameters that are constant within each side but differ between the sides. */
     private static Map<String, String> differingParameters(final List<RowKey> base, final List<RowKey> candidate) {
-        final Map<String, String> differing = new TreeMap<>();
+        final Map<String, String> differingParams = new TreeMap<>();
         if (base.isEmpty() || candidate.isEmpty()) {
-            return differing;
+            return differingParams;
         }
         final Set<String> names = new TreeSet<>();
         Stream.concat(base.stream(), candidate.stream())
@@ -147,25 +147,25 @@ final class RowMatcher {
             final Set<String> baseValues = values(base, name);
             final Set<String> candidateValues = values(candidate, name);
             if (baseValues.size() == 1 && candidateValues.size() == 1 && !baseValues.equals(candidateValues)) {
-                differing.put(
+                differingParams.put(
                         name,
                         displayValue(baseValues) + " in the base and " + displayValue(candidateValues)
                                 + " in the candidate");
             }
         }
-        return differing;
+        return differingParams;
     }
 
     private static Set<String> values(final Collection<RowKey> keys, final String name) {
         return keys.stream().map(key -> key.param(name)).collect(Collectors.toSet());
     }
 
-    private static String displayValue(final Set<String> single) {
-        final String value = single.iterator().next();
+    private static String displayValue(final Set<String> singleValue) {
+        final String value = singleValue.iterator().next();
         return value.isEmpty() ? "(none)" : value;
     }
 
-    private static RowKey without(final RowKey key, final Set<String> names) {
+    private static RowKey withoutParams(final RowKey key, final Set<String> names) {
         final Map<String, String> params = new HashMap<>(key.params());
         params.keySet().removeAll(names);
         return new RowKey(key.benchmark(), params);

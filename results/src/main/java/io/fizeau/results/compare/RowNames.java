@@ -15,23 +15,23 @@ import java.util.stream.Collectors;
 
 /** Short row names that omit what all rows have in common. Immutable. */
 public final class RowNames {
-    private static final String TRANSPORT = "transport";
-    private static final String SIZE = "messageBytes";
+    private static final String TRANSPORT_PARAM = "transport";
+    private static final String SIZE_PARAM = "messageBytes";
     private static final Pattern TOKEN_BOUNDARY = Pattern.compile("(?<=[^\\d.])(?=\\d)|(?<=[\\d.])(?=[^\\d.])");
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
     private final Map<String, String> benchmarks;
-    private final boolean isOneBenchmark;
+    private final boolean isSingleBenchmark;
     /** The parameters that vary between rows, by benchmark. */
-    private final Map<String, Set<String>> differing = new HashMap<>();
+    private final Map<String, Set<String>> differingParamsByBenchmark = new HashMap<>();
 
-    private final String shared;
+    private final String sharedText;
 
     /** Creates names that are valid only for the given rows. */
     public RowNames(final Collection<RowKey> rows) {
         benchmarks = ShortNames.ofBenchmarks(rows);
-        isOneBenchmark = benchmarks.size() == 1;
-        final List<String> sharedParts = new ArrayList<>(isOneBenchmark ? benchmarks.values() : Set.of());
+        isSingleBenchmark = benchmarks.size() == 1;
+        final List<String> sharedParts = new ArrayList<>(isSingleBenchmark ? benchmarks.values() : Set.of());
         for (final String name : rows.stream()
                 .flatMap(row -> row.params().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new))) {
@@ -45,34 +45,34 @@ public final class RowNames {
                             RowKey::benchmark, Collectors.mapping(row -> row.param(name), Collectors.toSet())))
                     .forEach((benchmark, benchmarkValues) -> {
                         if (benchmarkValues.size() > 1) {
-                            differing
+                            differingParamsByBenchmark
                                     .computeIfAbsent(benchmark, key -> new TreeSet<>())
                                     .add(name);
                         }
                     });
         }
-        shared = String.join(", ", sharedParts);
+        sharedText = String.join(", ", sharedParts);
     }
 
     /** Returns the benchmark and parameters that all rows have in common; may be empty. */
-    public String shared() {
-        return shared;
+    public String sharedText() {
+        return sharedText;
     }
 
     /** Returns the benchmark and parameters that distinguish this row from the others. */
-    public String of(final RowKey row) {
+    public String shortName(final RowKey row) {
         final List<String> parts = new ArrayList<>();
-        if (!isOneBenchmark) {
+        if (!isSingleBenchmark) {
             parts.add(name(row).replace("Benchmark.", "."));
         }
-        if (differs(TRANSPORT, row)) {
+        if (differs(TRANSPORT_PARAM, row)) {
             parts.add(row.transport());
         }
-        if (differs(SIZE, row)) {
-            parts.add(row.param(SIZE) + " B");
+        if (differs(SIZE_PARAM, row)) {
+            parts.add(row.param(SIZE_PARAM) + " B");
         }
         row.params().forEach((name, value) -> {
-            if (!name.equals(TRANSPORT) && !name.equals(SIZE) && differs(name, row)) {
+            if (!name.equals(TRANSPORT_PARAM) && !name.equals(SIZE_PARAM) && differs(name, row)) {
                 parts.add(name + '=' + value);
             }
         });
@@ -85,24 +85,24 @@ public final class RowNames {
      */
     public String fullName(final RowKey row) {
         final StringJoiner name = new StringJoiner(" ").add(name(row));
-        if (row.params().containsKey(TRANSPORT)) {
+        if (row.params().containsKey(TRANSPORT_PARAM)) {
             name.add(row.transport());
         }
-        if (row.params().containsKey(SIZE)) {
-            name.add(row.param(SIZE) + " B");
+        if (row.params().containsKey(SIZE_PARAM)) {
+            name.add(row.param(SIZE_PARAM) + " B");
         }
-        differing.getOrDefault(row.benchmark(), Set.of()).stream()
-                .filter(param -> !param.equals(TRANSPORT) && !param.equals(SIZE))
+        differingParamsByBenchmark.getOrDefault(row.benchmark(), Set.of()).stream()
+                .filter(param -> !param.equals(TRANSPORT_PARAM) && !param.equals(SIZE_PARAM))
                 .forEach(param -> name.add(param + '=' + row.param(param)));
         return name.toString();
     }
 
     /** Returns the names of the parameters whose values are not the same in all maps, sorted. */
-    public static Set<String> differing(final List<Map<String, String>> params) {
+    public static Set<String> differingParams(final List<Map<String, String>> params) {
         final Set<String> names = new TreeSet<>();
-        params.forEach(each -> names.addAll(each.keySet()));
+        params.forEach(rowParams -> names.addAll(rowParams.keySet()));
         names.removeIf(name -> params.stream()
-                        .map(each -> each.getOrDefault(name, ""))
+                        .map(rowParams -> rowParams.getOrDefault(name, ""))
                         .distinct()
                         .count()
                 < 2);
@@ -130,7 +130,9 @@ public final class RowNames {
     }
 
     private boolean differs(final String name, final RowKey row) {
-        return differing.getOrDefault(row.benchmark(), Set.of()).contains(name)
+        return differingParamsByBenchmark
+                        .getOrDefault(row.benchmark(), Set.of())
+                        .contains(name)
                 && !row.param(name).isEmpty();
     }
 }

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * The comparison of two runs, or of several sessions per side.
  *
- * @param comparisons one for each metric of each row, in the order in which the rows ran.
- * @param differences between the manifests of the sides.
- * @param problems what could not be read or compared, one line each.
+ * @param comparisons one comparison for each metric of each row, in the order in which the rows ran.
+ * @param differences the differences between the manifests of baseline and candidate.
+ * @param errors one error for each input that could not be read or compared.
  */
 public record RunComparison(
         ComparisonSide base,
@@ -27,7 +27,7 @@ public record RunComparison(
         ComparisonDesign design,
         List<MetricComparison> comparisons,
         List<ManifestDifference> differences,
-        List<String> problems)
+        List<String> errors)
         implements CommandOutput {
     private static final String CSV_HEADER =
             "run_base,run_candidate,benchmark,variant,transport,message_bytes,rate,impair,"
@@ -38,7 +38,7 @@ public record RunComparison(
     /** Returns the regression gate. */
     public RegressionGate gate() {
         final RowNames names = rowNames();
-        return RegressionGate.of(comparisons, comparison -> names.of(comparison.row()), List.of());
+        return RegressionGate.of(comparisons, comparison -> names.shortName(comparison.row()), List.of());
     }
 
     RowNames rowNames() {
@@ -47,7 +47,7 @@ public record RunComparison(
     }
 
     /** Returns the names of a side's run folders or files, separated by spaces. */
-    public String names(final ComparisonSide side) {
+    public String sessionNames(final ComparisonSide side) {
         final Map<Path, String> names = ShortNames.ofFiles(Stream.of(base, candidate)
                 .flatMap(each -> each.sessions().stream())
                 .map(Run::location)
@@ -81,7 +81,7 @@ public record RunComparison(
                                         .with("base", difference.base())
                                         .with("candidate", difference.candidate()))
                                 .toList())
-                .with("problems", problems);
+                .with("problems", errors);
     }
 
     @Override
@@ -92,8 +92,8 @@ public record RunComparison(
     private Fields record(final MetricComparison comparison) {
         final Metric metric = comparison.metric();
         return new Fields()
-                .with("run_base", names(base))
-                .with("run_candidate", names(candidate))
+                .with("run_base", sessionNames(base))
+                .with("run_candidate", sessionNames(candidate))
                 .with(comparison.row().columns())
                 .with("variant", comparison.row().variant())
                 .with("metric", metric.id())

@@ -31,7 +31,7 @@ public final class RunComparisons {
      *
      * @param options the metrics and the equivalence margin.
      * @param isForced whether to compare despite different topologies, machines or parameter values.
-     * @return the comparisons of all rows of either side, and a problem line for each that could not be compared.
+     * @return the comparisons of all rows of either side, and an error for each row that could not be compared.
      * @throws ResultsException if a run is given twice, a side contains both halves of an interleaved run, the
      *     topologies or machines differ and the comparison is not forced, or there is nothing to compare.
      */
@@ -61,27 +61,27 @@ public final class RunComparisons {
         final List<Run> runs = Stream.concat(base.sessions().stream(), candidate.sessions().stream())
                 .toList();
         DuplicateRunDetector.check(runs);
-        checkPairs(base, "base");
-        checkPairs(candidate, "candidate");
+        checkInterleavedPairs(base, "base");
+        checkInterleavedPairs(candidate, "candidate");
         checkTopology(base, candidate, isForced);
-        final List<String> problems = new ArrayList<>();
-        runs.forEach(run -> run.problems().forEach(problem -> problems.add(run.location() + ": " + problem)));
+        final List<String> errors = new ArrayList<>();
+        runs.forEach(run -> run.problems().forEach(error -> errors.add(run.location() + ": " + error)));
         final ComparisonDesign design = design(base, candidate);
         if (design == ComparisonDesign.SESSIONS && !isForced) {
             checkMachine(base, candidate);
         }
         final RowMatcher matcher = new RowMatcher(base, candidate, isForced);
-        problems.addAll(matcher.problems());
-        final ComparisonMetricSelector metrics = new ComparisonMetricSelector(matcher.pairings(), options, true);
-        final List<MetricComparison> comparisons = ComparisonEngine.compare(matcher.pairings(), design, metrics);
-        problems.addAll(metrics.problems());
+        errors.addAll(matcher.errors());
+        final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(matcher.pairings(), options, true);
+        final List<MetricComparison> comparisons = ComparisonEngine.compare(matcher.pairings(), design, metricSelector);
+        errors.addAll(metricSelector.errors());
         if (comparisons.isEmpty()) {
             throw new ResultsException(
-                    problems.isEmpty()
+                    errors.isEmpty()
                             ? base.label() + " and " + candidate.label() + ": contain nothing that can be compared"
-                            : problems.get(0));
+                            : errors.get(0));
         }
-        return new RunComparison(base, candidate, design, comparisons, differences(base, candidate), problems);
+        return new RunComparison(base, candidate, design, comparisons, differences(base, candidate), errors);
     }
 
     private static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {
@@ -108,7 +108,7 @@ public final class RunComparisons {
     }
 
     /** Rejects a side that contains both halves of an interleaved run, which would average baseline and candidate. */
-    private static void checkPairs(final ComparisonSide side, final String sideName) {
+    private static void checkInterleavedPairs(final ComparisonSide side, final String sideName) {
         final Map<String, Run> byId = new HashMap<>();
         for (final Run run : side.sessions()) {
             final String id =

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The comparisons within one run: of its variants, or else of the parameter that each suite declares. Immutable. */
+/**
+ * The comparisons within one run: between its variants or, if it has none, between the values of the parameter that
+ * each suite declares. Immutable.
+ */
 public final class RunEvaluation {
     private final Run run;
     private final List<Scenario> scenarios;
@@ -28,7 +31,7 @@ public final class RunEvaluation {
 
     private RunEvaluation(final Run run, final String baseline, final ComparisonOptions options) {
         this.run = run;
-        scenarios = ScenarioGrouper.of(run, baseline);
+        scenarios = ScenarioGrouper.group(run, baseline);
         run.rows().forEach(row -> rows.put(row.key(), new SessionRow(row.key(), run, row, Validity.of(run, row))));
         final List<RowPairing> pairings = new ArrayList<>();
         for (final Scenario scenario : scenarios) {
@@ -36,13 +39,13 @@ public final class RunEvaluation {
                 scenarioByRow.put(member.key(), scenario);
                 member.baseline()
                         .ifPresent(key -> pairings.add(new RowPairing(
-                                scenario.key(), List.of(session(key)), List.of(session(member.key())), "")));
+                                scenario.key(), List.of(sessionRow(key)), List.of(sessionRow(member.key())), "")));
             }
         }
-        final ComparisonMetricSelector metrics = new ComparisonMetricSelector(pairings, options, hasVariants());
-        comparisons = ComparisonEngine.compare(pairings, design(), metrics);
-        if (!options.metrics().isEmpty() && !metrics.problems().isEmpty()) {
-            throw new ResultsException(metrics.problems().get(0));
+        final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(pairings, options, hasVariants());
+        comparisons = ComparisonEngine.compare(pairings, design(), metricSelector);
+        if (!options.metrics().isEmpty() && !metricSelector.errors().isEmpty()) {
+            throw new ResultsException(metricSelector.errors().get(0));
         }
         byRow = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::row));
         byBaseline = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::baseline));
@@ -73,7 +76,7 @@ public final class RunEvaluation {
         return run.manifest().stopping().isPresent() ? ComparisonDesign.SEQUENTIAL : ComparisonDesign.PAIRED;
     }
 
-    /** Returns the scenarios in the order of the tables. Every row is in exactly one. */
+    /** Returns the scenarios in the order of the tables. Every row is in exactly one scenario. */
     public List<Scenario> scenarios() {
         return scenarios;
     }
@@ -95,15 +98,15 @@ public final class RunEvaluation {
                 .findFirst();
     }
 
-    /** Returns the metric that the summary and the ratio column of a scenario report. */
+    /** Returns the scenario's lead metric: the metric that its summary and ratio column report. */
     public Metric leadMetric(final Scenario scenario) {
-        final Stream<Metric> compared = scenario.members().stream()
+        final Stream<Metric> comparedMetrics = scenario.members().stream()
                 .flatMap(member -> comparisons(member).stream())
                 .map(MetricComparison::metric);
-        final Stream<Metric> measured = scenario.suite().primaryMetrics().stream()
+        final Stream<Metric> measuredMetrics = scenario.suite().primaryMetrics().stream()
                 .filter(metric -> scenario.members().stream()
                         .anyMatch(member -> value(member, metric).isPresent()));
-        return Stream.concat(compared, measured)
+        return Stream.concat(comparedMetrics, measuredMetrics)
                 .findFirst()
                 .orElse(scenario.suite().primaryMetrics().get(0));
     }
@@ -121,7 +124,7 @@ public final class RunEvaluation {
 
     /** Returns the findings about a row. */
     public Validity validity(final ScenarioMember member) {
-        return session(member.key()).validity();
+        return sessionRow(member.key()).validity();
     }
 
     /** Returns the name of a row together with its suite and scenario. */
@@ -135,29 +138,32 @@ public final class RunEvaluation {
         return Objects.requireNonNull(scenarioByRow.get(row));
     }
 
-    /** Returns the regression gate. An incomplete run, and a variant that lacks a scenario, leave it undecided. */
+    /**
+     * Returns the regression gate. It is undecided if the run is incomplete or a variant was not measured in a
+     * scenario.
+     */
     public RegressionGate gate() {
-        final List<String> otherUndecided = new ArrayList<>();
+        final List<String> otherUndecidedReasons = new ArrayList<>();
         if (!run.manifest().complete()) {
-            otherUndecided.add("the run is incomplete");
+            otherUndecidedReasons.add("the run is incomplete");
         }
         for (final Scenario scenario : scenarios) {
-            if (hasVariants() && !scenario.parameter().isEmpty()) {
+            if (hasVariants() && !scenario.comparedParameter().isEmpty()) {
                 run.manifest().comparison().variants().stream()
                         .filter(variant -> scenario.members().stream()
                                 .noneMatch(member -> member.key().variant().equals(variant.name())))
-                        .forEach(variant ->
-                                otherUndecided.add(variant.name() + " (" + scenario.fullTitle() + "): not measured"));
+                        .forEach(variant -> otherUndecidedReasons.add(
+                                variant.name() + " (" + scenario.fullTitle() + "): not measured"));
             }
         }
-        return RegressionGate.of(comparisons, comparison -> fullName(comparison.row()), otherUndecided);
+        return RegressionGate.of(comparisons, comparison -> fullName(comparison.row()), otherUndecidedReasons);
     }
 
     private boolean hasVariants() {
         return !run.manifest().comparison().variants().isEmpty();
     }
 
-    private SessionRow session(final RowKey key) {
+    private SessionRow sessionRow(final RowKey key) {
         return Objects.requireNonNull(rows.get(key));
     }
 }

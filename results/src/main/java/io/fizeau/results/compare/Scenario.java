@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * @param suite the suite; for a benchmark without one, a descriptor derived from JMH's mode and unit.
  * @param key the benchmark and the parameters that the rows share.
  * @param labels the text for each shared parameter that the title names, in order.
- * @param parameter the compared parameter, or {@code variant}; empty for rows that cannot be compared.
+ * @param comparedParameter the compared parameter, or {@code variant}; empty for rows that cannot be compared.
  * @param members the rows in planned order.
  */
 public record Scenario(
-        Suite suite, RowKey key, Map<String, String> labels, String parameter, List<ScenarioMember> members) {
+        Suite suite, RowKey key, Map<String, String> labels, String comparedParameter, List<ScenarioMember> members) {
 
     /** Returns the shared parameters that a reader needs, such as {@code 32 B, link delay=20ms}; may be empty. */
     public String title() {
@@ -55,9 +55,9 @@ public record Scenario(
     }
 
     /** Returns the members without the in-process harness baseline, unless there are no others. */
-    public List<ScenarioMember> withoutHarnessBaseline() {
+    public List<ScenarioMember> withoutNoiseFloor() {
         final List<ScenarioMember> ranked =
-                members.stream().filter(member -> !member.isHarnessOnly()).toList();
+                members.stream().filter(member -> !member.isNoiseFloor()).toList();
         return ranked.isEmpty() ? members : ranked;
     }
 }

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 
 /** Groups the rows of a run into scenarios, names them, and finds the baseline of each row. */
 final class ScenarioGrouper {
-    private static final String SIZE = "messageBytes";
-    private static final String RATE = "rate";
-    private static final String IMPAIR = "impair";
+    private static final String SIZE_PARAM = "messageBytes";
+    private static final String RATE_PARAM = "rate";
+    private static final String IMPAIR_PARAM = "impair";
 
     /** The baselines of runs whose manifest names none, in order of preference. */
     private static final List<String> LEGACY_BASELINES = List.of("tcp-nio", "tcp-blocking");
@@ -59,32 +59,34 @@ final class ScenarioGrouper {
      * @param baseline a variant, a value of a compared parameter or the name of a row; empty for the run's own baseline.
      * @throws ResultsException if no row matches the baseline.
      */
-    static List<Scenario> of(final Run run, final String baseline) {
-        final ScenarioGrouper scenarios = new ScenarioGrouper(run, baseline);
+    static List<Scenario> group(final Run run, final String baseline) {
+        final ScenarioGrouper grouper = new ScenarioGrouper(run, baseline);
         final Map<Suite, Map<RowKey, List<Row>>> bySuite = new LinkedHashMap<>();
         for (final Row row : run.rows()) {
-            final Suite suite = scenarios.suite(row);
+            final Suite suite = grouper.suite(row);
             bySuite.computeIfAbsent(suite, key -> new LinkedHashMap<>())
-                    .computeIfAbsent(scenarios.key(suite, row), key -> new ArrayList<>())
+                    .computeIfAbsent(grouper.scenarioKey(suite, row), key -> new ArrayList<>())
                     .add(row);
         }
         final List<Suite> order = run.suites();
-        final List<Scenario> all = bySuite.entrySet().stream()
+        final List<Scenario> allScenarios = bySuite.entrySet().stream()
                 .sorted(Comparator.comparingInt(
                         suite -> order.contains(suite.getKey()) ? order.indexOf(suite.getKey()) : order.size()))
-                .flatMap(suite -> scenarios.ofSuite(suite.getKey(), suite.getValue()))
+                .flatMap(suite -> grouper.scenariosOfSuite(suite.getKey(), suite.getValue()))
                 .toList();
-        final Set<String> known = new LinkedHashSet<>();
-        all.forEach(scenario -> scenario.members().stream()
+        final Set<String> knownBaselines = new LinkedHashSet<>();
+        allScenarios.forEach(scenario -> scenario.members().stream()
                 .filter(member ->
-                        !scenarios.value(scenario.suite(), member.row()).isEmpty())
-                .forEach(member ->
-                        known.addAll(List.of(scenarios.value(scenario.suite(), member.row()), member.name()))));
-        if (!baseline.isEmpty() && !known.contains(baseline)) {
+                        !grouper.comparedValue(scenario.suite(), member.row()).isEmpty())
+                .forEach(member -> knownBaselines.addAll(
+                        List.of(grouper.comparedValue(scenario.suite(), member.row()), member.name()))));
+        if (!baseline.isEmpty() && !knownBaselines.contains(baseline)) {
             throw new ResultsException("--baseline " + baseline + " is not in this run; "
-                    + (known.isEmpty() ? "it compares nothing" : "known: " + String.join(", ", known)));
+                    + (knownBaselines.isEmpty()
+                            ? "it compares nothing"
+                            : "known: " + String.join(", ", knownBaselines)));
         }
-        return all;
+        return allScenarios;
     }
 
     /** Returns the row's suite, or a descriptor that is derived from JMH's mode and unit. */
@@ -104,21 +106,21 @@ final class ScenarioGrouper {
         });
     }
 
-    private String parameter(final Suite suite) {
+    private String comparedParameter(final Suite suite) {
         return plan.variants().isEmpty() ? suite.comparedParameter() : Variant.PARAMETER;
     }
 
-    private String value(final Suite suite, final Row row) {
-        return row.key().param(parameter(suite));
+    private String comparedValue(final Suite suite, final Row row) {
+        return row.key().param(comparedParameter(suite));
     }
 
-    /** Returns the benchmark and parameters that a row shares with the rows that it is compared with. */
-    private RowKey key(final Suite suite, final Row row) {
-        if (value(suite, row).isEmpty()) {
+    /** Returns the benchmark and parameters that a row has in common with all other rows of its scenario. */
+    private RowKey scenarioKey(final Suite suite, final Row row) {
+        if (comparedValue(suite, row).isEmpty()) {
             return new RowKey("", Map.of());
         }
         final Map<String, String> params = new TreeMap<>(row.key().params());
-        params.remove(parameter(suite));
+        params.remove(comparedParameter(suite));
         qualifiers(suite).forEach(params::remove);
         final String variantTransport =
                 plan.variant(row.key().variant()).map(Variant::transport).orElse("");
@@ -129,7 +131,10 @@ final class ScenarioGrouper {
         return new RowKey(row.key().benchmark(), params);
     }
 
-    /** Qualifiers matter only if the parameter that they qualify differs between the compared rows. */
+    /**
+     * Returns the qualifiers: parameters such as the congestion control, which refine the compared parameter. They
+     * apply only if that parameter differs between the compared rows.
+     */
     private List<String> qualifiers(final Suite suite) {
         final boolean transportsDiffer =
                 plan.variants().stream().map(Variant::transport).distinct().count() > 1;
@@ -139,11 +144,12 @@ final class ScenarioGrouper {
                 : List.of();
     }
 
-    private Stream<Scenario> ofSuite(final Suite suite, final Map<RowKey, List<Row>> groups) {
-        final Set<String> titleParameters = new LinkedHashSet<>(List.of(SIZE, RATE, IMPAIR, Suite.TRANSPORT));
+    private Stream<Scenario> scenariosOfSuite(final Suite suite, final Map<RowKey, List<Row>> groups) {
+        final Set<String> titleParameters =
+                new LinkedHashSet<>(List.of(SIZE_PARAM, RATE_PARAM, IMPAIR_PARAM, Suite.TRANSPORT));
         titleParameters.addAll(suite.scenarioParameters());
-        titleParameters.addAll(
-                RowNames.differing(groups.keySet().stream().map(RowKey::params).toList()));
+        titleParameters.addAll(RowNames.differingParams(
+                groups.keySet().stream().map(RowKey::params).toList()));
         Comparator<RowKey> order = Comparator.comparing(RowKey::benchmark);
         for (final String name : titleParameters) {
             order = order.thenComparing(key -> key.param(name), valueOrder(name));
@@ -152,29 +158,34 @@ final class ScenarioGrouper {
             final List<Row> rows = sorted(suite, groups.getOrDefault(key, List.of()));
             final List<ScenarioMember> members = rows.stream()
                     .map(row -> new ScenarioMember(
-                            row, name(suite, row), baseline(suite, row, rows).map(Row::key), isHarnessOnly(suite, row)))
+                            row,
+                            memberName(suite, row),
+                            baseline(suite, row, rows).map(Row::key),
+                            isNoiseFloor(suite, row)))
                     .toList();
             final Map<String, String> labels = new LinkedHashMap<>();
             titleParameters.stream()
                     .filter(key.params()::containsKey)
                     .forEach(name -> labels.put(name, describe(key, name)));
-            return new Scenario(suite, key, labels, key.benchmark().isEmpty() ? "" : parameter(suite), members);
+            return new Scenario(suite, key, labels, key.benchmark().isEmpty() ? "" : comparedParameter(suite), members);
         });
     }
 
     private static String describe(final RowKey key, final String name) {
         final String value = key.param(name);
         return switch (name) {
-            case SIZE -> value + " B";
-            case RATE -> (key.number(RATE) >= 100 ? NumberFormats.count(key.number(RATE)) : value) + " msg/s";
-            case IMPAIR -> "link " + value;
+            case SIZE_PARAM -> value + " B";
+            case RATE_PARAM ->
+                (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value) + " msg/s";
+            case IMPAIR_PARAM -> "link " + value;
             case Suite.TRANSPORT -> value;
             default -> name + '=' + value;
         };
     }
 
     private List<Row> sorted(final Suite suite, final List<Row> rows) {
-        Comparator<Row> order = Comparator.comparing(row -> value(suite, row), valueOrder(parameter(suite)));
+        Comparator<Row> order =
+                Comparator.comparing(row -> comparedValue(suite, row), valueOrder(comparedParameter(suite)));
         for (final String qualifier : qualifiers(suite)) {
             order = order.thenComparing(row -> row.key().param(qualifier), valueOrder(qualifier));
         }
@@ -183,7 +194,7 @@ final class ScenarioGrouper {
 
     /** Orders the values of a parameter as they were planned, and otherwise by the numbers in them. */
     private Comparator<String> valueOrder(final String parameter) {
-        final List<String> planned = switch (parameter) {
+        final List<String> plannedValues = switch (parameter) {
             case Variant.PARAMETER ->
                 plan.variants().stream().map(Variant::name).toList();
             case Suite.TRANSPORT ->
@@ -192,21 +203,22 @@ final class ScenarioGrouper {
                         .toList();
             default -> plan.order().getOrDefault(parameter, List.of());
         };
-        return Comparator.comparingInt(
-                        (String value) -> planned.contains(value) ? planned.indexOf(value) : planned.size())
+        return Comparator.comparingInt((String value) ->
+                        plannedValues.contains(value) ? plannedValues.indexOf(value) : plannedValues.size())
                 .thenComparingDouble(value -> new RowKey("", Map.of(parameter, value)).number(parameter))
                 .thenComparing(RowNames::compareNaturally);
     }
 
-    private String name(final Suite suite, final Row row) {
-        final String value = value(suite, row);
+    private String memberName(final Suite suite, final Row row) {
+        final String value = comparedValue(suite, row);
         if (value.isEmpty()) {
             return rowNames.fullName(row.key());
         }
-        final boolean isBare = parameter(suite).equals(Variant.PARAMETER) || !Character.isDigit(value.charAt(0));
+        final boolean isSelfExplanatory =
+                comparedParameter(suite).equals(Variant.PARAMETER) || !Character.isDigit(value.charAt(0));
         return Document.joinNonEmpty(
                 " ",
-                isBare ? value : parameter(suite) + '=' + value,
+                isSelfExplanatory ? value : comparedParameter(suite) + '=' + value,
                 qualifiers(suite).stream()
                         .map(row.key()::param)
                         .filter(qualifier -> !qualifier.isEmpty() && !qualifier.equals(HOST_DEFAULT))
@@ -214,9 +226,9 @@ final class ScenarioGrouper {
     }
 
     /** Returns whether a row only measures the harness. Such a row is compared only if it is the selected baseline. */
-    private boolean isHarnessOnly(final Suite suite, final Row row) {
-        return parameter(suite).equals(Suite.TRANSPORT)
-                && !value(suite, row).equals(selectedBaseline)
+    private boolean isNoiseFloor(final Suite suite, final Row row) {
+        return comparedParameter(suite).equals(Suite.TRANSPORT)
+                && !comparedValue(suite, row).equals(selectedBaseline)
                 && run.transport(row.key())
                         .filter(transport -> !transport.isRanked())
                         .isPresent();
@@ -225,11 +237,11 @@ final class ScenarioGrouper {
     /** Returns the row's baseline, or empty if it has none or is itself the baseline. */
     private Optional<Row> baseline(final Suite suite, final Row row, final List<Row> scenario) {
         // Without a manifest it is unknown which forks belong to one round.
-        if (!run.hasManifest() || value(suite, row).isEmpty() || isHarnessOnly(suite, row)) {
+        if (!run.hasManifest() || comparedValue(suite, row).isEmpty() || isNoiseFloor(suite, row)) {
             return Optional.empty();
         }
         final List<Row> rows =
-                scenario.stream().filter(other -> !isHarnessOnly(suite, other)).toList();
+                scenario.stream().filter(other -> !isNoiseFloor(suite, other)).toList();
         final List<Row> candidates = baselineRules(suite, row, rows.get(0))
                 .map(rule -> rows.stream().filter(rule).toList())
                 .filter(matches -> !matches.isEmpty())
@@ -237,7 +249,7 @@ final class ScenarioGrouper {
                 .orElse(List.of());
         if (candidates.contains(row)) {
             return plan.variants().isEmpty()
-                    ? Optional.of(candidates.get(0)).filter(first -> !first.equals(row))
+                    ? Optional.of(candidates.get(0)).filter(firstRow -> !firstRow.equals(row))
                     : Optional.empty();
         }
         return candidates.stream()
@@ -249,26 +261,26 @@ final class ScenarioGrouper {
     }
 
     /** Returns the rules that select baseline rows, in order of priority. */
-    private Stream<Predicate<Row>> baselineRules(final Suite suite, final Row row, final Row first) {
+    private Stream<Predicate<Row>> baselineRules(final Suite suite, final Row row, final Row firstRow) {
         final List<Predicate<Row>> rules = new ArrayList<>();
-        rules.add(other -> value(suite, other).equals(selectedBaseline));
-        rules.add(other -> name(suite, other).equals(selectedBaseline));
+        rules.add(other -> comparedValue(suite, other).equals(selectedBaseline));
+        rules.add(other -> memberName(suite, other).equals(selectedBaseline));
         if (!plan.variants().isEmpty()) {
             // Another variant must not replace a baseline that lacks this scenario.
             if (selectedBaseline.isEmpty()) {
-                rules.add(other ->
-                        value(suite, other).equals(plan.variants().get(0).name()));
+                rules.add(other -> comparedValue(suite, other)
+                        .equals(plan.variants().get(0).name()));
             }
         } else if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
             run.transport(row.key())
-                    .ifPresent(
-                            transport -> rules.add(other -> value(suite, other).equals(transport.baseSpec())));
+                    .ifPresent(transport ->
+                            rules.add(other -> comparedValue(suite, other).equals(transport.baseSpec())));
         } else {
-            for (final String legacy : plan.baseline().isEmpty() ? LEGACY_BASELINES : List.<String>of()) {
-                rules.add(other -> value(suite, other).equals(legacy));
-                rules.add(other -> value(suite, other).startsWith(legacy + '?'));
+            for (final String legacyBaseline : plan.baseline().isEmpty() ? LEGACY_BASELINES : List.<String>of()) {
+                rules.add(other -> comparedValue(suite, other).equals(legacyBaseline));
+                rules.add(other -> comparedValue(suite, other).startsWith(legacyBaseline + '?'));
             }
-            rules.add(other -> value(suite, other).equals(value(suite, first)));
+            rules.add(other -> comparedValue(suite, other).equals(comparedValue(suite, firstRow)));
         }
         return rules.stream();
     }

@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * A row of a scenario.
  *
- * @param name distinguishes the row within the scenario.
- * @param baseline empty if the row is a baseline or is not compared.
- * @param isHarnessOnly whether the row measures only the harness.
+ * @param name the name that distinguishes the row within the scenario.
+ * @param baseline the key of the row's baseline; empty if the row is itself a baseline or is not compared.
+ * @param isNoiseFloor whether the row measures only the harness.
  */
-public record ScenarioMember(Row row, String name, Optional<RowKey> baseline, boolean isHarnessOnly) {
+public record ScenarioMember(Row row, String name, Optional<RowKey> baseline, boolean isNoiseFloor) {
     /** Returns the key of the row. */
     public RowKey key() {
         return row.key();

@@ -13,25 +13,30 @@ import java.util.stream.Stream;
 /**
  * The stopping rule of a sequential run. Immutable.
  *
- * <p>A run that stops at a verdict tests at no more than five looks, each at the 1% level, so the error rate of all
- * together is at most 5% (Bonferroni; compare S. J. Pocock, "Group sequential methods in the design and analysis of clinical
- * trials", Biometrika 64, 1977). A run that stops at a precision looks after every round, because it uses only the
- * variance (Y. S. Chow and H. Robbins, Annals of Mathematical Statistics 36, 1965).
+ * <p>A run that stops at a verdict performs at most five interim analyses (looks), each at the 1% level, so the overall
+ * error rate is at most 5% (Bonferroni; compare S. J. Pocock, "Group sequential methods in the design and analysis of
+ * clinical trials", Biometrika 64, 1977). A run that stops at a precision is analyzed after every round, because that
+ * rule uses only the variance (Y. S. Chow and H. Robbins, Annals of Mathematical Statistics 36, 1965).
  *
  * @param precision the half-width of the confidence intervals to reach, as a fraction; 0 to stop at a verdict.
- * @param options selects the metrics. Without a selection, each row's lead metric and its p50 decide.
- * @param isGate whether all primary metrics decide, unless one of them is already worse: an inconclusive one passes a gate.
+ * @param options the options that select the metrics. Without a selection, each row's lead metric and its p50 decide
+ *     when to stop.
+ * @param isGate whether the run feeds a regression gate. All primary metrics must then be resolved, unless one of them
+ *     is already worse, because an inconclusive metric would pass the gate.
  */
 public record SequentialStoppingRule(double precision, ComparisonOptions options, boolean isGate) {
-    private static final List<Integer> LOOKS = List.of(Verdict.MIN_ROUNDS, 6, 9, 15, 30);
+    private static final List<Integer> ROUNDS_AT_LOOKS = List.of(Verdict.MIN_ROUNDS, 6, 9, 15, 30);
     private static final int MAX_ROUNDS_FOR_PRECISION = 1_000;
 
-    /** Returns the number of rounds at the next look, or 0 if the last look is over. */
-    public int nextLook(final int finishedRounds) {
+    /** Returns the number of rounds after which the next interim analysis takes place, or 0 if there is none. */
+    public int roundsAtNextLook(final int finishedRounds) {
         if (precision > 0) {
             return finishedRounds < MAX_ROUNDS_FOR_PRECISION ? Math.max(Verdict.MIN_ROUNDS, finishedRounds + 1) : 0;
         }
-        return LOOKS.stream().filter(look -> look > finishedRounds).findFirst().orElse(0);
+        return ROUNDS_AT_LOOKS.stream()
+                .filter(look -> look > finishedRounds)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Returns all rows of the scenarios that need more rounds. */
@@ -59,7 +64,10 @@ public record SequentialStoppingRule(double precision, ComparisonOptions options
                 .toList();
     }
 
-    /** Skips comparisons that no number of rounds would give a verdict, such as those of invalid rows. */
+    /**
+     * Returns the comparisons that decide when to stop. Skips those that cannot reach a verdict with any number of
+     * rounds, such as comparisons of invalid rows.
+     */
     private Stream<MetricComparison> decidingComparisons(final RunEvaluation evaluation) {
         return evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())

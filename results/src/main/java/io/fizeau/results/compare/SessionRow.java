@@ -12,7 +12,7 @@ import io.fizeau.results.validity.Validity;
  * @param key the row's key, with the JMH conditions that distinguish it in any session.
  */
 record SessionRow(RowKey key, Run run, Row row, Validity validity) {
-    /** Returns the id that both folders of an old interleaved run share; empty for any other run. */
+    /** Returns the ID that both folders of a legacy interleaved run share; empty for any other run. */
     String interleavedId() {
         return run.manifest().interleaved().map(InterleavedPair::id).orElse("");
     }

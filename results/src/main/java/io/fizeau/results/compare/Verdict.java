@@ -29,7 +29,7 @@ public enum Verdict {
     SESSION_CONFOUNDED("session-confounded", "the difference may be due to the sessions"),
     /** There is no ratio, because a value is zero or neither side has one. */
     NO_RATIO("no ratio", "a value is zero or absent"),
-    /** The metric has no better direction, or it is a maximum or a total. */
+    /** Neither higher nor lower values of the metric are better, or it is a maximum or a total. */
     NOT_TESTED("not tested", "the metric is descriptive, a maximum or a total");
 
     /** The minimum number of paired rounds, or of forks per side if they are not paired. */
@@ -73,13 +73,13 @@ public enum Verdict {
     static Verdict of(
             final RatioEstimate ratio,
             final boolean isSignificant,
-            final MetricDirection better,
+            final MetricDirection direction,
             final double threshold) {
         if (ratio.isWithin(threshold)) {
             return EQUIVALENT;
         }
         if (isSignificant) {
-            return (ratio.ratio() < 1) == (better == MetricDirection.LOWER) ? BETTER : WORSE;
+            return (ratio.ratio() < 1) == (direction == MetricDirection.LOWER) ? BETTER : WORSE;
         }
         return INCONCLUSIVE;
     }

@@ -5,7 +5,7 @@ public interface CommandOutput {
     /**
      * Returns the human-readable form, used for text, Markdown and HTML.
      *
-     * @param isAbridged whether long tables are truncated to one screen, with a note that states it.
+     * @param isAbridged whether long tables are truncated to one screen and followed by a note about the omitted rows.
      */
     Document document(boolean isAbridged);
 

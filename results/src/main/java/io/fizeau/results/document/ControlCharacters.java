@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Escapes control characters in labels, parameters and file names as {@code \n}, {@code \t} or {@code \x1b}. Unescaped,
- * a terminal would interpret them and a line break would split a table row. Stateless.
+ * Escapes control characters in labels, parameters and file names as {@code \n}, {@code \t} or {@code \x1b}. Without
+ * escaping, a terminal would interpret these characters, and a line break would split a table row. Stateless.
  */
 public final class ControlCharacters {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");

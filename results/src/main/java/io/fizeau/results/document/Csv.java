@@ -20,7 +20,10 @@ public final class Csv {
         return fields.stream().map(Csv::field).collect(Collectors.joining(",", "", "\r\n"));
     }
 
-    /** RFC 4180 allows line breaks in a field, but no other control characters: they are written as escapes. */
+    /**
+     * Quotes a field if necessary. RFC 4180 allows line breaks in a field; other control characters except tabs are
+     * escaped.
+     */
     private static String field(final String value) {
         final String text = ILLEGAL_CHARACTERS
                 .matcher(value)

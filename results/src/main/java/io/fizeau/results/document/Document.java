@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A human-readable document: a title, a header, tables, footnotes and a footer, in that order.
  *
  * @param width the column at which text is wrapped.
- * @param footnotes each starts with the number that cells refer to.
+ * @param footnotes the footnotes, each starting with the number by which table cells refer to it.
  */
 public record Document(
         int width,

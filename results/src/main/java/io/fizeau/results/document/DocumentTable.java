@@ -3,10 +3,10 @@ package io.fizeau.results.document;
 import java.util.List;
 
 /**
- * A table of a document.
+ * A table in a {@link Document}.
  *
- * @param title may be empty.
- * @param footer printed directly below the table.
+ * @param title the title, which may be empty.
+ * @param footer the lines that are printed directly below the table.
  */
 public record DocumentTable(String title, Grid grid, List<LabeledText> footer) {
     /** Creates a table without a title or footer. */

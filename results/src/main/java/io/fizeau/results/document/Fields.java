@@ -29,7 +29,7 @@ public final class Fields {
                 .with("uncertain", summary.uncertainCount());
     }
 
-    /** Adds a value, or replaces the one of that name. */
+    /** Adds a value, replacing any existing value with the same name. */
     public Fields with(final String name, final Object value) {
         values.put(name, value);
         return this;
@@ -45,7 +45,7 @@ public final class Fields {
      * Returns a copy with CSV column names: {@code p50Ns} becomes {@code p50_ns}, and {@code sentPerSecond} becomes
      * {@code sent_per_s}.
      */
-    public Fields columns() {
+    public Fields withCsvNames() {
         final Fields columns = new Fields();
         values.forEach((name, value) -> columns.with(
                 name.replace("PerSecond", "_per_s").replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT), value));
@@ -53,13 +53,13 @@ public final class Fields {
     }
 
     /** Returns a value as a CSV field: the median for a summary, and an empty string if the value is missing. */
-    String text(final String name) {
-        return cell(values.getOrDefault(name, ""));
+    String csvValue(final String name) {
+        return toCsvValue(values.getOrDefault(name, ""));
     }
 
-    private static String cell(final Object value) {
+    private static String toCsvValue(final Object value) {
         if (value instanceof Collection<?> collection) {
-            return collection.stream().map(Fields::cell).collect(Collectors.joining("; "));
+            return collection.stream().map(Fields::toCsvValue).collect(Collectors.joining("; "));
         }
         if (value instanceof Summary summary) {
             return Csv.number(summary.median());
@@ -86,7 +86,7 @@ public final class Fields {
         }
         if (value instanceof Map<?, ?> map) {
             final Fields fields = new Fields();
-            map.forEach((name, inner) -> fields.with(name.toString(), inner));
+            map.forEach((name, entryValue) -> fields.with(name.toString(), entryValue));
             return fields.json();
         }
         if (value instanceof Collection<?> collection) {

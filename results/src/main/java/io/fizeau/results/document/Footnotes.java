@@ -12,8 +12,8 @@ public final class Footnotes {
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
 
     /**
-     * Returns the text of a validity cell: {@code yes}, {@code NO [1]}, or {@code yes [2]} if there are only
-     * warnings.
+     * Returns the text of a validity cell: {@code yes} for a valid result, {@code NO [1]} for an invalid one, or
+     * {@code yes [2]} for a valid one with warnings. Registers the reasons and warnings as footnotes.
      */
     public String validity(final List<String> reasons, final List<String> warnings) {
         return (reasons.isEmpty() ? "yes" : "NO") + references(Stream.concat(reasons.stream(), warnings.stream()));

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class Grid {
     private final List<GridColumn> columns;
-    private final List<List<String>> lines = new ArrayList<>();
+    private final List<List<String>> rows = new ArrayList<>();
 
     /** Creates an empty grid with the given columns, from left to right. */
     public Grid(final GridColumn... columns) {
@@ -22,12 +22,12 @@ public final class Grid {
         if (cells.size() != columns.size()) {
             throw new IllegalArgumentException(cells.size() + " cells for " + columns.size() + " columns");
         }
-        lines.add(cells.stream().map(ControlCharacters::escape).toList());
+        rows.add(cells.stream().map(ControlCharacters::escape).toList());
     }
 
     /** Adds a heading that spans all columns and does not affect their widths. */
     public void addHeading(final String text) {
-        lines.add(List.of(ControlCharacters.escape(text)));
+        rows.add(List.of(ControlCharacters.escape(text)));
     }
 
     /** Returns the columns from left to right. */
@@ -36,24 +36,24 @@ public final class Grid {
     }
 
     /** Returns the rows from top to bottom. A row has one cell per column, or a single cell if it is a heading. */
-    public List<List<String>> lines() {
-        return List.copyOf(lines);
+    public List<List<String>> rows() {
+        return List.copyOf(rows);
     }
 
     /** Renders the grid as plain text with a header row. Each column is as wide as its widest cell. */
-    public List<String> text() {
+    public List<String> toText() {
         final int[] widths = new int[columns.size()];
         for (int i = 0; i < widths.length; i++) {
             widths[i] = columns.get(i).heading().length();
         }
-        for (final List<String> cells : lines) {
+        for (final List<String> cells : rows) {
             for (int i = 0; cells.size() > 1 && i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], cells.get(i).length());
             }
         }
         final List<String> text = new ArrayList<>();
         text.add(align(columns.stream().map(GridColumn::heading).toList(), widths));
-        lines.forEach(cells -> text.add(cells.size() == 1 ? cells.get(0) : align(cells, widths)));
+        rows.forEach(cells -> text.add(cells.size() == 1 ? cells.get(0) : align(cells, widths)));
         return text;
     }
 
@@ -71,25 +71,25 @@ public final class Grid {
     }
 
     /** Renders the grid as a Markdown table. A heading becomes a row with a bold first cell. */
-    public List<String> markdown() {
+    public List<String> toMarkdown() {
         final List<String> text = new ArrayList<>();
-        text.add(row(columns.stream().map(GridColumn::heading).toList()));
-        text.add(
-                row(columns.stream().map(c -> c.isLeftAligned() ? ":--" : "--:").toList()));
-        for (final List<String> cells : lines) {
+        text.add(markdownRow(columns.stream().map(GridColumn::heading).toList()));
+        text.add(markdownRow(
+                columns.stream().map(c -> c.isLeftAligned() ? ":--" : "--:").toList()));
+        for (final List<String> cells : rows) {
             if (cells.size() > 1) {
-                text.add(row(cells));
+                text.add(markdownRow(cells));
             } else {
                 final String[] heading = new String[columns.size()];
                 Arrays.fill(heading, "");
                 heading[0] = "**" + cells.get(0) + "**";
-                text.add(row(List.of(heading)));
+                text.add(markdownRow(List.of(heading)));
             }
         }
         return text;
     }
 
-    private static String row(final List<String> cells) {
+    private static String markdownRow(final List<String> cells) {
         return "| "
                 + String.join(
                         " | ",

@@ -3,7 +3,8 @@ package io.fizeau.results.document;
 /**
  * A column of a {@link Grid}.
  *
- * @param isJoined whether it belongs to the previous column and is separated from it by one space instead of two.
+ * @param isJoined whether this column continues the previous column, in which case one space separates them instead of
+ *     two.
  */
 public record GridColumn(String heading, boolean isLeftAligned, boolean isJoined) {
     /** Escapes the heading. */

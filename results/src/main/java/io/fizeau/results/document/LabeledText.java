@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * A line of text with a short label, such as {@code machine}. Consecutive lines with the same label show it only
  * once.
  */
-public record LabeledText(String name, String text) {
+public record LabeledText(String label, String text) {
     /** Returns a labeled line for each non-empty text. */
-    public static Stream<LabeledText> of(final String name, final List<String> texts) {
-        return texts.stream().filter(text -> !text.isEmpty()).map(text -> new LabeledText(name, text));
+    public static Stream<LabeledText> of(final String label, final List<String> texts) {
+        return texts.stream().filter(text -> !text.isEmpty()).map(text -> new LabeledText(label, text));
     }
 
     /**
@@ -21,7 +21,7 @@ public record LabeledText(String name, String text) {
      *
      * @param reasons pairs of subject and reason.
      */
-    public static List<LabeledText> byReason(final String name, final Stream<Map.Entry<String, String>> reasons) {
+    public static List<LabeledText> byReason(final String label, final Stream<Map.Entry<String, String>> reasons) {
         return reasons
                 .collect(Collectors.groupingBy(
                         Map.Entry::getValue,
@@ -29,7 +29,7 @@ public record LabeledText(String name, String text) {
                         Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))))
                 .entrySet()
                 .stream()
-                .map(group -> new LabeledText(name, group.getValue() + ": " + group.getKey()))
+                .map(group -> new LabeledText(label, group.getValue() + ": " + group.getKey()))
                 .toList();
     }
 }

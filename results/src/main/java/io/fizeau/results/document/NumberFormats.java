@@ -12,9 +12,9 @@ import java.util.Locale;
  * value.
  */
 public final class NumberFormats {
-    private static final double MIN_RATIO = 0.001;
+    private static final double MIN_DISPLAYED_RATIO = 0.001;
     private static final int MAX_DISPLAYED_VALUE = 999;
-    /** In ascending order, by factors of 1000. */
+    /** The time units in ascending order, each 1000 times the previous one. */
     private static final List<String> TIME_UNITS = List.of("ns", "us", "ms", "s");
     /** The placeholder for a missing value. */
     public static final String NONE = "-";
@@ -41,7 +41,7 @@ public final class NumberFormats {
     }
 
     /**
-     * Formats the min and max in the unit that {@link #duration} uses for the median. Returns an empty string for fewer
+     * Formats the minimum and max in the unit that {@link #duration} uses for the median. Returns an empty string for fewer
      * than two values.
      */
     public static String durationRange(final Summary ns) {
@@ -49,7 +49,8 @@ public final class NumberFormats {
             return "";
         }
         final double unitNs = Math.pow(1e3, unitIndex(ns.median()));
-        // A preempted fork can be 1000 times slower. Its max gets its own unit, because 7.37-31700 is hard to read.
+        // A preempted fork can be 1000 times slower. The maximum then gets its own unit, because 7.37-31700 is hard to
+        // read.
         return significant(ns.min() / unitNs)
                 + '-'
                 + (ns.max() / unitNs < 10_000
@@ -77,7 +78,7 @@ public final class NumberFormats {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** Formats the min and max like {@link #count}. Returns an empty string for fewer than two values. */
+    /** Formats the minimum and max like {@link #count}. Returns an empty string for fewer than two values. */
     public static String countRange(final Summary counts) {
         return counts.count() < 2 ? "" : count(counts.min()) + '-' + count(counts.max());
     }
@@ -112,15 +113,15 @@ public final class NumberFormats {
                 .toPlainString();
     }
 
-    /** Formats a value with as many decimals as {@link #significant} gives the reference value. */
+    /** Formats a value with the number of decimal places that {@link #significant} uses for the reference value. */
     public static String withPrecisionOf(final double value, final double reference) {
         if (!Double.isFinite(value) || !(reference > 0)) {
             return NONE;
         }
         final String text = significant(reference);
-        final int point = text.indexOf('.');
+        final int decimalPointIndex = text.indexOf('.');
         return BigDecimal.valueOf(value)
-                .setScale(point < 0 ? 0 : text.length() - point - 1, RoundingMode.HALF_UP)
+                .setScale(decimalPointIndex < 0 ? 0 : text.length() - decimalPointIndex - 1, RoundingMode.HALF_UP)
                 .toPlainString();
     }
 
@@ -129,7 +130,8 @@ public final class NumberFormats {
      * limits are clamped to {@code <0.001} and {@code >999}.
      */
     public static String interval(final double low, final double high, final double ratio) {
-        final String lower = low > 0 && low < MIN_RATIO ? "<" + MIN_RATIO : withPrecisionOf(low, ratio);
+        final String lower =
+                low > 0 && low < MIN_DISPLAYED_RATIO ? "<" + MIN_DISPLAYED_RATIO : withPrecisionOf(low, ratio);
         return lower + '-' + (high > MAX_DISPLAYED_VALUE ? ">" + MAX_DISPLAYED_VALUE : withPrecisionOf(high, ratio));
     }
 

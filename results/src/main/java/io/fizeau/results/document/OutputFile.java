@@ -44,21 +44,21 @@ public final class OutputFile {
             Files.write(file, content, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             return;
         }
-        writeNoFollow(target(file), text);
+        writeNoFollow(resolveTarget(file), text);
     }
 
     /**
-     * Atomically replaces a directory entry with a regular file in UTF-8. A symlink or pipe of that name is replaced, not
-     * opened. Use this for a path that the user did not name.
+     * Atomically replaces a directory entry with a regular file in UTF-8. If the entry is a symbolic link or a pipe, it
+     * is replaced rather than opened. Use this method for paths that the user did not specify.
      *
      * @throws IOException if the file cannot be written; the entry is then unchanged.
      */
-    public static void writeNoFollow(final Path target, final String text) throws IOException {
+    public static void writeNoFollow(final Path resolveTarget, final String text) throws IOException {
         final byte[] content = text.getBytes(StandardCharsets.UTF_8);
-        final Path tempFile = temporarySibling(target);
+        final Path tempFile = temporarySibling(resolveTarget);
         try {
             Files.write(tempFile, content, StandardOpenOption.CREATE_NEW);
-            replace(target, tempFile);
+            replace(resolveTarget, tempFile);
         } finally {
             Files.deleteIfExists(tempFile);
         }
@@ -79,10 +79,10 @@ public final class OutputFile {
             Files.delete(tempFile);
         } else if (Files.isSymbolicLink(file)) {
             // The link may point to another file system, where an atomic move is impossible.
-            final Path target = target(file);
-            final Path tempCopy = temporarySibling(target);
+            final Path resolveTarget = resolveTarget(file);
+            final Path tempCopy = temporarySibling(resolveTarget);
             Files.copy(tempFile, tempCopy);
-            replace(target, tempCopy);
+            replace(resolveTarget, tempCopy);
             Files.delete(tempFile);
         } else {
             replace(file, tempFile);
@@ -102,7 +102,7 @@ public final class OutputFile {
         return Files.exists(file) ? !Files.isRegularFile(file) : Files.isSymbolicLink(file);
     }
 
-    private static Path target(final Path file) throws IOException {
+    private static Path resolveTarget(final Path file) throws IOException {
         return Files.exists(file) ? file.toRealPath() : file;
     }
 }

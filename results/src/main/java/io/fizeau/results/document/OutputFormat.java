@@ -6,24 +6,24 @@ import java.util.stream.Collectors;
 
 /** The output formats of the commands. HTML is rendered by the report package. */
 public enum OutputFormat {
-    /** For a terminal. */
+    /** Plain text, for a terminal. */
     TEXT,
-    /** For a notebook. */
+    /** CSV, for a spreadsheet or a notebook. */
     CSV,
-    /** For a program. */
+    /** JSON, for other programs. */
     JSON,
-    /** For a README or an issue. */
+    /** Markdown, for a README or an issue. */
     MARKDOWN;
 
     /** The width of the label column. */
-    private static final int INDENT = 10;
+    private static final int LABEL_WIDTH = 10;
 
     /**
      * Renders the result in this format, ending with a line break.
      *
      * @param isAbridged whether text output is truncated to one screen; the other formats are always complete.
      */
-    public String write(final CommandOutput result, final boolean isAbridged) {
+    public String render(final CommandOutput result, final boolean isAbridged) {
         return switch (this) {
             case TEXT -> text(result.document(isAbridged));
             case CSV -> csv(result.records());
@@ -36,7 +36,7 @@ public enum OutputFormat {
         return Csv.line(records.header())
                 + records.records().stream()
                         .map(record -> Csv.line(
-                                records.header().stream().map(record::text).toList()))
+                                records.header().stream().map(record::csvValue).toList()))
                         .collect(Collectors.joining());
     }
 
@@ -48,7 +48,7 @@ public enum OutputFormat {
             if (!table.title().isEmpty()) {
                 out.add(table.title());
             }
-            out.addAll(table.grid().text());
+            out.addAll(table.grid().toText());
             addLabeledLines(out, table.footer(), document.width());
         }
         out.add("");
@@ -59,13 +59,16 @@ public enum OutputFormat {
 
     /** Prints a label only on the first of consecutive lines that share it. */
     private static void addLabeledLines(final List<String> out, final List<LabeledText> labeledLines, final int width) {
-        String name = "";
+        String previousLabel = "";
         for (final LabeledText labeledLine : labeledLines) {
             // A command stays on one line, so that it can be copied.
             final int maxWidth =
                     labeledLine.text().matches("(printf .* && )?\\./fizeau .*") ? Integer.MAX_VALUE : width;
-            out.addAll(wrap(labeledLine.name().equals(name) ? " " : labeledLine.name(), labeledLine.text(), maxWidth));
-            name = labeledLine.name();
+            out.addAll(wrap(
+                    labeledLine.label().equals(previousLabel) ? " " : labeledLine.label(),
+                    labeledLine.text(),
+                    maxWidth));
+            previousLabel = labeledLine.label();
         }
     }
 
@@ -77,7 +80,7 @@ public enum OutputFormat {
             if (!table.title().isEmpty()) {
                 out.addAll(List.of("**" + table.title() + "**", ""));
             }
-            out.addAll(table.grid().markdown());
+            out.addAll(table.grid().toMarkdown());
             if (!table.footer().isEmpty()) {
                 out.add("");
                 out.addAll(bullets(table.footer()));
@@ -91,20 +94,20 @@ public enum OutputFormat {
 
     private static List<String> bullets(final List<LabeledText> labeledLines) {
         return labeledLines.stream()
-                .map(labeledLine -> "- " + labeledLine.name() + ": " + labeledLine.text())
+                .map(labeledLine -> "- " + labeledLine.label() + ": " + labeledLine.text())
                 .toList();
     }
 
     /** Wraps text to the given width, with a label before the first line. */
-    private static List<String> wrap(final String name, final String text, final int width) {
-        final int indent = name.isEmpty() ? 0 : INDENT;
+    private static List<String> wrap(final String label, final String text, final int width) {
+        final int indent = label.isEmpty() ? 0 : LABEL_WIDTH;
         final List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder(name).append(" ".repeat(Math.max(0, indent - name.length())));
+        StringBuilder line = new StringBuilder(label).append(" ".repeat(Math.max(0, indent - label.length())));
         int contentStart = line.length();
         for (final String word : text.strip().split("\\s+", -1)) {
             if (line.length() > contentStart && line.length() + 1 + word.length() > width) {
                 lines.add(line.toString());
-                line = new StringBuilder(" ".repeat(name.isEmpty() ? 4 : INDENT));
+                line = new StringBuilder(" ".repeat(label.isEmpty() ? 4 : LABEL_WIDTH));
                 contentStart = line.length();
             }
             if (line.length() > contentStart) {

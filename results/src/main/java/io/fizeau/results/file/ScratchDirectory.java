@@ -13,9 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Directories that Fizeau creates for intermediate files, and the only recursive delete in Fizeau. A marker file
- * identifies a scratch directory, so a later process can delete one that a killed process left. Deleting never follows
- * symbolic links. All methods are thread-safe and block on file I/O.
+ * Creates and deletes directories for intermediate files. This is the only class in Fizeau that deletes recursively. A
+ * marker file identifies a scratch directory, so a later process can delete a directory that a killed process left
+ * behind. Deletion never follows symbolic links. All methods are thread-safe and block on file I/O.
  */
 public final class ScratchDirectory {
     private static final String MARKER = ".fizeau-scratch";
@@ -26,23 +26,25 @@ public final class ScratchDirectory {
 
     /** Creates a uniquely named scratch directory in the system's temporary directory. The caller deletes it. */
     public static Path create(final String prefix) throws IOException {
-        return mark(Files.createTempDirectory(prefix));
+        return createMarker(Files.createTempDirectory(prefix));
     }
 
     /** Creates a uniquely named scratch directory in an existing parent. The caller deletes it. */
     public static Path create(final Path parent, final String prefix) throws IOException {
-        return mark(Files.createTempDirectory(parent, prefix));
+        return createMarker(Files.createTempDirectory(parent, prefix));
     }
 
     /**
-     * Creates a scratch directory at a fixed path, with missing parents. Deletes a previous scratch directory there.
+     * Creates a scratch directory at a fixed path, including any missing parent directories. An existing scratch
+     * directory at that path is deleted first.
      *
-     * @throws IOException if anything else exists at the path; it is unchanged.
+     * @throws IOException if anything other than a scratch directory exists at the path; the path is then left
+     *     unchanged.
      */
     public static void recreate(final Path directory) throws IOException {
         delete(directory);
         Files.createDirectories(directory.toAbsolutePath().getParent());
-        mark(Files.createDirectory(directory));
+        createMarker(Files.createDirectory(directory));
     }
 
     /** Returns whether the path is a scratch directory. A symbolic link to one is not. */
@@ -60,7 +62,7 @@ public final class ScratchDirectory {
         if (exists(directory)) {
             deleteWithRetries(directory);
         } else if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            throw notOwned(directory);
+            throw notScratchDirectoryError(directory);
         }
     }
 
@@ -72,18 +74,18 @@ public final class ScratchDirectory {
     public static void deleteEntry(final Path directory, final Path entry) throws IOException {
         if (Files.exists(entry)) {
             if (!exists(directory) || !entry.toRealPath().startsWith(directory.toRealPath())) {
-                throw notOwned(entry);
+                throw notScratchDirectoryError(entry);
             }
             deleteWithRetries(entry);
         }
     }
 
-    private static Path mark(final Path directory) throws IOException {
+    private static Path createMarker(final Path directory) throws IOException {
         Files.createFile(directory.resolve(MARKER));
         return directory;
     }
 
-    private static IOException notOwned(final Path path) {
+    private static IOException notScratchDirectoryError(final Path path) {
         return new IOException(path + " is not a scratch directory of Fizeau; move or delete it and try again");
     }
 

@@ -14,8 +14,8 @@ import java.util.function.IntConsumer;
 /**
  * The time series of metrics over many runs.
  *
- * @param rows in order of first occurrence.
- * @param problems one line for each input that is unreadable or incompatible with the others.
+ * @param rows the histories, in order of first occurrence.
+ * @param problems one message for each input that is unreadable or incompatible with the others.
  * @param notices informational messages that do not imply missing data.
  */
 public record Histories(List<History> rows, List<String> problems, List<String> notices) implements CommandOutput {
@@ -91,19 +91,19 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
                 .with("forks", point.value().forks().count())
                 .with("uncertain", point.value().forks().uncertainCount())
                 .with(point.validity().fields())
-                .with("machineChanges", point.machineChanges());
+                .with("machineChanges", point.hostChanges());
     }
 
     private static Fields data(final History history, final ChangePoint change) {
         return new Fields()
-                .with("point", change.point())
-                .with("run", history.points().get(change.point()).run())
+                .with("point", change.pointIndex())
+                .with("run", history.points().get(change.pointIndex()).run())
                 .with("pValue", change.pValue())
-                .with("before", change.before())
-                .with("after", change.after())
+                .with("before", change.medianBefore())
+                .with("after", change.medianAfter())
                 .with("ratio", change.ratio())
                 .with("verdict", HistoryDocument.changeLabel(change, history.rowMetric()))
-                .with("machineChanges", change.machineChanges());
+                .with("machineChanges", change.hostChanges());
     }
 
     @Override
@@ -120,22 +120,22 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
     private static Fields record(final History history, final int index) {
         final HistoryPoint point = history.points().get(index);
         final Fields fields = data(point)
-                .columns()
+                .withCsvNames()
                 .with(point.validity().columns())
                 .with(history.row().columns())
-                .with(fields(history.scenario()).columns())
+                .with(fields(history.scenario()).withCsvNames())
                 .with("params", history.row().paramText())
                 .with(history.rowMetric().fields())
                 .with("low", point.value().forks().min())
                 .with("high", point.value().forks().max());
         history.changes().stream()
-                .filter(change -> change.point() == index)
+                .filter(change -> change.pointIndex() == index)
                 .findFirst()
                 .ifPresent(change -> fields.with("change_p", change.pValue())
-                        .with("change_before", change.before())
-                        .with("change_after", change.after())
+                        .with("change_before", change.medianBefore())
+                        .with("change_after", change.medianAfter())
                         .with("change_ratio", change.ratio())
-                        .with("change_machine", change.machineChanges()));
+                        .with("change_machine", change.hostChanges()));
         return fields;
     }
 }

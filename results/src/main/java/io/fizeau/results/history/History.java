@@ -5,19 +5,19 @@ import io.fizeau.results.run.RowKey;
 import java.util.List;
 
 /**
- * One metric of one scenario over many runs.
+ * The time series of one metric of one scenario over many runs.
  *
  * @param rowMetric the metric as the first run declares it.
- * @param points in chronological order.
- * @param isSearched whether there were enough valid runs for change-point detection.
- * @param changes in ascending order of their point.
- * @param warnings for example that there are too few runs to detect a change.
+ * @param points one point per run, in chronological order.
+ * @param hasChangeDetection whether change-point detection ran, which requires a minimum number of valid runs.
+ * @param changes the detected change points, in chronological order.
+ * @param warnings warnings about the series, for example that it has too few runs to detect a change.
  */
 public record History(
         HistoryScenario scenario,
         RowMetric rowMetric,
         List<HistoryPoint> points,
-        boolean isSearched,
+        boolean hasChangeDetection,
         List<ChangePoint> changes,
         List<String> warnings) {
 

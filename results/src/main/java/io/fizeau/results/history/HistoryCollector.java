@@ -51,7 +51,10 @@ final class HistoryCollector {
     private final Map<HistoryScenario, List<String>> firstMetrics = new HashMap<>();
     private int runIndex;
 
-    /** Each metric and unit of a row has its own series, so that the first run cannot displace the others. */
+    /**
+     * The key of a series. It includes the metric and unit, so that later runs with other metrics than the first run
+     * are not dropped.
+     */
     private record SeriesKey(HistoryScenario scenario, String metric, String unit) {}
 
     /** Creates a collector with the display name of each run location. */
@@ -73,7 +76,7 @@ final class HistoryCollector {
             notices.add(run.location() + ": duplicate run; it is counted once");
             return;
         }
-        // Evaluated before any state changes, so that a run that fails contributes nothing.
+        // Evaluate the run before changing any state, so that an exception leaves the collector unchanged.
         final Map<RowKey, List<RowMetric>> selectedMetrics = new HashMap<>();
         final Map<RowKey, List<HistoryPoint>> points = new HashMap<>();
         for (final Row row : run.rows()) {
@@ -103,32 +106,35 @@ final class HistoryCollector {
                 .computeIfAbsent(HistoryScenario.of(run, row.key()), key -> new ArrayList<>())
                 .add(run.name());
         if (series.isEmpty()) {
-            RowMetrics.of(row).forEach(rowMetric -> availableMetrics.add(rowMetric.name()));
+            RowMetrics.of(row).forEach(rowMetric -> availableMetrics.add(rowMetric.id()));
         }
     }
 
-    /** Without a suite, only JMH's own result is primary. */
+    /**
+     * Returns the metric that the options name, or else the row's primary metrics. A row without a suite has only one:
+     * JMH's primary result.
+     */
     private List<RowMetric> selectedMetrics(final Row row) {
         if (!options.metric().isEmpty()) {
             return RowMetrics.find(row, options.metric()).stream().toList();
         }
         return row.suite().isPresent()
                 ? RowMetrics.primary(row)
-                : RowMetrics.headline(row).stream().toList();
+                : RowMetrics.firstPrimary(row).stream().toList();
     }
 
     private void add(
             final Run run, final RowKey row, final List<RowMetric> selectedMetrics, final List<HistoryPoint> points) {
         final HistoryScenario scenario = HistoryScenario.of(run, row);
         final List<String> metrics = selectedMetrics.stream()
-                .map(rowMetric -> rowMetric.name() + " in " + rowMetric.unit())
+                .map(rowMetric -> rowMetric.id() + " in " + rowMetric.unit())
                 .toList();
-        final List<String> first = firstMetrics.computeIfAbsent(scenario, key -> metrics);
-        if (Collections.disjoint(first, metrics)) {
+        final List<String> firstRunMetrics = firstMetrics.computeIfAbsent(scenario, key -> metrics);
+        if (Collections.disjoint(firstRunMetrics, metrics)) {
             problems.add(run.location() + ": " + row + " has " + metrics.get(0) + " where another run has "
-                    + first.get(0) + "; they are shown separately");
+                    + firstRunMetrics.get(0) + "; they are shown separately");
         }
-        final Series.HostProfile machine = Series.HostProfile.of(
+        final Series.HostProfile hostProfile = Series.HostProfile.of(
                 run.manifest(),
                 variant(run, row).map(Variant::jvm).orElse(run.manifest().jvm()),
                 run.rows().stream()
@@ -138,9 +144,9 @@ final class HistoryCollector {
         for (int i = 0; i < selectedMetrics.size(); i++) {
             final RowMetric rowMetric = selectedMetrics.get(i);
             series.computeIfAbsent(
-                            new SeriesKey(scenario, rowMetric.name(), rowMetric.unit()),
+                            new SeriesKey(scenario, rowMetric.id(), rowMetric.unit()),
                             key -> new Series(scenario, rowMetric))
-                    .add(runIndex, machine, points.get(i));
+                    .add(runIndex, hostProfile, points.get(i));
         }
     }
 
@@ -168,15 +174,15 @@ final class HistoryCollector {
     /** Returns the series and completes the problems and notices. Call it once, after the last run. */
     List<History> finish() {
         final List<History> rows = series.values().stream()
-                .map(rowSeries -> rowSeries.history(options.change(), problems))
+                .map(rowSeries -> rowSeries.history(options.changeDetection(), problems))
                 .toList();
         if (rows.isEmpty()) {
             reportEmptySelection();
         }
         series.forEach((key, rowSeries) -> runsWithoutMetric
                 .getOrDefault(key.scenario(), List.of())
-                .forEach(run -> notices.add(run + ": no fork of " + key.scenario() + " has "
-                        + rowSeries.rowMetric.name() + "; the run is excluded from its history")));
+                .forEach(run -> notices.add(run + ": no fork of " + key.scenario() + " has " + rowSeries.rowMetric.id()
+                        + "; the run is excluded from its history")));
         return rows;
     }
 
@@ -202,7 +208,10 @@ final class HistoryCollector {
 
     /** Accumulates the points of one series and builds its history. Not thread-safe. */
     private static final class Series {
-        /** The approximate accuracy of a change point, in runs. A host change within this distance may be its cause. */
+        /**
+         * The approximate accuracy of a change point, in runs. A host change within this distance of a change point may
+         * have caused the change.
+         */
         static final int MAX_CAUSE_DISTANCE = 2;
 
         private final HistoryScenario scenario;
@@ -214,8 +223,8 @@ final class HistoryCollector {
             this.rowMetric = rowMetric;
         }
 
-        void add(final int runIndex, final HostProfile machine, final HistoryPoint point) {
-            entries.add(new SeriesEntry(runIndex, machine, point));
+        void add(final int runIndex, final HostProfile hostProfile, final HistoryPoint point) {
+            entries.add(new SeriesEntry(runIndex, hostProfile, point));
         }
 
         /** Builds the history. Runs without a start time are kept, in input order, only if no run has a start time. */
@@ -225,17 +234,20 @@ final class HistoryCollector {
                     .filter(e -> hasStartTime && !e.hasStartTime())
                     .forEach(e -> problems.add(
                             e.point.run() + ": has no start time and cannot be ordered among the other runs"));
-            final List<SeriesEntry> ordered = entries.stream()
+            final List<SeriesEntry> orderedEntries = entries.stream()
                     .filter(e -> !hasStartTime || e.hasStartTime())
                     .sorted(Comparator.comparing(SeriesEntry::startedAt).thenComparingInt(e -> e.runIndex))
                     .toList();
-            final List<HistoryPoint> points = IntStream.range(0, ordered.size())
-                    .mapToObj(i ->
-                            i == 0 ? ordered.get(0).point : ordered.get(i).withChangesSince(ordered.get(i - 1).machine))
+            final List<HistoryPoint> points = IntStream.range(0, orderedEntries.size())
+                    .mapToObj(i -> i == 0
+                            ? orderedEntries.get(0).point
+                            : orderedEntries.get(i).withChangesSince(orderedEntries.get(i - 1).hostProfile))
                     .toList();
             return history(
                     points,
-                    ordered.stream().mapToDouble(e -> e.machine.baselineRttNs()).toArray(),
+                    orderedEntries.stream()
+                            .mapToDouble(e -> e.hostProfile.baselineRttNs())
+                            .toArray(),
                     settings);
         }
 
@@ -247,8 +259,8 @@ final class HistoryCollector {
                     .filter(i -> points.get(i).isUsable())
                     .toArray();
             final List<String> warnings = warnings(points);
-            final int first = Math.max(0, usableIndexes.length - EDivisive.MAX_SERIES_LENGTH);
-            if (first > 0) {
+            final int firstUsedIndex = Math.max(0, usableIndexes.length - EDivisive.MAX_SERIES_LENGTH);
+            if (firstUsedIndex > 0) {
                 warnings.add("change-point detection uses the last " + EDivisive.MAX_SERIES_LENGTH + " of "
                         + usableIndexes.length + " valid runs");
             }
@@ -256,34 +268,37 @@ final class HistoryCollector {
             if (!isSearched) {
                 warnings.add("change-point detection needs " + 2 * settings.minSegment() + " valid runs");
             }
-            final double[] values = IntStream.range(first, usableIndexes.length)
+            final double[] values = IntStream.range(firstUsedIndex, usableIndexes.length)
                     .mapToDouble(i -> points.get(usableIndexes[i]).value().value())
                     .toArray();
-            final double[] controlNs = IntStream.range(first, usableIndexes.length)
+            final double[] usedBaselineRttsNs = IntStream.range(firstUsedIndex, usableIndexes.length)
                     .mapToDouble(i -> baselineRttsNs[usableIndexes[i]])
                     .toArray();
-            final List<DetectedChange> detected = EDivisive.find(values, settings);
-            final List<DetectedChange> baselineChanges =
-                    detected.isEmpty() || !Arrays.stream(controlNs).allMatch(Double::isFinite)
-                            ? List.of()
-                            : EDivisive.find(controlNs, settings);
+            final List<DetectedChange> detectedChanges = EDivisive.find(values, settings);
+            final List<DetectedChange> baselineChanges = detectedChanges.isEmpty()
+                            || !Arrays.stream(usedBaselineRttsNs).allMatch(Double::isFinite)
+                    ? List.of()
+                    : EDivisive.find(usedBaselineRttsNs, settings);
             final List<ChangePoint> changes = new ArrayList<>();
-            for (int i = 0; i < detected.size(); i++) {
-                final int changeIndex = detected.get(i).index();
-                final int from = i == 0 ? 0 : detected.get(i - 1).index();
-                final int to = i + 1 < detected.size() ? detected.get(i + 1).index() : values.length;
+            for (int i = 0; i < detectedChanges.size(); i++) {
+                final int changeIndex = detectedChanges.get(i).index();
+                final int segmentStart = i == 0 ? 0 : detectedChanges.get(i - 1).index();
+                final int segmentEnd = i + 1 < detectedChanges.size()
+                        ? detectedChanges.get(i + 1).index()
+                        : values.length;
                 final List<String> hostChanges =
-                        new ArrayList<>(machineChanges(points, usableIndexes, first + changeIndex));
+                        new ArrayList<>(hostChangesNear(points, usableIndexes, firstUsedIndex + changeIndex));
                 if (baselineChanges.stream()
                         .anyMatch(change -> Math.abs(change.index() - changeIndex) <= MAX_CAUSE_DISTANCE)) {
-                    hostChanges.add("Unix socket RTT: " + NumberFormats.duration(median(controlNs, from, changeIndex))
-                            + " to " + NumberFormats.duration(median(controlNs, changeIndex, to)));
+                    hostChanges.add("Unix socket RTT: "
+                            + NumberFormats.duration(median(usedBaselineRttsNs, segmentStart, changeIndex)) + " to "
+                            + NumberFormats.duration(median(usedBaselineRttsNs, changeIndex, segmentEnd)));
                 }
                 changes.add(new ChangePoint(
-                        usableIndexes[first + changeIndex],
-                        detected.get(i).pValue(),
-                        median(values, from, changeIndex),
-                        median(values, changeIndex, to),
+                        usableIndexes[firstUsedIndex + changeIndex],
+                        detectedChanges.get(i).pValue(),
+                        median(values, segmentStart, changeIndex),
+                        median(values, changeIndex, segmentEnd),
                         hostChanges));
             }
             return new History(scenario, rowMetric, points, isSearched, changes, warnings);
@@ -298,7 +313,7 @@ final class HistoryCollector {
                 warnings.add("warm-up had not settled in some runs");
             }
             final List<String> jdks = entries.stream()
-                    .map(entry -> entry.machine.properties().getOrDefault("jdk", ""))
+                    .map(entry -> entry.hostProfile.properties().getOrDefault("jdk", ""))
                     .filter(HostProfile::isKnown)
                     .distinct()
                     .sorted()
@@ -309,22 +324,22 @@ final class HistoryCollector {
             return warnings;
         }
 
-        private static double median(final double[] values, final int from, final int to) {
-            return Summary.of(Arrays.copyOfRange(values, from, to)).median();
+        private static double median(final double[] values, final int fromIndex, final int toIndex) {
+            return Summary.of(Arrays.copyOfRange(values, fromIndex, toIndex)).median();
         }
 
         /** Returns the host changes within {@link #MAX_CAUSE_DISTANCE} valid runs of the change point. */
-        private static List<String> machineChanges(
+        private static List<String> hostChangesNear(
                 final List<HistoryPoint> points, final int[] usableIndexes, final int changeIndex) {
-            final int from = usableIndexes[Math.max(0, changeIndex - MAX_CAUSE_DISTANCE - 1)] + 1;
-            final int to = usableIndexes[Math.min(usableIndexes.length - 1, changeIndex + MAX_CAUSE_DISTANCE)];
-            return points.subList(Math.min(from, to), to + 1).stream()
-                    .flatMap(point -> point.machineChanges().stream())
+            final int firstIndex = usableIndexes[Math.max(0, changeIndex - MAX_CAUSE_DISTANCE - 1)] + 1;
+            final int lastIndex = usableIndexes[Math.min(usableIndexes.length - 1, changeIndex + MAX_CAUSE_DISTANCE)];
+            return points.subList(Math.min(firstIndex, lastIndex), lastIndex + 1).stream()
+                    .flatMap(point -> point.hostChanges().stream())
                     .distinct()
                     .toList();
         }
 
-        private record SeriesEntry(int runIndex, HostProfile machine, HistoryPoint point) {
+        private record SeriesEntry(int runIndex, HostProfile hostProfile, HistoryPoint point) {
             boolean hasStartTime() {
                 return !startedAt().equals(Instant.MIN);
             }
@@ -345,7 +360,7 @@ final class HistoryCollector {
                         point.commit(),
                         point.value(),
                         point.validity(),
-                        machine.changesSince(previous));
+                        hostProfile.changesSince(previous));
             }
         }
 
@@ -374,9 +389,9 @@ final class HistoryCollector {
             List<String> changesSince(final HostProfile previous) {
                 final List<String> changes = new ArrayList<>();
                 properties.forEach((name, value) -> {
-                    final String old = previous.properties.getOrDefault(name, "");
-                    if (isKnown(value) && isKnown(old) && !value.equals(old)) {
-                        changes.add(name + ": " + old + " to " + value);
+                    final String previousValue = previous.properties.getOrDefault(name, "");
+                    if (isKnown(value) && isKnown(previousValue) && !value.equals(previousValue)) {
+                        changes.add(name + ": " + previousValue + " to " + value);
                     }
                 });
                 return changes;

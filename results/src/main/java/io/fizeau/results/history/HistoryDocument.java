@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Renders histories for display: one line per run for a single scenario, otherwise one line per series. Stateless. */
 final class HistoryDocument {
-    /** The max number of runs or series that fit on one screen. */
+    /** The maximum number of runs or series that fit on one screen. */
     static final int MAX_LINES = 30;
 
     private static final int COMMIT_LENGTH = 10;
@@ -79,15 +79,15 @@ final class HistoryDocument {
                 GridColumn.left("started (UTC)"),
                 GridColumn.left("run"),
                 GridColumn.left("commit"),
-                GridColumn.right(rowMetric.name()),
+                GridColumn.right(rowMetric.id()),
                 GridColumn.leftJoined("range"),
                 GridColumn.right("forks"),
                 GridColumn.left("valid"));
         for (int i = hiddenCount; i < history.points().size(); i++) {
             final HistoryPoint point = history.points().get(i);
-            point.machineChanges().forEach(change -> grid.addHeading("-- host changed: " + change));
+            point.hostChanges().forEach(change -> grid.addHeading("-- host changed: " + change));
             for (final ChangePoint change : history.changes()) {
-                if (change.point() == i) {
+                if (change.pointIndex() == i) {
                     grid.addHeading("-- " + describe(change, rowMetric));
                 }
             }
@@ -103,19 +103,19 @@ final class HistoryDocument {
         if (hiddenCount > 0) {
             lines.add(hiddenCount + " earlier runs are not shown; use --format csv for all");
             history.changes().stream()
-                    .filter(change -> change.point() < hiddenCount)
-                    .forEach(change ->
-                            lines.add(history.points().get(change.point()).run() + ": " + describe(change, rowMetric)));
+                    .filter(change -> change.pointIndex() < hiddenCount)
+                    .forEach(change -> lines.add(
+                            history.points().get(change.pointIndex()).run() + ": " + describe(change, rowMetric)));
         }
-        if (history.isSearched()) {
+        if (history.hasChangeDetection()) {
             lines.add(verdict(history));
         }
         lines.addAll(history.warnings());
-        return document(rowMetric.name() + " of " + history.scenario(), grid, List.of(), lines);
+        return document(rowMetric.id() + " of " + history.scenario(), grid, List.of(), lines);
     }
 
     private static Document overview(final List<History> histories, final int maxLines) {
-        final Set<String> names = varyingParams(histories);
+        final Set<String> varyingParamNames = varyingParams(histories);
         final Map<String, String> benchmarks =
                 ShortNames.ofBenchmarks(histories.stream().map(History::row).toList());
         final Grid grid = new Grid(
@@ -126,30 +126,32 @@ final class HistoryDocument {
                 GridColumn.right("last"),
                 GridColumn.left("changes"));
         final Footnotes footnotes = new Footnotes();
-        final List<History> ordered = histories.stream()
+        final List<History> sortedHistories = histories.stream()
                 .sorted(Comparator.comparing(
                                 (History history) -> history.changes().isEmpty())
-                        .thenComparing(history -> title(history, benchmarks, names)))
+                        .thenComparing(history -> title(history, benchmarks, varyingParamNames)))
                 .toList();
-        for (final History history : ordered.subList(0, Math.min(ordered.size(), maxLines))) {
+        for (final History history : sortedHistories.subList(0, Math.min(sortedHistories.size(), maxLines))) {
             final RowMetric rowMetric = history.rowMetric();
-            final List<HistoryPoint> valid =
+            final List<HistoryPoint> usablePoints =
                     history.points().stream().filter(HistoryPoint::isUsable).toList();
             grid.add(List.of(
-                    title(history, benchmarks, names)
+                    title(history, benchmarks, varyingParamNames)
                             + footnotes.references(Stream.of(history.scenario().variantDefinition())
                                     .filter(text -> !text.isEmpty())),
-                    rowMetric.name(),
-                    valid.size() + "/" + history.points().size(),
-                    valid.isEmpty() ? NumberFormats.NONE : valid.get(0).value().text(),
-                    valid.isEmpty()
+                    rowMetric.id(),
+                    usablePoints.size() + "/" + history.points().size(),
+                    usablePoints.isEmpty()
                             ? NumberFormats.NONE
-                            : valid.get(valid.size() - 1).value().text(),
+                            : usablePoints.get(0).value().text(),
+                    usablePoints.isEmpty()
+                            ? NumberFormats.NONE
+                            : usablePoints.get(usablePoints.size() - 1).value().text(),
                     changeSummary(history)));
         }
         final List<String> lines = new ArrayList<>();
-        if (ordered.size() > maxLines) {
-            lines.add((ordered.size() - MAX_LINES) + " more series are not shown; use --format csv for all");
+        if (sortedHistories.size() > maxLines) {
+            lines.add((sortedHistories.size() - MAX_LINES) + " more series are not shown; use --format csv for all");
         }
         lines.add(
                 "runs: valid/total. first, last: the first and last valid run. Select one row with --benchmark, --transport or --param"
@@ -157,8 +159,8 @@ final class HistoryDocument {
         histories.stream()
                 .flatMap(history -> history.warnings().stream())
                 .collect(Collectors.groupingBy(warning -> warning, TreeMap::new, Collectors.counting()))
-                .forEach(
-                        (warning, rows) -> lines.add("in " + rows + " of " + histories.size() + " series: " + warning));
+                .forEach((warning, seriesCount) ->
+                        lines.add("in " + seriesCount + " of " + histories.size() + " series: " + warning));
         return document("history of " + histories.size() + " series", grid, footnotes.lines(), lines);
     }
 
@@ -183,31 +185,32 @@ final class HistoryDocument {
 
     private static String changeSummary(final History history) {
         if (history.changes().isEmpty()) {
-            return history.isSearched() ? "none" : "not tested";
+            return history.hasChangeDetection() ? "none" : "not tested";
         }
         final ChangePoint last = history.changes().get(history.changes().size() - 1);
         return (history.changes().size() == 1 ? "" : history.changes().size() + ", latest: ")
                 + changeLabel(last, history.rowMetric()) + ' ' + percent(last.ratio()) + " at "
-                + history.points().get(last.point()).run()
-                + (last.machineChanges().isEmpty() ? "" : ", coincides with a host change");
+                + history.points().get(last.pointIndex()).run()
+                + (last.hostChanges().isEmpty() ? "" : ", coincides with a host change");
     }
 
     private static String describe(final ChangePoint change, final RowMetric rowMetric) {
-        return changeLabel(change, rowMetric) + ' ' + percent(change.ratio()) + ": " + value(change.before(), rowMetric)
+        return changeLabel(change, rowMetric) + ' ' + percent(change.ratio()) + ": "
+                + value(change.medianBefore(), rowMetric)
                 + " to "
-                + value(change.after(), rowMetric) + ", p = " + NumberFormats.significant(change.pValue())
-                + (change.machineChanges().isEmpty()
+                + value(change.medianAfter(), rowMetric) + ", p = " + NumberFormats.significant(change.pValue())
+                + (change.hostChanges().isEmpty()
                         ? ""
-                        : "; the host changed at about the same time (" + String.join("; ", change.machineChanges())
+                        : "; the host changed at about the same time (" + String.join("; ", change.hostChanges())
                                 + "), which may explain it");
     }
 
     /** Returns BETTER, WORSE or CHANGED, according to the direction of the metric. */
     static String changeLabel(final ChangePoint change, final RowMetric rowMetric) {
-        if (rowMetric.direction() == MetricDirection.NEITHER || change.before() == change.after()) {
+        if (rowMetric.direction() == MetricDirection.NEITHER || change.medianBefore() == change.medianAfter()) {
             return "CHANGED";
         }
-        return change.after() < change.before() == (rowMetric.direction() == MetricDirection.LOWER)
+        return change.medianAfter() < change.medianBefore() == (rowMetric.direction() == MetricDirection.LOWER)
                 ? "BETTER"
                 : "WORSE";
     }
@@ -221,11 +224,13 @@ final class HistoryDocument {
     }
 
     /** Returns the benchmark, transport, message size and any other parameters that distinguish the row. */
-    private static String title(final History history, final Map<String, String> benchmarks, final Set<String> names) {
-        final Set<String> shown = new LinkedHashSet<>(List.of("variant", "transport", "messageBytes", "impair"));
-        shown.addAll(names);
+    private static String title(
+            final History history, final Map<String, String> benchmarks, final Set<String> varyingParamNames) {
+        final Set<String> shownParamNames =
+                new LinkedHashSet<>(List.of("variant", "transport", "messageBytes", "impair"));
+        shownParamNames.addAll(varyingParamNames);
         return benchmarks.getOrDefault(history.row().benchmark(), history.row().simpleName())
-                + shown.stream()
+                + shownParamNames.stream()
                         .filter(name -> !history.row().param(name).isEmpty())
                         .map(name -> switch (name) {
                             case "variant", "transport", "impair" ->

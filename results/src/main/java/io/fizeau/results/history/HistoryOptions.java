@@ -14,7 +14,7 @@ import java.util.Map;
  * @param transport a spec, or a transport name, which matches all its specs.
  * @param params the required parameter values.
  * @param label the run label.
- * @param change the settings of change-point detection.
+ * @param changeDetection the settings of change-point detection.
  */
 public record HistoryOptions(
         String metric,
@@ -22,7 +22,7 @@ public record HistoryOptions(
         String transport,
         Map<String, String> params,
         String label,
-        ChangeDetectionSettings change) {
+        ChangeDetectionSettings changeDetection) {
     /**
      * Returns options that select a metric for all rows of all runs.
      *

@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * One run in the history of a row.
  *
- * @param run the name of its run folder or file.
- * @param startedAt ISO 8601, UTC; empty if unknown.
+ * @param run the name of the run folder or result file.
+ * @param startedAt the start time in ISO 8601, UTC; empty if unknown.
  * @param label the user-defined run label.
  * @param commit the commit of the build; empty if unknown.
- * @param value aggregated over the forks as the metric declares.
+ * @param value the value of the metric, aggregated over the forks.
  * @param validity the validity of the row; invalid points are excluded from change-point detection.
- * @param machineChanges host changes since the previous point, such as {@code kernel: 6.1.0 to 6.2.0}.
+ * @param hostChanges host changes since the previous point, such as {@code kernel: 6.1.0 to 6.2.0}.
  */
 public record HistoryPoint(
         String run,
@@ -22,7 +22,7 @@ public record HistoryPoint(
         String commit,
         MetricValue value,
         Validity validity,
-        List<String> machineChanges) {
+        List<String> hostChanges) {
     /**
      * Returns whether change-point detection uses this point: it is valid and its value is present and not
      * uncertain.

@@ -8,11 +8,11 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
 
 /**
- * What all points of a {@link History} have in common.
+ * The benchmark configuration that all points of a {@link History} share.
  *
  * @param row the benchmark and its parameters, including the impairment and the name of the variant.
- * @param variantDefinition separates variants of the same name; see {@link Variant#definition}. In a run without
- *     variants, it is the JVM options.
+ * @param variantDefinition the {@link Variant#definition}, which distinguishes variants that have the same name. For a
+ *     run without variants, it holds the JVM options.
  */
 public record HistoryScenario(RowKey row, Network network, String variantDefinition) {
     /** Returns the scenario of a row of the run. */
@@ -27,7 +27,10 @@ public record HistoryScenario(RowKey row, Network network, String variantDefinit
                         .orElse(String.join(" ", JvmDescription.runOptions(run.manifest()))));
     }
 
-    /** Returns what the parameters do not show: the variant's definition, and the network unless it is loopback. */
+    /**
+     * Describes the settings that are not benchmark parameters: the variant's definition, and the network unless it is
+     * loopback.
+     */
     String context() {
         return Document.joinNonEmpty(
                 " ",

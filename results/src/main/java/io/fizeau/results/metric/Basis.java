@@ -2,7 +2,7 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.suite.Metrics;
 
-/** Whether a metric includes host stalls. */
+/** The basis of a latency metric: raw, which includes host stalls, or stall-corrected, which excludes them. */
 public enum Basis {
     /** Includes host stalls. */
     RAW("raw"),

@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A stall-corrected percentile: a point value if its two bounds agree, otherwise a range. Immutable.
+ * A stall-corrected latency percentile. The correction yields a lower and an upper bound. The result is a point
+ * estimate if the bounds agree, and a range otherwise. Immutable.
  *
- * @param lowNs the lower end in nanoseconds.
- * @param highNs the upper end in nanoseconds; equal to the lower end for a point value.
- * @param isUncertain whether a bound rests on fewer than ten messages or episodes, or contains schedule lag.
+ * @param lowNs the lower end of the range in nanoseconds.
+ * @param highNs the upper end of the range in nanoseconds; equal to {@code lowNs} for a point estimate.
+ * @param isUncertain whether a bound is based on fewer than ten messages or episodes (clusters of consecutive slow
+ *     messages), or is distorted by schedule lag.
  */
 public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain) {
-    /** The largest ratio between the two bounds that still gives a point value. */
+    /** The maximum ratio of the upper bound to the lower bound at which the result is still a point estimate. */
     public static final double MAX_POINT_RATIO = 1.25;
 
     /** Creates a value that is not uncertain. */
@@ -27,14 +29,18 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     }
 
     /**
-     * Combines the two bounds of a percentile. An upper bound far below the lower bound has excluded the slow
-     * messages, so the raw value replaces it. A range extends below the lower bound by the tolerance of a point value
-     * and the detection threshold, because undetected stalls and the cache misses after a stall remain in both bounds.
+     * Combines the lower and upper bound of a percentile.
+     *
+     * <p>If the upper bound is far below the lower bound, the correction has excluded the slow messages, so the raw
+     * value replaces the upper bound. A range starts below the lower bound, which is divided by
+     * {@link #MAX_POINT_RATIO} and reduced by the stall detection threshold, because both bounds still contain
+     * undetected stalls and the cache misses after a stall.
      *
      * @param lowNs the percentile of {@link StallMetrics#CORRECTED_LOW}.
      * @param highNs the percentile of {@link StallMetrics#CORRECTED}.
      * @param rawNs the raw percentile.
-     * @param medianNs the median of {@link StallMetrics#CORRECTED_LOW}, below which a range does not extend; NaN if unknown.
+     * @param medianNs the median of {@link StallMetrics#CORRECTED_LOW}, below which a range does not extend; NaN if
+     *     unknown.
      */
     public static CorrectedLatency of(
             final double lowNs, final double highNs, final double rawNs, final double medianNs) {
@@ -43,36 +49,40 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         if (lowNs > MAX_POINT_RATIO * highNs) {
             return new CorrectedLatency(rangeStartNs, rawNs);
         }
-        // Both are upper bounds. Exclusion can raise a percentile, because it also removes fast messages.
+        // The raw and the corrected value are both upper bounds. Excluding messages can raise a percentile, because
+        // fast messages are excluded too.
         final double upperNs = rawNs < highNs ? rawNs : highNs;
         return new CorrectedLatency(upperNs > MAX_POINT_RATIO * lowNs ? rangeStartNs : upperNs, upperNs);
     }
 
     /**
-     * Returns the median of each bound over the forks, combined by
-     * {@link #of(double, double, double, double)}. It is empty unless every fork that reached its rate has both bounds.
+     * Returns the corrected percentile of a row. Takes the median of each bound over the forks and combines the medians
+     * with {@link #of(double, double, double, double)}. Returns empty unless every fork that sustained the offered rate
+     * has both bounds.
      *
-     * @param point a percentile such as {@code p99}.
+     * @param percentileName a percentile such as {@code p99}.
      */
-    public static Optional<CorrectedLatency> of(final Row row, final String point) {
-        return aggregate(row, point, Aggregation.MEDIAN);
+    public static Optional<CorrectedLatency> of(final Row row, final String percentileName) {
+        return aggregate(row, percentileName, Aggregation.MEDIAN);
     }
 
-    /** Like {@link #of(Row, String)}, with the geometric means that the tables of a run and its ratios use. */
-    public static Optional<CorrectedLatency> ofGeometricMeans(final Row row, final String point) {
-        return aggregate(row, point, Aggregation.GEOMETRIC_MEAN);
+    /**
+     * Like {@link #of(Row, String)}, but aggregates the forks by geometric mean, as the tables and ratios of a run do.
+     */
+    public static Optional<CorrectedLatency> ofGeometricMeans(final Row row, final String percentileName) {
+        return aggregate(row, percentileName, Aggregation.GEOMETRIC_MEAN);
     }
 
     private static Optional<CorrectedLatency> aggregate(
-            final Row row, final String point, final Aggregation aggregation) {
-        final Metric metric = Metrics.percentile(point).withAggregation(aggregation);
+            final Row row, final String percentileName, final Aggregation aggregation) {
+        final Metric metric = Metrics.percentile(percentileName).withAggregation(aggregation);
         final List<ForkResult> forks = row.successfulForks().stream()
-                .filter(OpenLoopMetrics::isRateReached)
+                .filter(OpenLoopMetrics::isRateSustained)
                 .toList();
         final Function<ForkMetric, MetricValue> aggregator =
                 forkMetric -> MetricValue.of(new RowMetric(metric, forkMetric), forks);
-        final MetricValue low = aggregator.apply(lowerBound(point));
-        final MetricValue high = aggregator.apply(upperBound(row, point));
+        final MetricValue low = aggregator.apply(lowerBound(percentileName));
+        final MetricValue high = aggregator.apply(upperBound(row, percentileName));
         if (forks.isEmpty()
                 || low.forks().count() < forks.size()
                 || high.forks().count() < forks.size()) {
@@ -81,31 +91,35 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         final CorrectedLatency value = of(
                 low.value(),
                 high.value(),
-                aggregator.apply(Percentile.of(row, point)).value(),
+                aggregator.apply(Percentile.of(row, percentileName)).value(),
                 aggregator.apply(lowerBound("p50")).value());
         return Optional.of(new CorrectedLatency(value.lowNs, value.highNs, low.isUncertain() || high.isUncertain()));
     }
 
     /**
-     * Returns the value of each fork for a comparison, or empty unless the row has a certain point value. Ratios use
-     * geometric means, which a few forks with wide ranges can move, so these must also agree.
+     * Returns the per-fork metric to use in a comparison, or empty unless the row has a point estimate that is not
+     * uncertain. Ratios use geometric means, which a few forks with wide ranges can shift, so the geometric means of
+     * the two bounds must also agree.
      */
-    static Optional<ForkMetric> comparable(final Row row, final String point) {
-        return of(row, point)
-                .filter(value -> value.isPoint() && !value.isUncertain)
-                .flatMap(value -> ofGeometricMeans(row, point).filter(CorrectedLatency::isPoint))
-                .map(value -> upperBound(row, point));
+    static Optional<ForkMetric> comparisonMetric(final Row row, final String percentileName) {
+        return of(row, percentileName)
+                .filter(value -> value.isPointEstimate() && !value.isUncertain)
+                .flatMap(value -> ofGeometricMeans(row, percentileName).filter(CorrectedLatency::isPointEstimate))
+                .map(value -> upperBound(row, percentileName));
     }
 
-    private static ForkMetric lowerBound(final String point) {
-        return new Percentile(StallMetrics.CORRECTED_LOW, point).where(OpenLoopMetrics::isRateReached);
+    private static ForkMetric lowerBound(final String percentileName) {
+        return new Percentile(StallMetrics.CORRECTED_LOW, percentileName).where(OpenLoopMetrics::isRateSustained);
     }
 
-    /** Applies the raw bound to each fork, so that tables, comparisons and exports use the same values. */
-    private static ForkMetric upperBound(final Row row, final String point) {
-        final Percentile corrected = new Percentile(StallMetrics.CORRECTED, point);
-        final Percentile raw = Percentile.of(row, point);
-        final ForkMetric bounded = new ForkMetric() {
+    /**
+     * Returns the upper bound, capped at the raw value of each fork, so that tables, comparisons and exports use the
+     * same values.
+     */
+    private static ForkMetric upperBound(final Row row, final String percentileName) {
+        final Percentile corrected = new Percentile(StallMetrics.CORRECTED, percentileName);
+        final Percentile raw = Percentile.of(row, percentileName);
+        final ForkMetric cappedMetric = new ForkMetric() {
             @Override
             public double applyAsDouble(final ForkResult fork) {
                 return Math.min(corrected.applyAsDouble(fork), raw.applyAsDouble(fork));
@@ -113,9 +127,10 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
 
             @Override
             public boolean isUncertain(final ForkResult fork) {
-                // If the correction removed nothing, the schedule lag is the generator's own.
+                // If the correction removed nothing, the load generator rather than a host stall caused the schedule
+                // lag.
                 return corrected.isUncertain(fork)
-                        || (OpenLoopMetrics.isDistortedByScheduleLag(fork, point)
+                        || (OpenLoopMetrics.isDistortedByScheduleLag(fork, percentileName)
                                 && raw.applyAsDouble(fork) <= MAX_POINT_RATIO * corrected.applyAsDouble(fork));
             }
 
@@ -124,18 +139,18 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
                 return corrected.isCensored(fork);
             }
         };
-        return bounded.where(OpenLoopMetrics::isRateReached);
+        return cappedMetric.where(OpenLoopMetrics::isRateSustained);
     }
 
     /** Returns the text of a table cell, such as {@code 14.6 us} or {@code ~20.1 us-2.05 ms}. */
     public String text() {
         return (isUncertain ? "~" : "")
-                + (isPoint() ? "" : NumberFormats.duration(lowNs) + '-')
+                + (isPointEstimate() ? "" : NumberFormats.duration(lowNs) + '-')
                 + NumberFormats.duration(highNs);
     }
 
     /** Returns whether this is a single value rather than a range. */
-    public boolean isPoint() {
+    public boolean isPointEstimate() {
         return lowNs == highNs;
     }
 }

@@ -5,7 +5,7 @@ package io.fizeau.results.metric;
  *
  * @param percentile from 0 (min) to 100 (max).
  * @param valueNs the latency at that percentile.
- * @param tailCount the number of samples ranked above it; 0 for the max.
+ * @param tailCount the number of samples ranked above it; 0 for the maximum.
  */
 public record CurvePoint(double percentile, double valueNs, long tailCount) {
     /** Returns whether this is a percentile above the median with fewer than ten samples beyond it. */

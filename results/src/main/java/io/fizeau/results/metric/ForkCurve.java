@@ -6,9 +6,10 @@ import java.util.List;
 /**
  * The distribution of one latency in one fork.
  *
- * @param latency {@code response}, {@code service}, {@code scheduleLag}, {@code send}, {@code flight},
- *     {@code affected.traced} or {@code affected.estimated}; {@link PercentileCurves#SAMPLED} if only JMH's samples exist.
+ * @param latencyName the name of the distribution: {@code response}, {@code service}, {@code scheduleLag}, {@code send}
+ *     (send lag), {@code flight} (flight time), or {@code affected.traced} or {@code affected.estimated} (messages
+ *     affected by packet loss); {@link PercentileCurves#SAMPLED} if only JMH's samples exist.
  * @param count the number of samples.
- * @param points {@link PercentileCurves#PERCENTILES} in ascending order, followed by the max.
+ * @param points the {@link PercentileCurves#PERCENTILES} in ascending order, followed by the maximum.
  */
-public record ForkCurve(ForkResult fork, String latency, long count, List<CurvePoint> points) {}
+public record ForkCurve(ForkResult fork, String latencyName, long count, List<CurvePoint> points) {}

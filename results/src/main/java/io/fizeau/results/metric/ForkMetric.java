@@ -16,12 +16,18 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
         return false;
     }
 
-    /** Returns whether the value is only a lower bound, because missing messages count as the deadline. */
+    /**
+     * Returns whether the value is only a lower bound, because missing messages are recorded with the deadline as their
+     * latency.
+     */
     default boolean isCensored(final ForkResult fork) {
         return false;
     }
 
-    /** Returns whether at least half of the forks are censored. The ratio of two such values is unknown. */
+    /**
+     * Returns whether the values of at least half of the forks are censored. The ratio of two censored medians is
+     * unknown.
+     */
     default boolean isMedianCensored(final List<ForkResult> forks) {
         return 2 * forks.stream().filter(this::isCensored).count() >= Math.max(1, forks.size());
     }

@@ -29,7 +29,7 @@ public final class ForkMetrics {
     /** The number of messages per iteration that were accepted but never arrived. */
     public static final String LOST = "lost";
 
-    /** The min number of samples beyond a percentile for it not to be uncertain. */
+    /** The minimum number of samples beyond a percentile. With fewer samples, the percentile is marked as uncertain. */
     static final int MIN_TAIL_SAMPLES = 10;
 
     private static final String SAMPLE_TIME_MODE = "sample";
@@ -52,18 +52,18 @@ public final class ForkMetrics {
     }
 
     /**
-     * Returns a percentile or the max of a closed-loop fork, in nanoseconds.
+     * Returns a percentile or the maximum of a closed-loop fork, in nanoseconds.
      *
-     * @param point {@code p50} to {@code p99.99}, or {@code max}.
+     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
      * @return NaN if there are too few samples.
      */
-    public static double closedLoopPercentileNs(final ForkResult fork, final String point) {
-        if (!Double.isNaN(merged(fork, "service:max"))) {
-            return merged(fork, "service:" + point);
+    public static double closedLoopPercentileNs(final ForkResult fork, final String percentileName) {
+        if (!Double.isNaN(mergedSecondary(fork, "service:max"))) {
+            return mergedSecondary(fork, "service:" + percentileName);
         }
-        return point.equals("max")
+        return percentileName.equals("max")
                 ? fork.samples().percentile(100) * nsPerUnit(fork)
-                : percentileNs(fork, Double.parseDouble(point.substring(1)));
+                : percentileNs(fork, Double.parseDouble(percentileName.substring(1)));
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ForkMetrics {
     }
 
     /** Returns the throughput in operations per second, or NaN if the score is not a rate. */
-    public static double perSecond(final ForkResult fork) {
+    public static double throughputPerSecond(final ForkResult fork) {
         return score(fork) * opsPerSecond(unit(fork));
     }
 
@@ -103,7 +103,7 @@ public final class ForkMetrics {
      */
     public static double score(final ForkResult fork) {
         final double[] durationsNs = Slices.values(fork, Slices.DURATION);
-        if (durationsNs.length == 0 || durationsNs.length != fork.iterations()) {
+        if (durationsNs.length == 0 || durationsNs.length != fork.iterationCount()) {
             return fork.primary().map(ForkData::median).orElse(Double.NaN);
         }
         final List<Double> scores = fork.primary().orElseThrow().iterations();
@@ -130,7 +130,10 @@ public final class ForkMetrics {
                 : clientThreadBytes;
     }
 
-    /** Returns whether the fork ran a load generator, whose histograms and reports then dominate {@link #JVM_ALLOCATION}. */
+    /**
+     * Returns whether the fork ran a load generator. If so, the generator's histograms and reports dominate
+     * {@link #JVM_ALLOCATION}.
+     */
     static boolean hasLoadGenerator(final ForkResult fork) {
         return Stream.of("client:cpu.norm", "server:messages", "balancing:mean")
                 .anyMatch(label -> fork.secondary(label).isPresent());
@@ -142,7 +145,7 @@ public final class ForkMetrics {
      *
      * @return NaN if the fork has none.
      */
-    public static double merged(final ForkResult fork, final String label) {
+    public static double mergedSecondary(final ForkResult fork, final String label) {
         return fork.result()
                 .flatMap(result -> result.secondary(label))
                 .map(metric -> metric.forks().size() <= 1 ? metric.score() : secondary(fork, label))
@@ -173,23 +176,23 @@ public final class ForkMetrics {
     }
 
     /**
-     * Pairs the values of two rows by round, omitting rounds in which either has no value.
+     * Pairs the values of two rows by round, omitting rounds in which either row has no value.
      *
-     * @return two arrays of equal length: the values of the first row and those of the second.
+     * @return two arrays of equal length: the values of the first row and the values of the second row.
      */
-    public static double[][] byRound(
+    public static double[][] valuesByRound(
             final Row first, final ForkMetric firstMetric, final Row second, final ForkMetric secondMetric) {
-        final Map<Integer, Double> values = byRound(first, firstMetric);
-        final Map<Integer, Double> others = byRound(second, secondMetric);
-        values.keySet().retainAll(others.keySet());
-        others.keySet().retainAll(values.keySet());
-        return Stream.of(values, others)
+        final Map<Integer, Double> firstValues = valuesByRound(first, firstMetric);
+        final Map<Integer, Double> secondValues = valuesByRound(second, secondMetric);
+        firstValues.keySet().retainAll(secondValues.keySet());
+        secondValues.keySet().retainAll(firstValues.keySet());
+        return Stream.of(firstValues, secondValues)
                 .map(side ->
                         side.values().stream().mapToDouble(Double::doubleValue).toArray())
                 .toArray(double[][]::new);
     }
 
-    private static Map<Integer, Double> byRound(final Row row, final ForkMetric metric) {
+    private static Map<Integer, Double> valuesByRound(final Row row, final ForkMetric metric) {
         final Map<Integer, Double> values = new TreeMap<>();
         for (final ForkResult fork : row.successfulForks()) {
             final double value = metric.applyAsDouble(fork);

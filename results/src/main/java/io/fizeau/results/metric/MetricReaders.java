@@ -7,7 +7,10 @@ import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads the value of a metric from a fork. It defines the metrics that {@link Metrics} describes as derived. Stateless. */
+/**
+ * Creates the functions that read a metric's value from a fork, including the derived metrics of {@link Metrics}.
+ * Stateless.
+ */
 public final class MetricReaders {
     /** The id of a JMH primary result that is neither a time nor a rate. */
     static final String SCORE = "score";
@@ -26,15 +29,16 @@ public final class MetricReaders {
         }
         return switch (id) {
             case Metrics.CORRECTED_P99_ID ->
-                CorrectedLatency.comparable(row, "p99").orElse(fork -> Double.NaN);
+                CorrectedLatency.comparisonMetric(row, "p99").orElse(fork -> Double.NaN);
             case "mean" -> ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
             case "time" -> ForkMetrics::timeNs;
-            case "throughput" -> ForkMetrics::perSecond;
+            case "throughput" -> ForkMetrics::throughputPerSecond;
             case SCORE -> ForkMetrics::score;
-            case "bandwidth" -> fork -> ForkMetrics.perSecond(fork) * row.key().number("messageBytes") / BYTES_PER_MB;
+            case "bandwidth" ->
+                fork -> ForkMetrics.throughputPerSecond(fork) * row.key().number("messageBytes") / BYTES_PER_MB;
             case "batchBytes" -> MetricReaders::batchBytes;
-            case "missing" -> OpenLoopMetrics::missing;
+            case "missing" -> OpenLoopMetrics::missingCount;
             case "retransmissions" -> MetricReaders::retransmissions;
             case "model:goodput", "model:delay" -> modelValue(row);
             case "model:ratio" -> modelRatio(row);
@@ -82,11 +86,14 @@ public final class MetricReaders {
 
     /** Returns the name of the model that applies to a row, such as {@code pftk} or {@code sack}; empty if none does. */
     public static String modelName(final Row row) {
-        return model(row).replace(DELAY_PREFIX, "");
+        return selectModel(row).replace(DELAY_PREFIX, "");
     }
 
-    /** Prefers the loss recovery that acts first: later packets reveal a loss sooner than a timer does. */
-    private static String model(final Row row) {
+    /**
+     * Selects the model for a row. Prefers the loss recovery mechanism that acts first: later packets reveal a loss
+     * sooner than a timer does.
+     */
+    private static String selectModel(final Row row) {
         final Stream<String> goodputModels = switch (row.key().param("congestion")) {
             case "reno" -> Stream.of("pftk", "mathis");
             case "cubic" -> Stream.of("cubic");
@@ -100,16 +107,16 @@ public final class MetricReaders {
     }
 
     private static ForkMetric modelValue(final Row row) {
-        final String model = model(row);
+        final String model = selectModel(row);
         final double scale = model.startsWith(DELAY_PREFIX) ? NS_PER_MS : 1;
         return fork -> ForkMetrics.secondary(fork, MODEL_PREFIX + model) * scale;
     }
 
     private static ForkMetric modelRatio(final Row row) {
-        final ForkMetric predicted = modelValue(row);
-        final ForkMetric measured = model(row).startsWith(DELAY_PREFIX)
+        final ForkMetric predictedValue = modelValue(row);
+        final ForkMetric measuredValue = selectModel(row).startsWith(DELAY_PREFIX)
                 ? new Percentile("affected.estimated", "p50")
                 : of(row, Metrics.GOODPUT);
-        return fork -> measured.applyAsDouble(fork) / predicted.applyAsDouble(fork);
+        return fork -> measuredValue.applyAsDouble(fork) / predictedValue.applyAsDouble(fork);
     }
 }

@@ -12,18 +12,22 @@ import java.util.List;
 /**
  * The value of a metric, aggregated over forks. Immutable.
  *
- * @param value in the unit of the metric; NaN if no fork has one.
+ * @param value the aggregated value in the unit of the metric; NaN if no fork has a value.
  * @param forks the number, median and range of the forks' values.
- * @param isLowerBound whether a fork is censored, because its missing messages count as the deadline.
+ * @param isLowerBound whether the value of any fork is censored, because missing messages were recorded with the
+ *     deadline as their latency.
  */
 public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound) {
     private static final double NS_PER_MS = 1e6;
 
-    /** Aggregates as the metric declares. The median replaces a geometric mean if a value is not positive. */
+    /**
+     * Aggregates the values of the forks with the metric's {@link Aggregation}. Uses the median instead of the
+     * geometric mean if a value is not positive.
+     */
     public static MetricValue of(final RowMetric rowMetric, final List<ForkResult> forks) {
         final Summary summary = ForkMetrics.summarize(forks, rowMetric.forkMetric());
         final double[] values = forks.stream()
-                .mapToDouble(rowMetric::of)
+                .mapToDouble(rowMetric::valueIn)
                 .filter(Double::isFinite)
                 .toArray();
         final double value = switch (rowMetric.metric().aggregation()) {
@@ -51,7 +55,10 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         return forks.isMedianUncertain();
     }
 
-    /** Returns the value with its unit, after {@code >=} for a lower bound or {@code ~} if it is uncertain. */
+    /**
+     * Returns the value with its unit, prefixed with {@code >=} if it is a lower bound or with {@code ~} if it is
+     * uncertain.
+     */
     public String text() {
         if (!isPresent()) {
             return NumberFormats.NONE;
@@ -66,7 +73,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
                         value == Math.rint(value) && value < 100 ? "" + Math.round(value) : NumberFormats.count(value);
                     case "fraction" -> NumberFormats.percent(value);
                     case "B" -> Math.round(value) + " B";
-                    // A comparison counts less than one byte as one.
+                    // Comparisons round an allocation below 1 B/op up to 1, so display that value as "<1".
                     case "B/op" ->
                         (value == 1 && forks.max() < 1
                                         ? "<1"
@@ -80,7 +87,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
                 };
     }
 
-    /** Returns the min and max over the forks, or an empty string for fewer than two forks. */
+    /** Returns the minimum and max over the forks, or an empty string for fewer than two forks. */
     public String rangeText() {
         if (forks.count() < 2) {
             return "";
@@ -93,7 +100,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         };
     }
 
-    /** Uses the unit in which the value is printed. */
+    /** Formats the range in the same time unit as the value. */
     private String durationRange(final double nsPerUnit) {
         return NumberFormats.durationRange(
                 new Summary(forks.count(), value * nsPerUnit, forks.min() * nsPerUnit, forks.max() * nsPerUnit));

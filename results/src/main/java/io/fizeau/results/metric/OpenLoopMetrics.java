@@ -11,16 +11,19 @@ import java.util.Optional;
  * are in nanoseconds. A missing value is NaN, or 0 for a counter. Stateless.
  */
 public final class OpenLoopMetrics {
-    /** The min fraction of the scheduled messages that a transport must accept to sustain the offered rate. */
+    /** The minimum fraction of the scheduled messages that a transport must accept to sustain the offered rate. */
     public static final double MIN_ACCEPTED_FRACTION = 0.995;
 
-    /** The max p99 schedule lag, as a fraction of the response time. */
+    /** The maximum p99 schedule lag, as a fraction of the response time. */
     public static final double MAX_SCHEDULE_LAG_FRACTION = 0.10;
 
     /** Schedule lag below this value is about the cost of one poll and is ignored. */
     public static final double NEGLIGIBLE_SCHEDULE_LAG_NS = 10_000;
 
-    /** While the backlog of one stall clears, the next one may begin. */
+    /**
+     * The number of stalls that may contribute to the backlog at the end of an iteration. A second stall may begin
+     * while the backlog of the first is draining.
+     */
     private static final int MAX_TRAILING_STALLS = 2;
 
     private static final double NS_PER_SECOND = 1e9;
@@ -38,17 +41,17 @@ public final class OpenLoopMetrics {
     /**
      * Returns a latency percentile over all messages of the fork.
      *
-     * @param latency {@code response}, {@code service}, {@code lateness}, {@code send} or {@code flight}.
-     * @param point {@code p50} to {@code p99.99}, or {@code max}.
+     * @param latencyName {@code response}, {@code service}, {@code scheduleLag}, {@code send} or {@code flight}.
+     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
      */
-    public static double latencyNs(final ForkResult fork, final String latency, final String point) {
-        return ForkMetrics.merged(fork, latency + ':' + point);
+    public static double latencyNs(final ForkResult fork, final String latencyName, final String percentileName) {
+        return ForkMetrics.mergedSecondary(fork, latencyName + ':' + percentileName);
     }
 
     /**
      * Returns a message counter of the fork.
      *
-     * @param counter {@code due}, {@code accepted}, {@code lost} and so on.
+     * @param counter the name of the counter, such as {@code scheduled}, {@code accepted} or {@code lost}.
      */
     public static double count(final ForkResult fork, final String counter) {
         return ForkMetrics.count(fork, "messages:" + counter);
@@ -56,8 +59,8 @@ public final class OpenLoopMetrics {
 
     /** Returns the fraction of the scheduled messages that were accepted, or NaN if none were scheduled. */
     public static double acceptedFraction(final ForkResult fork) {
-        final double scheduled = count(fork, "scheduled");
-        return scheduled > 0 ? count(fork, "accepted") / scheduled : Double.NaN;
+        final double scheduledCount = count(fork, "scheduled");
+        return scheduledCount > 0 ? count(fork, "accepted") / scheduledCount : Double.NaN;
     }
 
     /**
@@ -65,9 +68,9 @@ public final class OpenLoopMetrics {
      * scheduled.
      */
     public static double acceptedInTimeFraction(final ForkResult fork) {
-        final double scheduled = count(fork, "scheduled");
-        return scheduled > 0
-                ? (scheduled - Math.max(count(fork, "backlog"), count(fork, "unsent"))) / scheduled
+        final double scheduledCount = count(fork, "scheduled");
+        return scheduledCount > 0
+                ? (scheduledCount - Math.max(count(fork, "backlog"), count(fork, "unsent"))) / scheduledCount
                 : Double.NaN;
     }
 
@@ -75,28 +78,30 @@ public final class OpenLoopMetrics {
      * Returns whether the transport sustained the offered rate. A backlog that drains only after the load has stopped
      * does not count as sustained.
      */
-    public static boolean isRateReached(final ForkResult fork) {
-        final double inTime = Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
-        return !(inTime < MIN_ACCEPTED_FRACTION)
-                || isBacklogCausedByStalls(fork, (1 - inTime) * count(fork, "scheduled"));
+    public static boolean isRateSustained(final ForkResult fork) {
+        final double minAcceptedFraction = Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
+        return !(minAcceptedFraction < MIN_ACCEPTED_FRACTION)
+                || isBacklogCausedByStalls(fork, (1 - minAcceptedFraction) * count(fork, "scheduled"));
     }
 
     /**
-     * Returns whether stalls just before the ends of the iterations explain a backlog. With many short iterations, the
-     * longest stall alone would excuse any backlog, so the total stalled time limits it too.
+     * Returns whether stalls just before the ends of the iterations explain a backlog. With many short iterations, a
+     * limit based only on the longest stall would accept any backlog, so time-sliced forks are also limited by the
+     * total stall time.
      */
     private static boolean isBacklogCausedByStalls(final ForkResult fork, final double backlog) {
-        final double backlogPerStall = ForkMetrics.perSecond(fork) * StallMetrics.maxNs(fork) / NS_PER_SECOND;
+        final double backlogPerStall =
+                ForkMetrics.throughputPerSecond(fork) * StallMetrics.maxStallNs(fork) / NS_PER_SECOND;
         final double scheduledDuringStalls = StallMetrics.fraction(fork) * count(fork, "scheduled");
         return backlog
                 <= MAX_TRAILING_STALLS
                         * (Slices.isSliced(fork)
-                                ? Math.min(fork.iterations() * backlogPerStall, scheduledDuringStalls)
-                                : fork.iterations() * backlogPerStall);
+                                ? Math.min(fork.iterationCount() * backlogPerStall, scheduledDuringStalls)
+                                : fork.iterationCount() * backlogPerStall);
     }
 
     /** Returns the number of lost and unsent messages. Percentiles count them as censored at the deadline. */
-    public static double missing(final ForkResult fork) {
+    public static double missingCount(final ForkResult fork) {
         return count(fork, "lost") + count(fork, "unsent");
     }
 
@@ -104,28 +109,29 @@ public final class OpenLoopMetrics {
      * Returns whether a response-time percentile is only a lower bound, because its rank falls among messages that are
      * censored at the deadline. Missing messages do not affect lower percentiles.
      *
-     * @param point {@code p50} to {@code p99.99}, or {@code max}.
+     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
      */
-    public static boolean isCensored(final ForkResult fork, final String point) {
-        if (missing(fork) == 0) {
+    public static boolean isCensored(final ForkResult fork, final String percentileName) {
+        if (missingCount(fork) == 0) {
             return false;
         }
-        if (point.equals("max")) {
+        if (percentileName.equals("max")) {
             return true;
         }
         // Messages that are not on time either exceeded the deadline or are missing.
         final double rank =
-                Math.ceil(Double.parseDouble(point.substring(1)) / 100 * count(fork, "scheduled") - EPSILON);
+                Math.ceil(Double.parseDouble(percentileName.substring(1)) / 100 * count(fork, "scheduled") - EPSILON);
         return count(fork, "onTime") < rank;
     }
 
     /**
      * Returns whether schedule lag is a significant part of a response-time percentile.
      *
-     * @param point {@code p50} to {@code p99.99}, or {@code max}.
+     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
      */
-    static boolean isDistortedByScheduleLag(final ForkResult fork, final String point) {
-        return isLagExcessive(latencyNs(fork, "scheduleLag", point), latencyNs(fork, "response", point));
+    static boolean isDistortedByScheduleLag(final ForkResult fork, final String percentileName) {
+        return isLagExcessive(
+                latencyNs(fork, "scheduleLag", percentileName), latencyNs(fork, "response", percentileName));
     }
 
     private static boolean isLagExcessive(final double lagNs, final double responseNs) {
@@ -134,13 +140,13 @@ public final class OpenLoopMetrics {
 
     /** Returns the schedule lag if it is large enough to distort the response times, otherwise empty. */
     public static Optional<ScheduleLag> excessiveScheduleLag(final ForkResult fork) {
-        final double p99 = latencyNs(fork, "scheduleLag", "p99");
-        // With too few messages for a p99, use the max as an upper bound.
-        final boolean isMax = Double.isNaN(p99);
-        final double lagNs = isMax ? latencyNs(fork, "scheduleLag", "max") : p99;
-        final double response = latencyNs(fork, "response", "p99");
-        // The p99 is not reported if it rests on too few episodes; fall back to the median.
-        final double referenceNs = Double.isNaN(response) ? latencyNs(fork, "response", "p50") : response;
+        final double lagP99Ns = latencyNs(fork, "scheduleLag", "p99");
+        // With too few messages for a p99, use the maximum as an upper bound.
+        final boolean isMax = Double.isNaN(lagP99Ns);
+        final double lagNs = isMax ? latencyNs(fork, "scheduleLag", "max") : lagP99Ns;
+        final double responseP99Ns = latencyNs(fork, "response", "p99");
+        // The p99 is not reported if it is based on too few episodes; fall back to the median.
+        final double referenceNs = Double.isNaN(responseP99Ns) ? latencyNs(fork, "response", "p50") : responseP99Ns;
         return isLagExcessive(lagNs, referenceNs) ? Optional.of(new ScheduleLag(lagNs, isMax)) : Optional.empty();
     }
 }

@@ -6,39 +6,43 @@ import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 
 /**
- * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes lie
- * beyond it. A raw response time is also uncertain if schedule lag is a significant part of it, and so is
- * every percentile beyond p99 of a time-sliced fork.
+ * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes
+ * (clusters of consecutive slow messages) lie beyond it. A raw response time is also uncertain if schedule lag is a
+ * significant part of it. In a time-sliced fork, every percentile above p99 is uncertain.
  *
- * @param latency such as {@code response}; {@link #CLOSED_LOOP} for the round trips of a closed loop.
- * @param point {@code p50} to {@code p99.99}, or {@code max}.
+ * @param latencyName the name of the distribution, such as {@code response}; {@link #CLOSED_LOOP} for the round-trip times
+ *     of a closed loop.
+ * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
  */
-public record Percentile(String latency, String point) implements ForkMetric {
-    /** The round trips that the benchmark recorded itself, or else JMH's samples. */
+public record Percentile(String latencyName, String percentileName) implements ForkMetric {
+    /** Selects the round-trip times that the benchmark recorded, or JMH's samples if it recorded none. */
     public static final String CLOSED_LOOP = "";
 
-    /** The delays at the ends of each slice affect more than 0.1% of the messages. */
+    /**
+     * The highest reliable percentile of a time-sliced fork. The delays at slice boundaries affect more than 0.1% of
+     * the messages.
+     */
     private static final double MAX_SLICED_PERCENT = 99;
 
     private static final String RESPONSE = "response";
-    private static final String RECORDED = "service";
+    private static final String SERVICE = "service";
     private static final String MAX = "max";
 
     /** Returns a percentile of the row's primary latency: the response time for an open loop, otherwise the RTT. */
-    public static Percentile of(final Row row, final String point) {
-        return new Percentile(OpenLoopMetrics.isOpenLoop(row) ? RESPONSE : CLOSED_LOOP, point);
+    public static Percentile of(final Row row, final String percentileName) {
+        return new Percentile(OpenLoopMetrics.isOpenLoop(row) ? RESPONSE : CLOSED_LOOP, percentileName);
     }
 
     @Override
     public double applyAsDouble(final ForkResult fork) {
-        if (point.equals("p50")
-                && (latency.equals(CLOSED_LOOP) || latency.equals(RESPONSE))
+        if (percentileName.equals("p50")
+                && (latencyName.equals(CLOSED_LOOP) || latencyName.equals(RESPONSE))
                 && fork.slicedMedianNs() > 0
-                && OpenLoopMetrics.missing(fork) == 0) {
+                && OpenLoopMetrics.missingCount(fork) == 0) {
             return fork.slicedMedianNs();
         }
-        final double certain = certainNs(fork);
-        return Double.isNaN(certain) ? observedNs(fork) : certain;
+        final double valueNs = reportedNs(fork);
+        return Double.isNaN(valueNs) ? fromSamplesNs(fork) : valueNs;
     }
 
     @Override
@@ -46,38 +50,43 @@ public record Percentile(String latency, String point) implements ForkMetric {
         if (percent() > MAX_SLICED_PERCENT && Slices.isSliced(fork)) {
             return !Double.isNaN(applyAsDouble(fork));
         }
-        return Double.isNaN(certainNs(fork))
-                ? !Double.isNaN(observedNs(fork))
-                : latency.equals(RESPONSE) && OpenLoopMetrics.isDistortedByScheduleLag(fork, point);
+        return Double.isNaN(reportedNs(fork))
+                ? !Double.isNaN(fromSamplesNs(fork))
+                : latencyName.equals(RESPONSE) && OpenLoopMetrics.isDistortedByScheduleLag(fork, percentileName);
     }
 
     @Override
     public boolean isCensored(final ForkResult fork) {
-        return (latency.equals(RESPONSE) || Basis.of(latency) == Basis.CORRECTED)
-                && OpenLoopMetrics.isCensored(fork, point);
+        return (latencyName.equals(RESPONSE) || Basis.of(latencyName) == Basis.CORRECTED)
+                && OpenLoopMetrics.isCensored(fork, percentileName);
     }
 
     private double percent() {
-        return point.equals(MAX) ? 100 : Double.parseDouble(point.substring(1));
+        return percentileName.equals(MAX) ? 100 : Double.parseDouble(percentileName.substring(1));
     }
 
-    private double certainNs(final ForkResult fork) {
-        return latency.equals(CLOSED_LOOP)
-                ? ForkMetrics.closedLoopPercentileNs(fork, point)
-                : ForkMetrics.merged(fork, latency + ':' + point);
+    /** Returns the percentile that the fork reported, or NaN if too few samples support it. */
+    private double reportedNs(final ForkResult fork) {
+        return latencyName.equals(CLOSED_LOOP)
+                ? ForkMetrics.closedLoopPercentileNs(fork, percentileName)
+                : ForkMetrics.mergedSecondary(fork, latencyName + ':' + percentileName);
     }
 
-    private double observedNs(final ForkResult fork) {
+    /**
+     * Computes the percentile from the samples, however few there are. Falls back to the maximum if there are no
+     * samples.
+     */
+    private double fromSamplesNs(final ForkResult fork) {
         final double percent = percent();
-        final String recorded = latency.equals(CLOSED_LOOP) ? RECORDED : latency;
-        final double maxNs = ForkMetrics.merged(fork, recorded + ':' + MAX);
+        final String distributionName = latencyName.equals(CLOSED_LOOP) ? SERVICE : latencyName;
+        final double maxNs = ForkMetrics.mergedSecondary(fork, distributionName + ':' + MAX);
         if (!Double.isNaN(maxNs)) {
-            final Samples all = fork.latencies().of(recorded);
-            if (all.count() > 0) {
-                return all.percentile(percent);
+            final Samples recordedSamples = fork.latencies().samples(distributionName);
+            if (recordedSamples.count() > 0) {
+                return recordedSamples.percentile(percent);
             }
         }
-        final Samples samples = recorded.equals(RECORDED) ? fork.samples() : Samples.NONE;
+        final Samples samples = distributionName.equals(SERVICE) ? fork.samples() : Samples.NONE;
         return samples.count() > 0 ? samples.percentile(percent) * ForkMetrics.nsPerUnit(fork) : maxNs;
     }
 }

@@ -18,14 +18,14 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Reads percentile curves from the histogram logs of a run folder, which record every message, or else from JMH's
- * samples. The logs are named {@code histograms/NNN-LATENCY.hlog}, where NNN is the fork index. A fork with neither has
- * no curve. Stateless.
+ * samples. The logs are named {@code histograms/NNN-LATENCY.hlog}, where NNN is the fork index. A fork that has neither
+ * logs nor samples has no curve. Stateless.
  */
 public final class PercentileCurves {
     /** The name of the latency that JMH samples: the time per operation. */
     public static final String SAMPLED = "sample";
 
-    /** The percentiles of every curve, excluding the max. */
+    /** The percentiles of every curve, excluding the maximum. */
     public static final List<Double> PERCENTILES = DoubleStream.of(
                     0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999, 99.9995,
                     99.9999, 99.99995, 99.99999)
@@ -37,8 +37,8 @@ public final class PercentileCurves {
     private static final double EPSILON = 1e-6;
 
     private static final List<String> LATENCY_ORDER = List.of("response", "service", "scheduleLag", "send", "flight");
-    private static final Comparator<String> BY_RANK =
-            Comparator.comparingInt(PercentileCurves::rank).thenComparing(Comparator.naturalOrder());
+    private static final Comparator<String> BY_DISPLAY_ORDER =
+            Comparator.comparingInt(PercentileCurves::displayOrder).thenComparing(Comparator.naturalOrder());
 
     private PercentileCurves() {}
 
@@ -55,7 +55,7 @@ public final class PercentileCurves {
         final List<ForkCurve> curves = new ArrayList<>();
         final List<String> problems = new ArrayList<>();
         for (final ForkResult fork : row.successfulForks()) {
-            final Map<String, RunFile> logs = new TreeMap<>(BY_RANK);
+            final Map<String, RunFile> logs = new TreeMap<>(BY_DISPLAY_ORDER);
             if (run.hasManifest()) {
                 logs.putAll(fork.latencies().logs());
                 logs.keySet().removeIf(StallMetrics::isObsolete);
@@ -63,32 +63,32 @@ public final class PercentileCurves {
             if (logs.isEmpty() && latencyFilter.test(SAMPLED)) {
                 addSampledCurve(fork, curves);
             }
-            logs.forEach((latency, file) -> {
-                if (latencyFilter.test(latency)) {
-                    addLoggedCurve(fork, latency, file, curves, problems);
+            logs.forEach((latencyName, file) -> {
+                if (latencyFilter.test(latencyName)) {
+                    addLoggedCurve(fork, latencyName, file, curves, problems);
                 }
             });
         }
         return new RowCurves(curves, problems);
     }
 
-    private static int rank(final String latency) {
-        final int rank = LATENCY_ORDER.indexOf(latency);
-        return rank < 0 ? LATENCY_ORDER.size() : rank;
+    private static int displayOrder(final String latencyName) {
+        final int index = LATENCY_ORDER.indexOf(latencyName);
+        return index < 0 ? LATENCY_ORDER.size() : index;
     }
 
     private static void addLoggedCurve(
             final ForkResult fork,
-            final String latency,
+            final String latencyName,
             final RunFile file,
             final List<ForkCurve> curves,
             final List<String> problems) {
         try {
-            final Histogram histogram = fork.latencies().histogram(latency);
+            final Histogram histogram = fork.latencies().histogram(latencyName);
             if (histogram.getTotalCount() > 0) {
                 curves.add(curve(
                         fork,
-                        latency,
+                        latencyName,
                         histogram.getTotalCount(),
                         percentile ->
                                 percentile == 0 ? histogram.getMinValue() : histogram.getValueAtPercentile(percentile),
@@ -114,7 +114,7 @@ public final class PercentileCurves {
 
     private static ForkCurve curve(
             final ForkResult fork,
-            final String latency,
+            final String latencyName,
             final long count,
             final DoubleUnaryOperator percentileNs,
             final double maxNs) {
@@ -124,7 +124,7 @@ public final class PercentileCurves {
                     new CurvePoint(percentile, percentileNs.applyAsDouble(percentile), tailCount(count, percentile)));
         }
         points.add(new CurvePoint(MAX_PERCENTILE, maxNs, 0));
-        return new ForkCurve(fork, latency, count, points);
+        return new ForkCurve(fork, latencyName, count, points);
     }
 
     /** Returns the number of samples ranked above a percentile, using the nearest-rank method. */

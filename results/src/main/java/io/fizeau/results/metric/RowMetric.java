@@ -12,7 +12,7 @@ import io.fizeau.results.suite.MetricDirection;
  */
 public record RowMetric(Metric metric, ForkMetric forkMetric) {
     /** Returns the id of the metric. */
-    public String name() {
+    public String id() {
         return metric.id();
     }
 
@@ -21,13 +21,13 @@ public record RowMetric(Metric metric, ForkMetric forkMetric) {
         return metric.unit();
     }
 
-    /** Returns the direction in which the metric is better. */
+    /** Returns whether lower or higher values are better. */
     public MetricDirection direction() {
         return metric.better();
     }
 
     /** Returns the value of one fork in {@link #unit()}, or NaN if it has none or failed. */
-    public double of(final ForkResult fork) {
+    public double valueIn(final ForkResult fork) {
         return forkMetric.applyAsDouble(fork);
     }
 
@@ -36,15 +36,15 @@ public record RowMetric(Metric metric, ForkMetric forkMetric) {
         return unit().equals("B/op") && value < 1 ? 1 : value;
     }
 
-    /** Returns whether this metric includes host stalls. */
+    /** Returns the basis of this metric: {@link Basis#RAW} or {@link Basis#CORRECTED}. */
     public Basis basis() {
-        return Basis.of(name());
+        return Basis.of(id());
     }
 
     /** Returns the id, basis, unit and direction as fields of CSV or JSON. */
     public Fields fields() {
         return new Fields()
-                .with("metric", name())
+                .with("metric", id())
                 .with("basis", basis().label())
                 .with("unit", unit())
                 .with("better", direction().label());

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the metrics of a row and the functions that read them. A metric is declared by the row's suite or by
- * {@link Metrics}. JMH's primary result is interpreted by its mode and unit, and any other secondary result is descriptive.
- * Stateless.
+ * {@link Metrics}. JMH's primary result is interpreted according to its mode and unit. An undeclared secondary result
+ * is descriptive: neither lower nor higher values are better. Stateless.
  */
 public final class RowMetrics {
     private static final Set<String> CORRECTED_P99_BOUNDS =
@@ -31,23 +31,23 @@ public final class RowMetrics {
                 .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));
         final Set<String> labels = new TreeSet<>(CORRECTED_P99_BOUNDS);
         results(row).forEach(result -> labels.addAll(result.secondary().keySet()));
-        labels.forEach(label -> declaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
-        return withValues(row, metrics.values().stream()).toList();
+        labels.forEach(label -> findDeclaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
+        return filterWithValues(row, metrics.values().stream()).toList();
     }
 
     /** Returns the metric with the given id, or empty if no fork of the row has a value for it. */
     public static Optional<RowMetric> find(final Row row, final String id) {
-        return withValues(row, declaration(row, id).stream()).findFirst();
+        return filterWithValues(row, findDeclaration(row, id).stream()).findFirst();
     }
 
     /** Returns the primary metrics that the row has values for, in the order of their declaration. */
     public static List<RowMetric> primary(final Row row) {
-        return withValues(row, primaryMetrics(row).stream()).toList();
+        return filterWithValues(row, primaryMetrics(row).stream()).toList();
     }
 
     /** Returns the first of {@link #primary}, or empty if every fork failed. */
-    public static Optional<RowMetric> headline(final Row row) {
-        return withValues(row, primaryMetrics(row).stream()).findFirst();
+    public static Optional<RowMetric> firstPrimary(final Row row) {
+        return filterWithValues(row, primaryMetrics(row).stream()).findFirst();
     }
 
     /** Returns the primary metrics of the row's suite. Without a suite, they follow from JMH's mode and unit. */
@@ -64,8 +64,9 @@ public final class RowMetrics {
     }
 
     /**
-     * Like {@link #read}, but without the latencies of an open-loop fork that did not reach its rate: they only grow with
-     * the duration of the fork. On an emulated link, a backlog is part of the result and is kept.
+     * Like {@link #read}, but excludes the latencies of open-loop forks that did not sustain the offered rate, because
+     * those latencies grow with the duration of the fork. On an impaired link, a backlog is part of the result, so no
+     * fork is excluded.
      */
     public static RowMetric reported(final Row row, final Metric metric) {
         final RowMetric rowMetric = read(row, metric);
@@ -73,7 +74,7 @@ public final class RowMetrics {
         return isLatency
                         && OpenLoopMetrics.isOpenLoop(row)
                         && !row.key().params().containsKey("impair")
-                ? new RowMetric(metric, rowMetric.forkMetric().where(OpenLoopMetrics::isRateReached))
+                ? new RowMetric(metric, rowMetric.forkMetric().where(OpenLoopMetrics::isRateSustained))
                 : rowMetric;
     }
 
@@ -82,10 +83,10 @@ public final class RowMetrics {
         return MetricValue.of(reported(row, metric), row.successfulForks());
     }
 
-    private static Stream<RowMetric> withValues(final Row row, final Stream<Metric> metrics) {
+    private static Stream<RowMetric> filterWithValues(final Row row, final Stream<Metric> metrics) {
         return metrics.map(metric -> read(row, metric))
                 .filter(rowMetric ->
-                        row.successfulForks().stream().anyMatch(fork -> !Double.isNaN(rowMetric.of(fork))));
+                        row.successfulForks().stream().anyMatch(fork -> !Double.isNaN(rowMetric.valueIn(fork))));
     }
 
     /** Returns the metrics that are derived from JMH's primary result. */
@@ -101,7 +102,7 @@ public final class RowMetrics {
             return List.of(Metrics.TIME);
         }
         if (!Double.isNaN(ForkMetrics.opsPerSecond(row.unit()))) {
-            // A suite that measures something else uses JMH's throughput mode only to drive its load.
+            // For a suite, JMH's throughput mode only drives the load, so the score is the send rate.
             return List.of(row.suite().isEmpty() ? Metrics.THROUGHPUT : Metrics.SEND_RATE);
         }
         return List.of(
@@ -110,12 +111,12 @@ public final class RowMetrics {
                         : Metric.lowerIsBetter(MetricReaders.SCORE, MetricReaders.SCORE, row.unit()));
     }
 
-    private static Optional<Metric> declaration(final Row row, final String id) {
+    private static Optional<Metric> findDeclaration(final Row row, final String id) {
         // JMH repeats the percentiles of its samples as secondary results named p0.50 and so on.
         if (id.matches("p\\d\\.\\d+") || StallMetrics.isObsolete(id)) {
             return Optional.empty();
         }
-        // The JVM's allocation of a fork with a load generator is mostly that of its histograms.
+        // If a fork has a load generator, the generator's histograms account for most of the JVM's allocation.
         final boolean isHarnessAllocation = id.equals(Metrics.JVM_ALLOCATION.id())
                 && row.successfulForks().stream().anyMatch(ForkMetrics::hasLoadGenerator);
         return Stream.of(

@@ -1,9 +1,9 @@
 package io.fizeau.results.metric;
 
 /**
- * The schedule lag of a load generator.
+ * The schedule lag of a load generator: how far it fell behind the intended send times.
  *
- * @param ns the lag in nanoseconds.
- * @param isMax whether it is the max, which replaces the p99 if there are too few messages.
+ * @param lagNs the lag in nanoseconds.
+ * @param isMax whether the value is the maximum rather than the p99, which requires more messages.
  */
-public record ScheduleLag(double ns, boolean isMax) {}
+public record ScheduleLag(double lagNs, boolean isMax) {}

@@ -20,8 +20,8 @@ public final class StallMetrics {
     /** The fraction of the messages that {@link #CORRECTED} excludes. */
     public static final String EXCLUDED = "stalls:excluded";
 
-    /** The fraction of the run time during which other threads of the client or the server used a CPU. */
-    public static final String OWN_THREADS = "stalls:own";
+    /** The fraction of the run time during which background threads of the client or the server used a CPU. */
+    public static final String BACKGROUND_THREADS = "stalls:background";
 
     /** The number of stalls that began while a message was in flight. */
     public static final String IN_FLIGHT = "stalls:inFlight";
@@ -42,7 +42,7 @@ public final class StallMetrics {
 
     /** Returns the {@link #FRACTION} of a fork, or NaN if it recorded no stalls. */
     public static double fraction(final ForkResult fork) {
-        return ForkMetrics.merged(fork, fork.secondary(FRACTION).isPresent() ? FRACTION : LEGACY_FRACTION);
+        return ForkMetrics.mergedSecondary(fork, fork.secondary(FRACTION).isPresent() ? FRACTION : LEGACY_FRACTION);
     }
 
     /** Returns whether any successful fork of the row recorded stalls. */
@@ -51,11 +51,14 @@ public final class StallMetrics {
     }
 
     /** Returns the longest stall of a fork in nanoseconds, or NaN if it recorded no stalls. */
-    public static double maxNs(final ForkResult fork) {
-        return ForkMetrics.merged(fork, fork.secondary(MAX).isPresent() ? MAX : LEGACY_MAX);
+    public static double maxStallNs(final ForkResult fork) {
+        return ForkMetrics.mergedSecondary(fork, fork.secondary(MAX).isPresent() ? MAX : LEGACY_MAX);
     }
 
-    /** Returns whether a fork may have removed stalls from metrics that are now raw. Such builds had no JIT metric. */
+    /**
+     * Returns whether the fork comes from an earlier version that may have removed stalls from metrics that are now
+     * raw. Those versions did not report the JIT metric.
+     */
     public static boolean hasLegacyCorrection(final ForkResult fork) {
         return fork.secondary(WarmUpMetrics.JIT).isEmpty()
                 && (fork.secondary("balancing:mean").isPresent()

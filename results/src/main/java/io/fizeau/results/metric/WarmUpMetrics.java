@@ -21,17 +21,21 @@ public final class WarmUpMetrics {
 
     private WarmUpMetrics() {}
 
-    /** Returns how many forks were measured before they had settled. Forks without these metrics do not count. */
-    public static long unsettledForks(final Row row) {
+    /**
+     * Returns the number of forks that were measured before their warm-up reached a steady state. Forks without warm-up
+     * metrics are not counted.
+     */
+    public static long unsettledForkCount(final Row row) {
         return row.successfulForks().stream().filter(WarmUpMetrics::isUnsettled).count();
     }
 
-    /** Returns the warning for a group of successful forks, or empty if all had settled. */
+    /** Returns the warning for a group of successful forks, or empty if all of them reached a steady state. */
     public static Optional<String> warning(final List<ForkResult> forks) {
-        final long unsettled = forks.stream().filter(WarmUpMetrics::isUnsettled).count();
-        return unsettled == 0
+        final long unsettledCount =
+                forks.stream().filter(WarmUpMetrics::isUnsettled).count();
+        return unsettledCount == 0
                 ? Optional.empty()
-                : Optional.of("warm-up had not settled in " + unsettled + " of "
+                : Optional.of("warm-up had not settled in " + unsettledCount + " of "
                         + NumberFormats.pluralize(forks.size(), "fork"));
     }
 
@@ -39,7 +43,10 @@ public final class WarmUpMetrics {
         return isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT));
     }
 
-    /** Returns whether the values of {@link #TIMED_OUT} and {@link #JIT} mark a fork; NaN stands for an unknown value. */
+    /**
+     * Returns whether the values of {@link #TIMED_OUT} and {@link #JIT} show that a fork had not reached a steady
+     * state. NaN stands for an unknown value.
+     */
     public static boolean isUnsettled(final double timedOut, final double jitFraction) {
         return timedOut > 0 || jitFraction > MAX_JIT_FRACTION;
     }

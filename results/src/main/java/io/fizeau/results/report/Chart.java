@@ -15,6 +15,6 @@ record Chart(
     boolean isDrawable() {
         return series.stream()
                 .flatMap(line -> line.points().stream())
-                .anyMatch(mark -> mark.y().isPresent());
+                .anyMatch(point -> point.y().isPresent());
     }
 }

@@ -30,12 +30,13 @@ public final class ComparisonReport {
         final Document document = comparison.document(false);
         page.section("verdicts", "Verdicts");
         document.header().stream()
-                .filter(line -> line.name().equals(Document.SUMMARY_LABEL))
+                .filter(line -> line.label().equals(Document.SUMMARY_LABEL))
                 .forEach(line -> page.paragraph(line.text()));
         page.document(document);
         final CurveCharts curves = new CurveCharts();
-        final List<Chart> charts =
-                overlays(comparison, curves).stream().filter(Chart::isDrawable).toList();
+        final List<Chart> charts = overlayCharts(comparison, curves).stream()
+                .filter(Chart::isDrawable)
+                .toList();
         if (!charts.isEmpty()) {
             page.section("percentiles", "Percentiles");
             charts.forEach(page::chart);
@@ -48,7 +49,7 @@ public final class ComparisonReport {
             page.subtitle(run.name());
             OrderSection.write(page, run);
         });
-        final List<String> problems = new ArrayList<>(comparison.problems());
+        final List<String> problems = new ArrayList<>(comparison.errors());
         problems.addAll(curves.problems());
         if (!problems.isEmpty()) {
             page.section("problems", "Problems");
@@ -79,26 +80,26 @@ public final class ComparisonReport {
     }
 
     /** Returns one chart per row group. Base and candidate share the row's colour and differ in dash pattern. */
-    private static List<Chart> overlays(final RunComparison comparison, final CurveCharts curves) {
+    private static List<Chart> overlayCharts(final RunComparison comparison, final CurveCharts curves) {
         final Map<RowKey, Row> rows = new LinkedHashMap<>();
         comparison.candidate().sessions().forEach(run -> run.rows().forEach(row -> rows.putIfAbsent(row.key(), row)));
         comparison.base().sessions().forEach(run -> run.rows().forEach(row -> rows.putIfAbsent(row.key(), row)));
         final List<Chart> charts = new ArrayList<>();
-        final Run first = comparison.candidate().sessions().get(0);
-        for (final RowGroup group : RowGroup.of(first, List.copyOf(rows.values()))) {
-            final List<ChartSeries> lines = new ArrayList<>();
+        final Run firstCandidateRun = comparison.candidate().sessions().get(0);
+        for (final RowGroup group : RowGroup.of(firstCandidateRun, List.copyOf(rows.values()))) {
+            final List<ChartSeries> series = new ArrayList<>();
             for (final Row row : group.rows()) {
-                lines(comparison.candidate(), group.name(row) + ", candidate", group, row, curves)
-                        .forEach(lines::add);
-                lines(comparison.base(), group.name(row) + ", base", group, row, curves)
-                        .forEach(lines::add);
+                rowSeries(comparison.candidate(), group.legendLabel(row) + ", candidate", group, row, curves)
+                        .forEach(series::add);
+                rowSeries(comparison.base(), group.legendLabel(row) + ", base", group, row, curves)
+                        .forEach(series::add);
             }
-            charts.add(CurveCharts.chart(group.title(), lines));
+            charts.add(CurveCharts.chart(group.title(), series));
         }
         return charts;
     }
 
-    private static Stream<ChartSeries> lines(
+    private static Stream<ChartSeries> rowSeries(
             final ComparisonSide side,
             final String name,
             final RowGroup group,
@@ -106,7 +107,7 @@ public final class ComparisonReport {
             final CurveCharts curves) {
         return side.sessions().stream()
                 .flatMap(run -> run.row(row.key()).stream()
-                        .flatMap(sideRow -> curves.line(
+                        .flatMap(sideRow -> curves.series(
                                 run,
                                 sideRow,
                                 name + (side.sessions().size() > 1 ? " " + run.name() : ""),

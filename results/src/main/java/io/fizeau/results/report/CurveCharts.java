@@ -35,42 +35,42 @@ final class CurveCharts {
     }
 
     /** Returns one chart per row group. */
-    List<Chart> of(final Run run, final List<Row> rows) {
+    List<Chart> charts(final Run run, final List<Row> rows) {
         return RowGroup.of(run, rows).stream()
                 .map(group -> chart(
                         group.title(),
                         group.rows().stream()
-                                .flatMap(row -> line(run, row, group.name(row), group.colour(row)))
+                                .flatMap(row -> series(run, row, group.legendLabel(row), group.colour(row)))
                                 .toList()))
                 .toList();
     }
 
     /** Returns the series of a row; empty if it has no curve. */
-    Stream<ChartSeries> line(final Run run, final Row row, final String name, final String colour) {
+    Stream<ChartSeries> series(final Run run, final Row row, final String name, final String colour) {
         final boolean isValid = Validity.of(run, row).isValid();
-        final List<ChartPoint> points = points(run, row, latency(row), isValid);
+        final List<ChartPoint> points = points(run, row, primaryLatencyName(row), isValid);
         return points.isEmpty()
                 ? Stream.empty()
                 : Stream.of(new ChartSeries(name + (isValid ? "" : " (INVALID)"), colour, SeriesKind.MEASURED, points));
     }
 
-    static Chart chart(final String title, final List<ChartSeries> lines) {
+    static Chart chart(final String title, final List<ChartSeries> series) {
         return new Chart(
                 title + ": percentiles.",
                 DESCRIPTION,
                 new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),
                 new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                lines);
+                series);
     }
 
     /**
-     * Returns the percentiles that are certain in at least half of the forks. Each uses all forks, so the band is
-     * monotonic.
+     * Returns the percentiles for which at least half of the forks have enough samples. Each point aggregates all
+     * forks, so the band is monotonic.
      */
-    List<ChartPoint> points(final Run run, final Row row, final String latency, final boolean isValid) {
-        final RowCurves rowCurves =
-                PercentileCurves.read(run, row, name -> name.equals(latency) || name.equals(PercentileCurves.SAMPLED));
+    List<ChartPoint> points(final Run run, final Row row, final String latencyName, final boolean isValid) {
+        final RowCurves rowCurves = PercentileCurves.read(
+                run, row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
         problems.addAll(rowCurves.problems());
         final List<ForkCurve> curves = rowCurves.curves();
         final List<ChartPoint> points = new ArrayList<>();
@@ -90,14 +90,15 @@ final class CurveCharts {
                         isValid,
                         percentile < MIN_TAIL_PERCENTILE
                                 ? ""
-                                : tailSupport(curvePoints, certainCount) + uncertainty(row, latency, percentile)));
+                                : describeTailSamples(curvePoints, certainCount)
+                                        + uncertaintyNote(row, latencyName, percentile)));
             }
         }
         return points;
     }
 
-    /** Describes the min number of samples beyond a percentile, and in how many forks it is uncertain. */
-    private static String tailSupport(final List<CurvePoint> curvePoints, final long certainCount) {
+    /** Describes the minimum number of samples beyond a percentile, and in how many forks it is uncertain. */
+    private static String describeTailSamples(final List<CurvePoint> curvePoints, final long certainCount) {
         final long minTailCount =
                 curvePoints.stream().mapToLong(CurvePoint::tailCount).min().orElse(0);
         return minTailCount + " beyond"
@@ -107,20 +108,24 @@ final class CurveCharts {
                         : "");
     }
 
-    /** Repeats the table's mark, which also accounts for episodes and schedule lag. */
-    private static String uncertainty(final Row row, final String latency, final double percentile) {
-        final String point =
+    /**
+     * Returns a note if the table marks the percentile as uncertain. The table's criteria also include episodes and
+     * schedule lag.
+     */
+    private static String uncertaintyNote(final Row row, final String latencyName, final double percentile) {
+        final String percentileName =
                 "p" + BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString();
-        final Percentile shown =
-                latency.equals(latency(row)) ? Percentile.of(row, point) : new Percentile(latency, point);
-        return Metrics.PERCENTILES.contains(point)
-                        && ForkMetrics.summarize(row, shown).isMedianUncertain()
+        final Percentile displayedPercentile = latencyName.equals(primaryLatencyName(row))
+                ? Percentile.of(row, percentileName)
+                : new Percentile(latencyName, percentileName);
+        return Metrics.PERCENTILES.contains(percentileName)
+                        && ForkMetrics.summarize(row, displayedPercentile).isMedianUncertain()
                 ? ", uncertain (~)"
                 : "";
     }
 
     /** Returns the name of the distribution whose percentiles the row's table shows. */
-    private static String latency(final Row row) {
+    private static String primaryLatencyName(final Row row) {
         return OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
     }
 }

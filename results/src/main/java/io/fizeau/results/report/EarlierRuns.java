@@ -10,12 +10,15 @@ import java.util.stream.Stream;
 
 /** Finds the runs for the history section of a report. Stateless. */
 public final class EarlierRuns {
-    /** Limits the time that a report takes. */
+    /** The maximum number of earlier runs, which limits the time to generate a report. */
     private static final int MAX_RUNS = 24;
 
     private EarlierRuns() {}
 
-    /** Returns the latest runs in the same parent folder that started before a run, oldest first; none for a JMH file. */
+    /**
+     * Returns up to {@link #MAX_RUNS} runs that directly precede the given run in its parent directory, oldest first.
+     * Returns an empty list for a JMH result file.
+     */
     public static List<Path> of(final Path run) {
         final Path directory = run.toAbsolutePath().normalize();
         final Path parent = directory.getParent();
@@ -23,14 +26,14 @@ public final class EarlierRuns {
             return List.of();
         }
         try (Stream<Path> siblings = Files.list(parent)) {
-            final List<Path> earlier = siblings.filter(path -> Files.isDirectory(path)
-                            || !PackedRun.shortName(path).equals(path))
-                    .map(PackedRun::shortName)
+            final List<Path> earlierRuns = siblings.filter(path -> Files.isDirectory(path)
+                            || !PackedRun.stripExtension(path).equals(path))
+                    .map(PackedRun::stripExtension)
                     .filter(path -> path.getFileName().toString().matches("\\d{8}T\\d{6}Z-.*"))
                     .filter(path -> path.compareTo(directory) < 0)
                     .sorted()
                     .toList();
-            return earlier.subList(Math.max(0, earlier.size() - MAX_RUNS), earlier.size());
+            return earlierRuns.subList(Math.max(0, earlierRuns.size() - MAX_RUNS), earlierRuns.size());
         } catch (final IOException e) {
             throw ResultsException.unreadable(parent, e);
         }

@@ -37,11 +37,11 @@ final class ForkDotPlot {
         int y = 0;
         for (final Scenario scenario : table.evaluation().scenarios()) {
             final Metric metric = table.evaluation().leadMetric(scenario);
-            final double[] values = rows(scenario).stream()
+            final double[] values = plottedMembers(scenario).stream()
                     .flatMapToDouble(member -> forkValues(member, metric))
                     .toArray();
-            if (!scenario.parameter().isEmpty() && values.length > 0) {
-                y = drawGroup(body, table, scenario, new LogAxis(values), y + LINE_HEIGHT);
+            if (!scenario.comparedParameter().isEmpty() && values.length > 0) {
+                y = drawScenario(body, table, scenario, new LogAxis(values), y + LINE_HEIGHT);
             }
         }
         return body.isEmpty()
@@ -59,13 +59,16 @@ final class ForkDotPlot {
                         body);
     }
 
-    private static List<ScenarioMember> rows(final Scenario scenario) {
+    private static List<ScenarioMember> plottedMembers(final Scenario scenario) {
         return scenario.members().stream()
-                .filter(member -> !member.isHarnessOnly())
+                .filter(member -> !member.isNoiseFloor())
                 .toList();
     }
 
-    /** Excludes impossible values, which would give the logarithmic axis an unbounded number of ticks. */
+    /**
+     * Returns the value of each fork, excluding implausible values, which would give the logarithmic axis an unbounded
+     * number of ticks.
+     */
     private static DoubleStream forkValues(final ScenarioMember member, final Metric metric) {
         return member.row().successfulForks().stream()
                 .mapToDouble(RowMetrics.reported(member.row(), metric).forkMetric())
@@ -73,17 +76,17 @@ final class ForkDotPlot {
     }
 
     /** Draws one scenario starting at {@code top} and returns the y coordinate below it. */
-    private static int drawGroup(
+    private static int drawScenario(
             final StringBuilder body,
             final RunTable table,
             final Scenario scenario,
             final LogAxis axis,
             final int top) {
         final Metric metric = table.evaluation().leadMetric(scenario);
-        final List<ScenarioMember> lines = rows(scenario);
+        final List<ScenarioMember> members = plottedMembers(scenario);
         drawText(body, 0, top, "font-weight=\"bold\"", scenario.fullTitle() + ": " + metric.label());
-        final int bottom = top + LINE_HEIGHT * lines.size() + MARGIN;
-        for (double tick = axis.first; tick <= axis.last * 1.01; tick *= DECADE) {
+        final int bottom = top + LINE_HEIGHT * members.size() + MARGIN;
+        for (double tick = axis.min; tick <= axis.max * 1.01; tick *= DECADE) {
             body.append(String.format(
                     Locale.ROOT,
                     "<path d=\"M%.1f %dV%d\" stroke=\"currentColor\" opacity=\"0.2\"/>%n",
@@ -98,7 +101,7 @@ final class ForkDotPlot {
                     new MetricValue(metric, tick, Summary.of(tick), false).text());
         }
         int y = top;
-        for (final ScenarioMember member : lines) {
+        for (final ScenarioMember member : members) {
             y += LINE_HEIGHT;
             drawText(body, 0, y, "", member.name());
             for (final double value : forkValues(member, metric).toArray()) {
@@ -129,21 +132,21 @@ final class ForkDotPlot {
 
     /** A logarithmic axis that spans whole decades. */
     private static final class LogAxis {
-        private final double first;
-        private final double last;
+        private final double min;
+        private final double max;
 
         LogAxis(final double[] values) {
-            first = Math.pow(
+            min = Math.pow(
                     DECADE, Math.floor(Math.log10(Arrays.stream(values).min().orElseThrow())));
-            last = Math.max(
-                    first * DECADE,
+            max = Math.max(
+                    min * DECADE,
                     Math.pow(
                             DECADE,
                             Math.ceil(Math.log10(Arrays.stream(values).max().orElseThrow()))));
         }
 
         double x(final double value) {
-            return PLOT_LEFT + (PLOT_RIGHT - PLOT_LEFT) * Math.log(value / first) / Math.log(last / first);
+            return PLOT_LEFT + (PLOT_RIGHT - PLOT_LEFT) * Math.log(value / min) / Math.log(max / min);
         }
     }
 }

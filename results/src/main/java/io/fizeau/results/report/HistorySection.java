@@ -25,15 +25,16 @@ final class HistorySection {
     private record RowHistory(String name, String colour, History history) {}
 
     /** Writes the section. Unreadable runs are skipped silently; {@code fizeau history} reports them. */
-    static void write(final PageBuilder page, final Run run, final List<Path> others) {
-        if (others.size() + 1 < MIN_RUNS) {
+    static void write(final PageBuilder page, final Run run, final List<Path> earlierRuns) {
+        if (earlierRuns.size() + 1 < MIN_RUNS) {
             return;
         }
-        final List<Path> locations = new ArrayList<>(others);
+        final List<Path> locations = new ArrayList<>(earlierRuns);
         locations.add(run.location());
-        final List<History> histories = Histories.read(locations, HistoryOptions.of(""), read -> {}).rows().stream()
-                .filter(history -> history.points().size() >= MIN_RUNS)
-                .toList();
+        final List<History> histories =
+                Histories.read(locations, HistoryOptions.of(""), readCount -> {}).rows().stream()
+                        .filter(history -> history.points().size() >= MIN_RUNS)
+                        .toList();
         boolean isFirst = true;
         for (final RowGroup group : RowGroup.of(run, run.rows())) {
             final List<RowHistory> rowHistories = rowHistories(run, group, histories);
@@ -53,13 +54,14 @@ final class HistorySection {
         for (final Row row : group.rows()) {
             histories.stream()
                     .filter(history -> history.scenario().equals(HistoryScenario.of(run, row.key())))
-                    .filter(history -> RowMetrics.headline(row)
+                    .filter(history -> RowMetrics.firstPrimary(row)
                             .filter(headline ->
-                                    headline.name().equals(history.rowMetric().name())
+                                    headline.id().equals(history.rowMetric().id())
                                             && headline.unit()
                                                     .equals(history.rowMetric().unit()))
                             .isPresent())
-                    .forEach(history -> rowHistories.add(new RowHistory(group.name(row), group.colour(row), history)));
+                    .forEach(history ->
+                            rowHistories.add(new RowHistory(group.legendLabel(row), group.colour(row), history)));
         }
         return rowHistories;
     }
@@ -67,15 +69,15 @@ final class HistorySection {
     private static Chart chart(final String title, final List<RowHistory> rowHistories) {
         final TreeSet<String> runs = new TreeSet<>();
         rowHistories.forEach(rowHistory -> rowHistory.history().points().forEach(point -> runs.add(point.run())));
-        final List<String> names = List.copyOf(runs);
-        final List<ChartSeries> lines = new ArrayList<>();
+        final List<String> categories = List.copyOf(runs);
+        final List<ChartSeries> series = new ArrayList<>();
         for (final RowHistory rowHistory : rowHistories) {
-            final List<ChartPoint> marks = new ArrayList<>();
+            final List<ChartPoint> chartPoints = new ArrayList<>();
             for (int i = 0; i < rowHistory.history().points().size(); i++) {
                 final HistoryPoint point = rowHistory.history().points().get(i);
                 final Summary forks = point.value().forks();
-                marks.add(new ChartPoint(
-                        names.indexOf(point.run()),
+                chartPoints.add(new ChartPoint(
+                        categories.indexOf(point.run()),
                         new Summary(
                                 forks.count(),
                                 point.value().value(),
@@ -86,26 +88,26 @@ final class HistorySection {
                         point.validity().isValid(),
                         isChange(rowHistory.history(), i) ? "CHANGED" : ""));
             }
-            lines.add(new ChartSeries(rowHistory.name(), rowHistory.colour(), SeriesKind.MEASURED, marks));
+            series.add(new ChartSeries(rowHistory.name(), rowHistory.colour(), SeriesKind.MEASURED, chartPoints));
         }
-        final History first = rowHistories.get(0).history();
+        final History firstHistory = rowHistories.get(0).history();
         return new Chart(
-                title + ": " + first.rowMetric().name() + " over recent runs.",
+                title + ": " + firstHistory.rowMetric().id() + " over recent runs.",
                 "Point: the value of the run; band: the range of its forks. Hollow points are invalid and excluded from"
                         + " change-point detection.",
                 new ChartAxis("run", AxisUnit.NUMBER, AxisScale.NAMES),
                 new ChartAxis(
-                        first.rowMetric().basis().label()
+                        firstHistory.rowMetric().basis().label()
                                 + ' '
-                                + first.rowMetric().name(),
-                        unit(first),
+                                + firstHistory.rowMetric().id(),
+                        unit(firstHistory),
                         AxisScale.LOG),
-                names,
-                lines);
+                categories,
+                series);
     }
 
-    private static boolean isChange(final History history, final int point) {
-        return history.changes().stream().anyMatch(change -> change.point() == point);
+    private static boolean isChange(final History history, final int pointIndex) {
+        return history.changes().stream().anyMatch(change -> change.pointIndex() == pointIndex);
     }
 
     private static AxisUnit unit(final History history) {
@@ -124,11 +126,12 @@ final class HistorySection {
             final AxisUnit unit = unit(history);
             for (final ChangePoint change : history.changes()) {
                 lines.add(rowHistory.name() + " changed at "
-                        + history.points().get(change.point()).run() + ": " + unit.format(change.before()) + " before, "
-                        + unit.format(change.after()) + " after"
-                        + (change.machineChanges().isEmpty()
+                        + history.points().get(change.pointIndex()).run() + ": " + unit.format(change.medianBefore())
+                        + " before, "
+                        + unit.format(change.medianAfter()) + " after"
+                        + (change.hostChanges().isEmpty()
                                 ? ""
-                                : "; host changes: " + String.join("; ", change.machineChanges())));
+                                : "; host changes: " + String.join("; ", change.hostChanges())));
             }
             history.warnings().forEach(warning -> lines.add(rowHistory.name() + ": " + warning));
         }

@@ -28,7 +28,7 @@ final class LinkCharts {
 
     private LinkCharts() {}
 
-    static List<Chart> goodput(final Run run) {
+    static List<Chart> goodputCharts(final Run run) {
         final Map<String, List<Row>> groups = new LinkedHashMap<>();
         for (final Row row : run.rows()) {
             if (RowGroup.lossPercent(row) > 0 && RowMetrics.find(row, "goodput").isPresent()) {
@@ -47,18 +47,18 @@ final class LinkCharts {
                 new ChartAxis("loss", AxisUnit.PERCENT, AxisScale.LOG),
                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
                 List.of(),
-                goodputLines(run, rows))));
+                goodputSeries(run, rows))));
         return charts;
     }
 
-    private static List<ChartSeries> goodputLines(final Run run, final List<Row> rows) {
+    private static List<ChartSeries> goodputSeries(final Run run, final List<Row> rows) {
         final RowGroup group =
                 new RowGroup("", rows.stream().map(LinkCharts::withoutLoss).toList());
         final Map<String, List<Row>> byName = new LinkedHashMap<>();
-        rows.forEach(row -> byName.computeIfAbsent(group.name(withoutLoss(row)), name -> new ArrayList<>())
+        rows.forEach(row -> byName.computeIfAbsent(group.legendLabel(withoutLoss(row)), name -> new ArrayList<>())
                 .add(row));
-        final List<ChartSeries> lines = new ArrayList<>();
-        byName.forEach((name, seriesRows) -> lines.add(new ChartSeries(
+        final List<ChartSeries> series = new ArrayList<>();
+        byName.forEach((name, seriesRows) -> series.add(new ChartSeries(
                 name,
                 group.colour(seriesRows.get(0)),
                 SeriesKind.MEASURED,
@@ -67,8 +67,8 @@ final class LinkCharts {
                         .map(row -> new ChartPoint(
                                 RowGroup.lossPercent(row), summarize(row, "goodput"), isValid(run, row), ""))
                         .toList())));
-        lines.addAll(modelSeries(rows));
-        return lines;
+        series.addAll(modelSeries(rows));
+        return series;
     }
 
     /** Returns one series per model. Its band spans the rows that have the same loss rate but other parameters. */
@@ -76,35 +76,35 @@ final class LinkCharts {
         final Map<String, Map<Double, List<Double>>> models = new TreeMap<>();
         for (final Row row : rows) {
             for (final RowMetric rowMetric : RowMetrics.of(row)) {
-                if (rowMetric.name().startsWith(MODEL_PREFIX)) {
-                    models.computeIfAbsent(rowMetric.name(), name -> new TreeMap<>())
+                if (rowMetric.id().startsWith(MODEL_PREFIX)) {
+                    models.computeIfAbsent(rowMetric.id(), name -> new TreeMap<>())
                             .computeIfAbsent(RowGroup.lossPercent(row), loss -> new ArrayList<>())
                             .add(ForkMetrics.summarize(row, rowMetric.forkMetric())
                                     .median());
                 }
             }
         }
-        final List<ChartSeries> lines = new ArrayList<>();
+        final List<ChartSeries> series = new ArrayList<>();
         models.forEach((name, values) -> {
-            final List<ChartPoint> marks = new ArrayList<>();
-            values.forEach((loss, predictions) -> marks.add(new ChartPoint(
+            final List<ChartPoint> points = new ArrayList<>();
+            values.forEach((loss, predictions) -> points.add(new ChartPoint(
                     loss,
                     Summary.of(predictions.stream()
                             .mapToDouble(Double::doubleValue)
                             .toArray()),
                     true,
                     "")));
-            lines.add(new ChartSeries(
+            series.add(new ChartSeries(
                     "model: " + name.substring(MODEL_PREFIX.length()),
                     TransportColours.MODEL,
                     SeriesKind.MODEL,
-                    marks));
+                    points));
         });
-        return lines;
+        return series;
     }
 
     /** Returns charts of the extra delay of loss-affected messages, with the model predictions for a single loss. */
-    static List<Chart> recovery(final Run run, final CurveCharts curves) {
+    static List<Chart> recoveryCharts(final Run run, final CurveCharts curves) {
         final List<Row> rows = run.rows().stream()
                 .filter(row -> run.suite(row.key())
                         .filter(suite -> suite.metrics().contains(Metrics.MODEL_DELAY))
@@ -113,15 +113,16 @@ final class LinkCharts {
                 .toList();
         final List<Chart> charts = new ArrayList<>();
         for (final RowGroup group : RowGroup.of(run, rows)) {
-            final List<ChartSeries> lines = new ArrayList<>();
+            final List<ChartSeries> series = new ArrayList<>();
             for (final Row row : group.rows()) {
-                final List<ChartPoint> marks = curves.points(run, row, "affected.estimated", isValid(run, row)).stream()
-                        .filter(mark -> mark.x() > 0)
-                        .toList();
-                if (!marks.isEmpty()) {
+                final List<ChartPoint> points =
+                        curves.points(run, row, "affected.estimated", isValid(run, row)).stream()
+                                .filter(point -> point.x() > 0)
+                                .toList();
+                if (!points.isEmpty()) {
                     final String colour = group.colour(row);
-                    lines.add(new ChartSeries(group.name(row), colour, SeriesKind.MEASURED, marks));
-                    lines.addAll(delayModelSeries(row, colour, marks));
+                    series.add(new ChartSeries(group.legendLabel(row), colour, SeriesKind.MEASURED, points));
+                    series.addAll(delayModelSeries(row, colour, points));
                 }
             }
             charts.add(new Chart(
@@ -131,29 +132,29 @@ final class LinkCharts {
                     new ChartAxis("percentile of loss-affected messages", AxisUnit.PERCENT, AxisScale.PERCENTILE),
                     new ChartAxis("raw extra delay", AxisUnit.TIME, AxisScale.LOG),
                     List.of(),
-                    lines));
+                    series));
         }
         return charts;
     }
 
     private static List<ChartSeries> delayModelSeries(
-            final Row row, final String colour, final List<ChartPoint> marks) {
-        final List<ChartSeries> lines = new ArrayList<>();
+            final Row row, final String colour, final List<ChartPoint> points) {
+        final List<ChartSeries> series = new ArrayList<>();
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
-            if (rowMetric.name().startsWith(DELAY_MODEL_PREFIX)) {
-                final double ns =
+            if (rowMetric.id().startsWith(DELAY_MODEL_PREFIX)) {
+                final double delayNs =
                         ForkMetrics.summarize(row, rowMetric.forkMetric()).median() * NS_PER_MS;
-                lines.add(new ChartSeries(
-                        "model: " + rowMetric.name().substring(DELAY_MODEL_PREFIX.length()) + " of "
+                series.add(new ChartSeries(
+                        "model: " + rowMetric.id().substring(DELAY_MODEL_PREFIX.length()) + " of "
                                 + row.key().transport(),
                         colour,
                         SeriesKind.MODEL,
                         List.of(
-                                new ChartPoint(marks.get(0).x(), Summary.of(ns), true, ""),
-                                new ChartPoint(marks.get(marks.size() - 1).x(), Summary.of(ns), true, ""))));
+                                new ChartPoint(points.get(0).x(), Summary.of(delayNs), true, ""),
+                                new ChartPoint(points.get(points.size() - 1).x(), Summary.of(delayNs), true, ""))));
             }
         }
-        return lines;
+        return series;
     }
 
     private static Row withoutLoss(final Row row) {
@@ -164,7 +165,7 @@ final class LinkCharts {
 
     private static Summary summarize(final Row row, final String metricId) {
         return RowMetrics.find(row, metricId)
-                .map(found -> ForkMetrics.summarize(row, found.forkMetric()))
+                .map(rowMetric -> ForkMetrics.summarize(row, rowMetric.forkMetric()))
                 .orElse(Summary.of());
     }
 

@@ -33,7 +33,7 @@ final class LoadCharts {
             Summary p50Ns,
             Summary p99Ns,
             Summary p999Ns,
-            boolean valid,
+            boolean isValid,
             String note) {}
 
     /** Returns the charts of each scenario that was measured at two or more rates. */
@@ -42,12 +42,12 @@ final class LoadCharts {
         final Map<String, Map<String, List<LoadPoint>>> groups =
                 run.manifest().sweep().isPresent() ? ofSweep(run) : ofOpenLoop(evaluation);
         final List<Chart> charts = new ArrayList<>();
-        groups.forEach((title, lines) -> {
-            if (lines.values().stream().anyMatch(loads -> loads.size() > 1)) {
-                charts.add(latency(title + ": p50 vs. load.", lines, LoadPoint::p50Ns));
-                charts.add(latency(title + ": p99 vs. load.", lines, LoadPoint::p99Ns));
-                charts.add(latency(title + ": p99.9 vs. load.", lines, LoadPoint::p999Ns));
-                charts.add(throughput(title, lines));
+        groups.forEach((title, pointsBySeries) -> {
+            if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
+                charts.add(latencyChart(title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns));
+                charts.add(latencyChart(title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns));
+                charts.add(latencyChart(title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns));
+                charts.add(throughputChart(title, pointsBySeries));
             }
         });
         return charts;
@@ -60,13 +60,13 @@ final class LoadCharts {
                     .put(
                             curve.name(),
                             curve.points().stream()
-                                    .map(point -> load(curve, point))
+                                    .map(point -> toLoadPoint(curve, point))
                                     .toList());
         }
         return groups;
     }
 
-    private static LoadPoint load(final SweepCurve curve, final SweepPoint point) {
+    private static LoadPoint toLoadPoint(final SweepCurve curve, final SweepPoint point) {
         final boolean isSustained = point.outcome() == RateOutcome.PASS;
         return new LoadPoint(
                 point.ratePerSecond(),
@@ -74,8 +74,8 @@ final class LoadCharts {
                 point.p50Ns(),
                 point.p99Ns(),
                 point.p999Ns(),
-                point.validity().isValid() && curve.setup().isValid(),
-                isSustained ? "" : "sustained in " + point.sustained() + " of " + point.forks());
+                point.validity().isValid() && curve.setupValidity().isValid(),
+                isSustained ? "" : "sustained in " + point.sustainedCount() + " of " + point.forkCount());
     }
 
     private static Map<String, Map<String, List<LoadPoint>>> ofOpenLoop(final RunEvaluation evaluation) {
@@ -102,55 +102,60 @@ final class LoadCharts {
         return groups;
     }
 
-    private static Chart latency(
-            final String title, final Map<String, List<LoadPoint>> loads, final Function<LoadPoint, Summary> metric) {
+    private static Chart latencyChart(
+            final String title,
+            final Map<String, List<LoadPoint>> loadPoints,
+            final Function<LoadPoint, Summary> metric) {
         return new Chart(
                 title,
                 DESCRIPTION,
                 offeredAxis(),
                 new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                lines(loads, metric));
+                toSeries(loadPoints, metric));
     }
 
-    private static Chart throughput(final String title, final Map<String, List<LoadPoint>> loads) {
-        final List<ChartSeries> lines = new ArrayList<>(lines(loads, LoadPoint::sentPerSecond));
-        final List<ChartPoint> idealPoints = loads.values().stream()
+    private static Chart throughputChart(final String title, final Map<String, List<LoadPoint>> loadPoints) {
+        final List<ChartSeries> series = new ArrayList<>(toSeries(loadPoints, LoadPoint::sentPerSecond));
+        final List<ChartPoint> idealPoints = loadPoints.values().stream()
                 .flatMap(List::stream)
                 .map(LoadPoint::offeredPerSecond)
                 .distinct()
                 .sorted()
                 .map(rate -> new ChartPoint(rate, Summary.of(rate), true, ""))
                 .toList();
-        lines.add(new ChartSeries("offered rate", TransportColours.MODEL, SeriesKind.MODEL, idealPoints));
+        series.add(new ChartSeries("offered rate", TransportColours.MODEL, SeriesKind.MODEL, idealPoints));
         return new Chart(
                 title + ": achieved vs. offered rate.",
                 "Points on the dotted line sustained the offered rate.",
                 offeredAxis(),
                 new ChartAxis("sent", AxisUnit.COUNT, AxisScale.LOG),
                 List.of(),
-                lines);
+                series);
     }
 
     private static ChartAxis offeredAxis() {
         return new ChartAxis("offered", AxisUnit.COUNT, AxisScale.LOG);
     }
 
-    private static ChartPoint mark(final LoadPoint load, final Summary metric) {
-        final String uncertain = metric.isMedianUncertain() ? "uncertain: too few messages" : "";
+    private static ChartPoint chartPoint(final LoadPoint load, final Summary metric) {
+        final String uncertaintyNote = metric.isMedianUncertain() ? "uncertain: too few messages" : "";
         return new ChartPoint(
-                load.offeredPerSecond(), metric, load.valid(), Document.joinNonEmpty("; ", load.note(), uncertain));
+                load.offeredPerSecond(),
+                metric,
+                load.isValid(),
+                Document.joinNonEmpty("; ", load.note(), uncertaintyNote));
     }
 
-    private static List<ChartSeries> lines(
-            final Map<String, List<LoadPoint>> loads, final Function<LoadPoint, Summary> metric) {
-        return loads.entrySet().stream()
+    private static List<ChartSeries> toSeries(
+            final Map<String, List<LoadPoint>> loadPoints, final Function<LoadPoint, Summary> metric) {
+        return loadPoints.entrySet().stream()
                 .map(line -> new ChartSeries(
                         line.getKey(),
                         TransportColours.of(line.getKey()),
                         SeriesKind.MEASURED,
                         line.getValue().stream()
-                                .map(load -> mark(load, metric.apply(load)))
+                                .map(load -> chartPoint(load, metric.apply(load)))
                                 .toList()))
                 .toList();
     }

@@ -27,7 +27,7 @@ final class ManifestSection {
                     .filter(e -> !OMITTED_FIELDS.contains(e.getKey()))
                     .forEach(e -> flatten(rows, e.getKey(), e.getValue()));
         } catch (final ResultsException e) {
-            page.warning("manifest.json: cannot be read again");
+            page.warning("Cannot read manifest.json: " + e.getMessage());
             return;
         }
         page.details(

@@ -28,23 +28,23 @@ final class OrderSection {
         final Map<Integer, List<ForkEntry>> rounds = new TreeMap<>();
         forks.forEach(fork ->
                 rounds.computeIfAbsent(fork.round(), round -> new ArrayList<>()).add(fork));
-        final long failed = forks.stream().filter(fork -> !fork.ok()).count();
+        final long failedCount = forks.stream().filter(fork -> !fork.ok()).count();
         page.paragraph(forks.size() + " forks in " + NumberFormats.pluralize(rounds.size(), "round")
                 + ", in execution order from left to right; "
-                + (failed == 0 ? "none failed." : failed + " failed (x)."));
-        final Map<String, Integer> rows = new LinkedHashMap<>();
-        forks.forEach(fork -> rows.putIfAbsent(label(fork), rows.size()));
-        page.raw("<div class=\"rounds\" data-rows=\""
-                + HtmlText.escape(rowStyles(forks, rows).toString()) + "\">\n");
+                + (failedCount == 0 ? "none failed." : failedCount + " failed (x)."));
+        final Map<String, Integer> rowIndexes = new LinkedHashMap<>();
+        forks.forEach(fork -> rowIndexes.putIfAbsent(label(fork), rowIndexes.size()));
+        page.rawHtml("<div class=\"rounds\" data-rows=\""
+                + HtmlText.escape(rowStyles(forks, rowIndexes).toString()) + "\">\n");
         // A sweep has no rounds: each rate depends on the previous result.
         if (run.manifest().sweep().isPresent() || rounds.size() == forks.size()) {
-            writeRound(page, "all", forks, rows);
+            writeRound(page, "all", forks, rowIndexes);
         } else {
-            rounds.forEach((round, entries) -> writeRound(page, "round " + (round + 1), entries, rows));
+            rounds.forEach((round, entries) -> writeRound(page, "round " + (round + 1), entries, rowIndexes));
         }
-        page.raw("</div>\n");
+        page.rawHtml("</div>\n");
         writeLegend(page, forks);
-        if (failed > 0) {
+        if (failedCount > 0) {
             page.table(
                     List.of("order", "round", "row", "failure reason"),
                     forks.stream()
@@ -55,11 +55,11 @@ final class OrderSection {
     }
 
     /** Returns the label and colour of each row's squares. */
-    private static ArrayNode rowStyles(final List<ForkEntry> forks, final Map<String, Integer> rows) {
+    private static ArrayNode rowStyles(final List<ForkEntry> forks, final Map<String, Integer> rowIndexes) {
         final Map<String, String> colours = new HashMap<>();
         forks.forEach(fork -> colours.putIfAbsent(label(fork), TransportColours.of(colourName(fork))));
         final ArrayNode rowStyles = JsonNodeFactory.instance.arrayNode();
-        rows.keySet().forEach(label -> rowStyles.addArray().add(label).add(colours.get(label)));
+        rowIndexes.keySet().forEach(label -> rowStyles.addArray().add(label).add(colours.get(label)));
         return rowStyles;
     }
 
@@ -68,10 +68,13 @@ final class OrderSection {
      * size.
      */
     private static void writeRound(
-            final PageBuilder page, final String name, final List<ForkEntry> forks, final Map<String, Integer> rows) {
-        page.raw("<div data-forks=\""
+            final PageBuilder page,
+            final String name,
+            final List<ForkEntry> forks,
+            final Map<String, Integer> rowIndexes) {
+        page.rawHtml("<div data-forks=\""
                 + forks.stream()
-                        .map(fork -> fork.index() + ":" + rows.get(label(fork)) + (fork.ok() ? "" : "x"))
+                        .map(fork -> fork.index() + ":" + rowIndexes.get(label(fork)) + (fork.ok() ? "" : "x"))
                         .collect(Collectors.joining(" "))
                 + "\"><span>" + name + "</span></div>\n");
     }
@@ -79,10 +82,10 @@ final class OrderSection {
     private static void writeLegend(final PageBuilder page, final List<ForkEntry> forks) {
         final Map<String, String> colours = new LinkedHashMap<>();
         forks.forEach(fork -> colours.putIfAbsent(colourName(fork), TransportColours.of(colourName(fork))));
-        page.raw("<p class=\"keys\">");
+        page.rawHtml("<p class=\"keys\">");
         colours.forEach((name, colour) ->
-                page.raw("<span><i style=\"background:" + colour + "\"></i>" + HtmlText.escape(name) + "</span> "));
-        page.raw("</p>\n");
+                page.rawHtml("<span><i style=\"background:" + colour + "\"></i>" + HtmlText.escape(name) + "</span> "));
+        page.rawHtml("</p>\n");
     }
 
     /** Returns the colour key: the transport name without options, or the benchmark if there is no transport. */

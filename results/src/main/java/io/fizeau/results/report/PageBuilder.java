@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Builds the HTML body of a report, escaping all text. Not thread-safe. */
 final class PageBuilder {
-    /** Longer cells may wrap. */
+    /** The maximum length of a table cell that is kept on one line. Longer cells may wrap. */
     private static final int MAX_UNWRAPPED_LENGTH = 40;
 
     private final StringBuilder body = new StringBuilder();
@@ -53,9 +53,9 @@ final class PageBuilder {
         list("<ul class=\"notes\">\n", items);
     }
 
-    private void list(final String open, final List<String> items) {
+    private void list(final String openingTag, final List<String> items) {
         if (!items.isEmpty()) {
-            body.append(open);
+            body.append(openingTag);
             items.forEach(item -> body.append(HtmlText.element("li", item)).append('\n'));
             body.append("</ul>\n");
         }
@@ -65,20 +65,20 @@ final class PageBuilder {
     void document(final Document document) {
         // The summary is already at the top of the page.
         definitions(document.header().stream()
-                .filter(line -> !line.name().equals(Document.SUMMARY_LABEL))
+                .filter(line -> !line.label().equals(Document.SUMMARY_LABEL))
                 .toList());
         for (final DocumentTable table : document.tables()) {
             if (!table.title().isEmpty()) {
                 subtitle(table.title());
             }
             grid(table.grid());
-            table.footer().forEach(line -> paragraph(line.name() + ": " + line.text()));
+            table.footer().forEach(line -> paragraph(line.label() + ": " + line.text()));
         }
         notes(document.footnotes());
         document.footer().stream()
                 // The report is stored in the run folder, so its path is omitted.
-                .filter(line -> !line.name().equals("run"))
-                .collect(Collectors.groupingBy(LabeledText::name, LinkedHashMap::new, Collectors.toList()))
+                .filter(line -> !line.label().equals("run"))
+                .collect(Collectors.groupingBy(LabeledText::label, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, labeledLines) -> {
                     subtitle(name);
                     list(labeledLines.stream().map(LabeledText::text).toList());
@@ -90,7 +90,7 @@ final class PageBuilder {
         if (!lines.isEmpty()) {
             body.append("<dl>\n");
             lines.forEach(line ->
-                    body.append(HtmlText.element("dt", line.name())).append(HtmlText.element("dd", line.text())));
+                    body.append(HtmlText.element("dt", line.label())).append(HtmlText.element("dd", line.text())));
             body.append("</dl>\n");
         }
     }
@@ -99,7 +99,7 @@ final class PageBuilder {
     void grid(final Grid grid) {
         final List<GridColumn> columns = grid.columns();
         openTable(columns);
-        for (final List<String> cells : grid.lines()) {
+        for (final List<String> cells : grid.rows()) {
             if (cells.size() == 1) {
                 body.append("<tr class=\"group\"><th scope=\"rowgroup\" colspan=\"")
                         .append(columns.size())
@@ -121,18 +121,19 @@ final class PageBuilder {
         return cells.stream().anyMatch(cell -> cell.startsWith("NO [") || cell.startsWith("INVALID"));
     }
 
-    private void cell(final String open, final String close, final boolean isLeftAligned, final String text) {
-        final String verdict = verdictCssClass(text);
-        final String style =
-                (isLeftAligned ? "l" : "") + (text.length() > MAX_UNWRAPPED_LENGTH ? " text" : "") + verdict;
-        body.append('<').append(open);
-        if (!style.isEmpty()) {
-            body.append(" class=\"").append(style.strip()).append('"');
+    private void cell(
+            final String openingTagContent, final String tagName, final boolean isLeftAligned, final String text) {
+        final String verdictClass = verdictCssClass(text);
+        final String cssClasses =
+                (isLeftAligned ? "l" : "") + (text.length() > MAX_UNWRAPPED_LENGTH ? " text" : "") + verdictClass;
+        body.append('<').append(openingTagContent);
+        if (!cssClasses.isEmpty()) {
+            body.append(" class=\"").append(cssClasses.strip()).append('"');
         }
         body.append('>')
                 .append(HtmlText.escape(text))
                 .append("</")
-                .append(close)
+                .append(tagName)
                 .append('>');
     }
 
@@ -174,7 +175,7 @@ final class PageBuilder {
     }
 
     /** Adds markup, which must already be escaped. */
-    void raw(final String html) {
+    void rawHtml(final String html) {
         body.append(html);
     }
 

@@ -32,14 +32,14 @@ final class PageTemplate {
     private PageTemplate() {}
 
     static String page(final String title, final String generator, final PageBuilder content) {
-        final String library = resource(UPLOT + "dist/uPlot.iife.min.js");
+        final String chartLibrary = resource(UPLOT + "dist/uPlot.iife.min.js");
         final String script = resource("report.js");
         return fill(
                 resource("report.html"),
                 Map.ofEntries(
                         Map.entry("title", HtmlText.escape(title)),
                         Map.entry("generator", HtmlText.escape(generator)),
-                        Map.entry("library-hash", hash(library)),
+                        Map.entry("library-hash", hash(chartLibrary)),
                         Map.entry("script-hash", hash(script)),
                         // The licence goes into an HTML comment, so it must not contain "-->".
                         Map.entry("licence", resource(UPLOT + "LICENSE").strip()),
@@ -48,23 +48,23 @@ final class PageTemplate {
                         Map.entry("contents", content.tableOfContents()),
                         Map.entry("body", content.body()),
                         Map.entry("data", json(content.charts())),
-                        Map.entry("library", library),
+                        Map.entry("library", chartLibrary),
                         Map.entry("script", script)));
     }
 
-    /** Substitutes in a single pass, so that inserted text is never treated as a placeholder. */
+    /** Replaces the placeholders in a single pass, so that inserted text is never treated as a placeholder. */
     private static String fill(final String template, final Map<String, String> values) {
-        final Matcher placeholder = PLACEHOLDER.matcher(template);
+        final Matcher matcher = PLACEHOLDER.matcher(template);
         final StringBuilder page = new StringBuilder();
-        while (placeholder.find()) {
-            final String value = values.get(placeholder.group(1));
+        while (matcher.find()) {
+            final String value = values.get(matcher.group(1));
             if (value == null) {
                 throw new IllegalStateException(
-                        "report.html has the placeholder " + placeholder.group() + " without a value");
+                        "report.html has the placeholder " + matcher.group() + " without a value");
             }
-            placeholder.appendReplacement(page, Matcher.quoteReplacement(value));
+            matcher.appendReplacement(page, Matcher.quoteReplacement(value));
         }
-        return placeholder.appendTail(page).toString();
+        return matcher.appendTail(page).toString();
     }
 
     /** Returns the hash source of a script for a content security policy. */
@@ -107,17 +107,18 @@ final class PageTemplate {
             final ArrayNode names = node.putArray("names");
             chart.categories().forEach(names::add);
         }
-        final ArrayNode lines = node.putArray("lines");
+        final ArrayNode seriesNode = node.putArray("lines");
         final Map<String, Integer> seriesCountByColour = new HashMap<>();
-        for (final ChartSeries line : chart.series()) {
-            final ArrayNode marks = lines.addObject()
-                    .put("name", line.name())
-                    .put("colour", line.colour())
+        for (final ChartSeries series : chart.series()) {
+            final ArrayNode pointsNode = seriesNode
+                    .addObject()
+                    .put("name", series.name())
+                    .put("colour", series.colour())
                     // Series of the same colour get different dash patterns; models are dotted.
-                    .put("style", seriesCountByColour.merge(line.colour() + line.kind(), 1, Integer::sum) - 1)
-                    .put("model", line.kind() == SeriesKind.MODEL)
+                    .put("style", seriesCountByColour.merge(series.colour() + series.kind(), 1, Integer::sum) - 1)
+                    .put("model", series.kind() == SeriesKind.MODEL)
                     .putArray("marks");
-            line.points().forEach(mark -> add(marks, mark));
+            series.points().forEach(point -> addPoint(pointsNode, point));
         }
         return node;
     }
@@ -130,17 +131,17 @@ final class PageTemplate {
                 .put("scale", axis.scale().name().toLowerCase(Locale.ROOT));
     }
 
-    private static void add(final ArrayNode marks, final ChartPoint mark) {
-        final ArrayNode node = marks.addArray().add(plain(BigDecimal.valueOf(mark.x())));
-        if (!mark.y().isPresent()) {
+    private static void addPoint(final ArrayNode pointsNode, final ChartPoint point) {
+        final ArrayNode node = pointsNode.addArray().add(withoutExponent(BigDecimal.valueOf(point.x())));
+        if (!point.y().isPresent()) {
             return;
         }
-        node.add(rounded(mark.y().median()))
-                .add(rounded(mark.y().min()))
-                .add(rounded(mark.y().max()))
-                .add(mark.valid() ? 1 : 0);
-        if (!mark.note().isEmpty()) {
-            node.add(mark.note());
+        node.add(rounded(point.y().median()))
+                .add(rounded(point.y().min()))
+                .add(rounded(point.y().max()))
+                .add(point.valid() ? 1 : 0);
+        if (!point.note().isEmpty()) {
+            node.add(point.note());
         }
     }
 
@@ -149,7 +150,7 @@ final class PageTemplate {
         return rounded.signum() == 0 ? BigDecimal.ZERO : rounded.stripTrailingZeros();
     }
 
-    private static BigDecimal plain(final BigDecimal value) {
+    private static BigDecimal withoutExponent(final BigDecimal value) {
         final BigDecimal stripped = value.stripTrailingZeros();
         return stripped.scale() < 0 ? stripped.setScale(0) : stripped;
     }

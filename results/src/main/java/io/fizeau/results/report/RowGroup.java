@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rows that share a chart: the same benchmark, message size, rate and impairment.
+ * A group of rows that share a chart because they have the same benchmark, message size, rate and impairment.
  *
- * @param title the shared properties.
+ * @param title a description of the shared properties.
  */
 record RowGroup(String title, List<Row> rows) {
     private static final String MESSAGE_BYTES = "messageBytes";
@@ -33,41 +33,43 @@ record RowGroup(String title, List<Row> rows) {
 
     /** Groups rows, sorted by suite, message size, rate, loss, and the manifest's order of transports. */
     static List<RowGroup> of(final Run run, final List<Row> rows) {
-        final List<String> order = run.manifest().transports().stream()
+        final List<String> transportOrder = run.manifest().transports().stream()
                 .map(ManifestTransport::spec)
                 .toList();
         final Map<String, List<Row>> groups = new LinkedHashMap<>();
-        final Map<String, String> names =
+        final Map<String, String> benchmarkNames =
                 ShortNames.ofBenchmarks(rows.stream().map(Row::key).toList());
         rows.stream()
-                .sorted(Comparator.comparingInt((Row row) -> rank(run, row.key()))
+                .sorted(Comparator.comparingInt((Row row) -> suiteIndex(run, row.key()))
                         .thenComparingDouble(row -> row.key().number(MESSAGE_BYTES))
                         .thenComparingDouble(row -> row.key().number("rate"))
                         .thenComparingDouble(row -> lossPercent(row) > 0 ? lossPercent(row) : 0)
-                        .thenComparingInt(row -> order.indexOf(row.key().transport())))
-                .forEach(row -> groups.computeIfAbsent(title(run, names, row.key()), title -> new ArrayList<>())
-                        .add(row));
+                        .thenComparingInt(
+                                row -> transportOrder.indexOf(row.key().transport())))
+                .forEach(
+                        row -> groups.computeIfAbsent(title(run, benchmarkNames, row.key()), title -> new ArrayList<>())
+                                .add(row));
         return groups.entrySet().stream()
                 .map(e -> new RowGroup(e.getKey(), e.getValue()))
                 .toList();
     }
 
     /** Returns the index of the suite; benchmarks without a suite sort last. */
-    private static int rank(final Run run, final RowKey key) {
+    private static int suiteIndex(final Run run, final RowKey key) {
         return run.suite(key).map(suite -> run.suites().indexOf(suite)).orElse(Integer.MAX_VALUE);
     }
 
-    private static String title(final Run run, final Map<String, String> names, final RowKey key) {
+    private static String title(final Run run, final Map<String, String> benchmarkNames, final RowKey key) {
         final String name = run.suite(key)
                 .map(Suite::title)
                 .filter(title -> !title.isEmpty())
-                .orElse(names.getOrDefault(key.benchmark(), ""));
-        return Stream.concat(Stream.of(name), GROUPING_PARAMS.stream().map(param -> value(key, param)))
+                .orElse(benchmarkNames.getOrDefault(key.benchmark(), ""));
+        return Stream.concat(Stream.of(name), GROUPING_PARAMS.stream().map(param -> paramLabel(key, param)))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }
 
-    private static String value(final RowKey key, final String name) {
+    private static String paramLabel(final RowKey key, final String name) {
         final String value = key.param(name);
         return DEFAULT_VALUES.contains(value)
                 ? ""
@@ -79,7 +81,7 @@ record RowGroup(String title, List<Row> rows) {
     }
 
     /** Returns the legend label of a row: variant, transport, and the parameters that vary within the group. */
-    String name(final Row row) {
+    String legendLabel(final Row row) {
         final String spec = row.key().transport();
         return Stream.concat(
                         Stream.of(row.key().variant(), spec).filter(text -> !text.isEmpty()),
@@ -94,10 +96,10 @@ record RowGroup(String title, List<Row> rows) {
 
     /** Returns the colour of the row's variant, or else of its transport. */
     String colour(final Row row) {
-        final String side = row.key().variant().isEmpty()
+        final String colourKey = row.key().variant().isEmpty()
                 ? row.key().transport()
                 : row.key().variant();
-        return TransportColours.of(side.isEmpty() ? name(row) : side);
+        return TransportColours.of(colourKey.isEmpty() ? legendLabel(row) : colourKey);
     }
 
     private Set<String> varyingParams() {

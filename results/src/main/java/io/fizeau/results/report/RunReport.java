@@ -32,7 +32,7 @@ public final class RunReport {
         final Document document = result.document(false);
         final String plot = result instanceof RunTable table ? ForkDotPlot.svg(table, "") : "";
         final List<String> summary = document.header().stream()
-                .filter(line -> line.name().equals(Document.SUMMARY_LABEL))
+                .filter(line -> line.label().equals(Document.SUMMARY_LABEL))
                 .map(LabeledText::text)
                 .toList();
         page.section(summary.isEmpty() ? "results" : "summary", summary.isEmpty() ? "Results" : "Summary");
@@ -45,16 +45,16 @@ public final class RunReport {
         if (!summary.isEmpty()) {
             summary.forEach(page::paragraph);
             if (!plot.isEmpty()) {
-                page.raw("<div class=\"wide\" tabindex=\"0\">" + plot + "</div>\n");
+                page.rawHtml("<div class=\"wide\" tabindex=\"0\">" + plot + "</div>\n");
             }
             page.section("results", "Results");
         }
         page.document(document);
         final CurveCharts curves = new CurveCharts();
-        section(page, "percentiles", "Percentiles", curves.of(run, rows(run)));
+        section(page, "percentiles", "Percentiles", curves.charts(run, plottedRows(run)));
         section(page, "load", "Load", LoadCharts.of(evaluation));
-        section(page, "goodput", "Goodput and loss", LinkCharts.goodput(run));
-        section(page, "recovery", "Loss recovery", LinkCharts.recovery(run, curves));
+        section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(run));
+        section(page, "recovery", "Loss recovery", LinkCharts.recoveryCharts(run, curves));
         HistorySection.write(page, run, earlierRuns);
         page.section("order", "Round order");
         OrderSection.write(page, run);
@@ -75,15 +75,16 @@ public final class RunReport {
     }
 
     private static void section(final PageBuilder page, final String id, final String title, final List<Chart> charts) {
-        final List<Chart> drawable = charts.stream().filter(Chart::isDrawable).toList();
-        if (!drawable.isEmpty()) {
+        final List<Chart> drawableCharts =
+                charts.stream().filter(Chart::isDrawable).toList();
+        if (!drawableCharts.isEmpty()) {
             page.section(id, title);
-            drawable.forEach(page::chart);
+            drawableCharts.forEach(page::chart);
         }
     }
 
     /** Returns the rows to plot. For a sweep, these are only the rows at each transport's max sustained rate. */
-    private static List<Row> rows(final Run run) {
+    private static List<Row> plottedRows(final Run run) {
         if (run.manifest().sweep().isEmpty()) {
             return run.rows();
         }

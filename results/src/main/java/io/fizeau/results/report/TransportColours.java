@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
 /**
- * Assigns each transport a colour that is stable across reports. Options and layers do not affect it. Stateless.
+ * Assigns each transport a colour that is stable across reports. Options and layers do not affect the colour.
+ * Stateless.
  */
 final class TransportColours {
     /** The colour of model predictions, which no transport uses. */
@@ -15,8 +16,8 @@ final class TransportColours {
 
     private static final JsonNode PALETTE = loadPalette();
     /**
-     * For transports that the file does not list: Paul Tol's muted scheme, minus colours too close to the listed
-     * ones.
+     * The colours for transports that {@code colours.json} does not list: Paul Tol's muted scheme, without the colours
+     * that are too close to a listed colour.
      */
     private static final JsonNode FALLBACK_PALETTE = PALETTE.path("*");
 

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a run compares, as the manifest describes it.
+ * The comparisons that a run makes, as its manifest describes them.
  *
- * @param baseline the variant or parameter value that the user selected, or an empty string for the default. It is
- *     absent in runs that predate selectable baselines.
- * @param variants none if the run compares only the parameters that its suites declare.
+ * @param baseline the variant or parameter value that the user selected as the baseline, or an empty string for the
+ *     default. It is absent in runs that predate selectable baselines.
+ * @param variants the compared variants; empty if the run compares only the parameters that its suites declare.
  * @param order the planned values of each compared parameter.
  */
 public record ComparisonPlan(Optional<String> baseline, List<Variant> variants, Map<String, List<String>> order) {
@@ -19,7 +19,7 @@ public record ComparisonPlan(Optional<String> baseline, List<Variant> variants, 
     }
 
     /** Returns whether this is an A/A run: it has several variants, and all are identical. */
-    public boolean isAa() {
+    public boolean isAaRun() {
         return variants.size() > 1 && variants.stream().allMatch(variants.get(0)::isIdenticalTo);
     }
 }

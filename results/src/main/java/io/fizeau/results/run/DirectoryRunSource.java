@@ -34,7 +34,7 @@ final class DirectoryRunSource implements RunSource {
     @Override
     public List<String> scan(final IgnoredEntries ignored, final RunMemoryBudget budget) throws IOException {
         final List<String> names = new ArrayList<>();
-        // A mistyped argument must not start a walk through a home directory.
+        // Do not walk a directory that is not a run: a mistyped argument could name a home directory.
         if (!isRun(root)) {
             return names;
         }
@@ -84,7 +84,10 @@ final class DirectoryRunSource implements RunSource {
         return Files.size(resolve(name));
     }
 
-    /** Does not rely on the scan: the manifest of a run in progress may name a newer file. */
+    /**
+     * Resolves a name to a regular file inside the run. Does not rely on the scan, because the manifest of a run in
+     * progress may name a newer file.
+     */
     private Path resolve(final String name) throws IOException {
         try {
             final Path file = root.resolve(name).normalize();

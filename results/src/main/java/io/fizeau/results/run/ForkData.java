@@ -19,7 +19,7 @@ public record ForkData(List<Double> iterations, List<Samples> samples) {
     }
 
     /** Returns the samples of all iterations; empty if JMH wrote no histograms. */
-    public Samples merged() {
+    public Samples mergedSamples() {
         return Samples.merge(samples);
     }
 
@@ -30,16 +30,17 @@ public record ForkData(List<Double> iterations, List<Samples> samples) {
     }
 
     /**
-     * Returns the median of the second half of the iterations divided by that of the first half. With an odd count, the
-     * middle iteration is ignored.
+     * Returns the median of the second half of the iterations divided by the median of the first half. With an odd
+     * count, the middle iteration is ignored.
      *
      * @return 1 if there is no drift; NaN if a half has no usable value.
      */
     public double driftRatio() {
-        final int half = iterations.size() / 2;
-        final double first = ofValues(iterations.subList(0, half)).median();
-        final double second = ofValues(iterations.subList(iterations.size() - half, iterations.size()))
+        final int halfCount = iterations.size() / 2;
+        final double firstHalfMedian =
+                ofValues(iterations.subList(0, halfCount)).median();
+        final double secondHalfMedian = ofValues(iterations.subList(iterations.size() - halfCount, iterations.size()))
                 .median();
-        return first > 0 ? second / first : Double.NaN;
+        return firstHalfMedian > 0 ? secondHalfMedian / firstHalfMedian : Double.NaN;
     }
 }

@@ -5,29 +5,29 @@ import java.util.Optional;
 /**
  * One fork of a row and its results.
  *
- * @param entry the manifest entry; {@code ok} is also false if the result file is unusable.
+ * @param entry the manifest entry; its {@code ok} is also false if the result file is unusable.
  * @param result JMH's result; empty for a failed fork.
  * @param noise the host noise during the fork.
- * @param position the index of this fork in {@code result}; 0 in a run folder, where each file holds one fork.
+ * @param indexInResult the index of this fork in {@code result}; 0 in a run folder, where each file holds one fork.
  * @param latencies the recorded histograms; available only in a run folder.
- * @param slicedMedianNs the p50 of a time-sliced fork, adjusted for host speed changes common to its group; otherwise
- *     NaN.
+ * @param slicedMedianNs the p50 of a time-sliced fork, adjusted for changes in host speed that affected all forks of
+ *     its slice group; otherwise NaN.
  */
 public record ForkResult(
         ForkEntry entry,
         Optional<JmhResult> result,
         ForkNoise noise,
-        int position,
+        int indexInResult,
         RecordedLatencies latencies,
         double slicedMedianNs) {
     /** Creates a fork without histogram logs. */
     public ForkResult(
-            final ForkEntry entry, final Optional<JmhResult> result, final ForkNoise noise, final int position) {
-        this(entry, result, noise, position, RecordedLatencies.NONE, Double.NaN);
+            final ForkEntry entry, final Optional<JmhResult> result, final ForkNoise noise, final int indexInResult) {
+        this(entry, result, noise, indexInResult, RecordedLatencies.NONE, Double.NaN);
     }
 
     ForkResult withSlicedMedian(final double medianNs) {
-        return new ForkResult(entry, result, noise, position, latencies, medianNs);
+        return new ForkResult(entry, result, noise, indexInResult, latencies, medianNs);
     }
 
     /** Returns the data of the primary result; empty for a failed fork. */
@@ -35,18 +35,20 @@ public record ForkResult(
         return result.flatMap(r -> data(r.primary()));
     }
 
-    /** Returns a note of this fork, or an empty string if it is absent. */
+    /**
+     * Returns the value of a note (a metadata entry in the manifest) of this fork, or an empty string if it is absent.
+     */
     public String note(final String name) {
         return entry.notes().getOrDefault(name, "");
     }
 
     /** Returns all samples of the primary result; empty if JMH wrote no histograms. */
     public Samples samples() {
-        return primary().map(ForkData::merged).orElse(Samples.NONE);
+        return primary().map(ForkData::mergedSamples).orElse(Samples.NONE);
     }
 
     /** Returns the number of measurement iterations; 0 for a failed fork. */
-    public int iterations() {
+    public int iterationCount() {
         return primary().map(data -> data.iterations().size()).orElse(0);
     }
 
@@ -56,6 +58,8 @@ public record ForkResult(
     }
 
     private Optional<ForkData> data(final JmhMetric metric) {
-        return position < metric.forks().size() ? Optional.of(metric.forks().get(position)) : Optional.empty();
+        return indexInResult < metric.forks().size()
+                ? Optional.of(metric.forks().get(indexInResult))
+                : Optional.empty();
     }
 }

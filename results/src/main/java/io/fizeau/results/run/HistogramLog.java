@@ -33,10 +33,11 @@ public final class HistogramLog {
      * Returns the sum of all intervals, in nanoseconds.
      *
      * @param benchmark the fully qualified name expected in the first line.
-     * @param iterations the min number of intervals; 0 if unknown.
+     * @param minIntervalCount the minimum number of intervals; 0 if unknown.
      * @throws CorruptLogException if the log is unusable.
      */
-    static Histogram read(final RunFile file, final String benchmark, final int iterations) throws CorruptLogException {
+    static Histogram read(final RunFile file, final String benchmark, final int minIntervalCount)
+            throws CorruptLogException {
         final byte[] bytes;
         try {
             bytes = file.readAllBytes();
@@ -44,13 +45,13 @@ public final class HistogramLog {
             throw new CorruptLogException("cannot be read (" + e.getClass().getSimpleName() + ")");
         }
         try {
-            return parse(bytes, benchmark, iterations);
+            return parse(bytes, benchmark, minIntervalCount);
         } finally {
             file.budget().release(bytes.length);
         }
     }
 
-    private static Histogram parse(final byte[] bytes, final String benchmark, final int iterations)
+    private static Histogram parse(final byte[] bytes, final String benchmark, final int minIntervalCount)
             throws CorruptLogException {
         if (bytes.length == 0) {
             throw new CorruptLogException("is empty");
@@ -67,27 +68,28 @@ public final class HistogramLog {
             throw new CorruptLogException("belongs to a different benchmark than its fork: " + firstLine);
         }
         final Histogram sum = new Histogram(SIGNIFICANT_DIGITS);
-        int intervals = 0;
-        int start = 0;
+        int intervalCount = 0;
+        int lineStart = 0;
         for (int end = 0; end < bytes.length; end++) {
             if (bytes[end] == '\n') {
                 // Skips comments, the legend and empty lines.
-                if ("#\"\r\n".indexOf(bytes[start]) < 0) {
-                    intervals++;
-                    if (end - start > 2 * MAX_PAYLOAD_BYTES
-                            || !addInterval(sum, new String(bytes, start, end - start, StandardCharsets.ISO_8859_1))) {
-                        throw new CorruptLogException("interval " + intervals + " cannot be read");
+                if ("#\"\r\n".indexOf(bytes[lineStart]) < 0) {
+                    intervalCount++;
+                    if (end - lineStart > 2 * MAX_PAYLOAD_BYTES
+                            || !addInterval(
+                                    sum, new String(bytes, lineStart, end - lineStart, StandardCharsets.ISO_8859_1))) {
+                        throw new CorruptLogException("interval " + intervalCount + " cannot be read");
                     }
                 }
-                start = end + 1;
+                lineStart = end + 1;
             }
         }
-        if (intervals == 0) {
+        if (intervalCount == 0) {
             throw new CorruptLogException("contains no interval");
         }
-        if (intervals < iterations) {
-            throw new CorruptLogException(
-                    "is truncated: " + intervals + " intervals, but the fork has " + iterations + " iterations");
+        if (intervalCount < minIntervalCount) {
+            throw new CorruptLogException("is truncated: " + intervalCount + " intervals, but the fork has "
+                    + minIntervalCount + " iterations");
         }
         return sum;
     }
@@ -108,7 +110,10 @@ public final class HistogramLog {
         }
     }
 
-    /** HdrHistogram allocates what a header declares, up to 2 GiB, and its log readers offer no way to check first. */
+    /**
+     * Validates the header before decoding. HdrHistogram allocates as much memory as the header declares, up to 2 GiB,
+     * and its log readers cannot check the size first.
+     */
     private static boolean hasSafeHeader(final byte[] encoded) throws IOException {
         try (InputStream in =
                 new InflaterInputStream(new ByteArrayInputStream(encoded, ENVELOPE_BYTES, encoded.length))) {

@@ -8,11 +8,11 @@ import java.util.Map;
  * @param clockCostNs the cost of one clock read.
  * @param clockTickNs the clock resolution.
  * @param unixSocketRttNsBefore the busy-spin RTT over a Unix socket before the first round.
- * @param unixSocketRttNsAfter that RTT after the last round.
- * @param connectNsBefore the time of a TCP connect to the server's host, handled by its kernel alone, before the
- *     first round.
- * @param connectNsAfter that time after the last round.
- * @param notes the reason for each missing probe, by its name; and the hosts of a multi-host run, by
+ * @param unixSocketRttNsAfter the busy-spin RTT over a Unix socket after the last round.
+ * @param connectNsBefore the duration of a TCP connect to the server's host before the first round. It involves only
+ *     the kernel of that host.
+ * @param connectNsAfter the duration of such a TCP connect after the last round.
+ * @param notes the reason for each missing probe, keyed by probe name, and the hosts of a multi-host run, keyed by
  *     {@code network.ROLE}.
  */
 public record HostProbeResults(

@@ -20,7 +20,10 @@ final class IgnoredEntries {
         namesByReason.computeIfAbsent(reason, key -> new TreeSet<>()).add(name);
     }
 
-    /** Adds a file if macOS or Windows created it, and returns whether that is so. */
+    /**
+     * Ignores a file if it is macOS or Windows desktop metadata, such as {@code .DS_Store}. Returns whether the file
+     * was ignored.
+     */
     boolean addIfDesktopMetadata(final String name) {
         final boolean isMetadata = DESKTOP_METADATA.matcher(name).find();
         if (isMetadata) {

@@ -19,19 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @implNote Uses the streaming parser, because a run of 200 rows has about 150 MB of these files, mostly histograms.
  */
 public final class JmhReader {
-    // Estimates of the retained heap.
+    // Estimates of the retained heap size of each parsed element.
     private static final long RESULT_BYTES = 512;
     private static final long METRIC_BYTES = 192;
     private static final long ARRAY_BYTES = 64;
     private static final long ELEMENT_BYTES = 32;
     private static final long SAMPLE_BYTES = Double.BYTES + Long.BYTES;
-    /** Samples are charged in batches, because parallel readers share the budget. */
-    private static final int SAMPLE_BATCH = 1024;
+    /**
+     * The number of samples that are reserved from the memory budget at once. Batching reduces contention between
+     * parallel readers.
+     */
+    private static final int SAMPLE_BATCH_SIZE = 1024;
 
     /** Far above any real count, and low enough that sums do not overflow in practice. */
     private static final long MAX_SAMPLE_COUNT = 1L << 40;
 
-    private static final String OWN_BENCHMARKS = "io.fizeau.";
+    private static final String FIZEAU_PACKAGE_PREFIX = "io.fizeau.";
 
     private final RunFile file;
     private final RunMemoryBudget budget;
@@ -48,7 +51,7 @@ public final class JmhReader {
      */
     public static List<JmhResult> read(final RunFile file) {
         // Syntax errors are reported before content errors.
-        final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).results(json));
+        final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).readResults(json));
         if (results.isEmpty()) {
             throw file.invalid("is not a JMH result: a JSON array was expected");
         }
@@ -58,7 +61,7 @@ public final class JmhReader {
         return List.copyOf(results.get());
     }
 
-    private Optional<List<JmhResult>> results(final JsonParser json) throws IOException {
+    private Optional<List<JmhResult>> readResults(final JsonParser json) throws IOException {
         if (json.nextToken() != JsonToken.START_ARRAY) {
             json.skipChildren();
             return Optional.empty();
@@ -67,7 +70,7 @@ public final class JmhReader {
         // Concatenated JMH files yield several top-level arrays.
         while (json.currentToken() == JsonToken.START_ARRAY) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                results.add(result(results.size(), json));
+                results.add(readResult(results.size(), json));
             }
             json.nextToken();
         }
@@ -78,7 +81,7 @@ public final class JmhReader {
         return Optional.of(results);
     }
 
-    private JmhResult result(final int index, final JsonParser json) throws IOException {
+    private JmhResult readResult(final int index, final JsonParser json) throws IOException {
         budget.reserve(RESULT_BYTES);
         String benchmark = "";
         String mode = "";
@@ -93,33 +96,33 @@ public final class JmhReader {
         for (String field = firstField(json); field != null; field = json.nextFieldName()) {
             json.nextToken();
             switch (field) {
-                case "benchmark" -> benchmark = text(json);
-                case "mode" -> mode = text(json);
-                case "jdkVersion" -> jdkVersion = text(json);
-                case "vmName" -> vmName = text(json);
-                case "jvmArgs" -> jvmArgs = jvmOptions(json);
+                case "benchmark" -> benchmark = readText(json);
+                case "mode" -> mode = readText(json);
+                case "jdkVersion" -> jdkVersion = readText(json);
+                case "vmName" -> vmName = readText(json);
+                case "jvmArgs" -> jvmArgs = readJvmOptions(json);
                 case "warmupIterations", "measurementIterations" ->
-                    iterationSettings.put(field, Long.toString(longValue(json, 0)));
-                case "warmupTime", "measurementTime" -> iterationSettings.put(field, text(json));
-                case "threads" -> threads = (int) longValue(json, 1);
+                    iterationSettings.put(field, Long.toString(readLong(json, 0)));
+                case "warmupTime", "measurementTime" -> iterationSettings.put(field, readText(json));
+                case "threads" -> threads = (int) readLong(json, 1);
                 case "params" -> params = JsonFile.textMap(JsonFile.tree(json, budget));
                 case "primaryMetric" -> {
-                    primary = json.isExpectedStartObjectToken() ? metric(json) : null;
+                    primary = json.isExpectedStartObjectToken() ? readMetric(json) : null;
                     json.skipChildren();
                 }
-                case "secondaryMetrics" -> secondary(json, secondary);
+                case "secondaryMetrics" -> readSecondaryMetrics(json, secondary);
                 default -> json.skipChildren();
             }
         }
         if (benchmark.isEmpty() || primary == null) {
             throw file.invalid("is not a JMH result: entry " + index + " lacks \"benchmark\" or \"primaryMetric\"");
         }
-        if (benchmark.startsWith(OWN_BENCHMARKS)) {
+        if (benchmark.startsWith(FIZEAU_PACKAGE_PREFIX)) {
             benchmark = LegacyNames.benchmark(benchmark);
             params = Collections.unmodifiableMap(LegacyNames.params(params));
-            final Map<String, JmhMetric> written = Map.copyOf(secondary);
+            final Map<String, JmhMetric> originalSecondary = Map.copyOf(secondary);
             secondary.clear();
-            written.forEach((label, metric) -> secondary.put(LegacyNames.metric(label), metric));
+            originalSecondary.forEach((label, metric) -> secondary.put(LegacyNames.metric(label), metric));
         }
         return new JmhResult(
                 benchmark,
@@ -138,10 +141,10 @@ public final class JmhReader {
     }
 
     /** Keeps only the -X options, because system properties may name temporary files that differ between forks. */
-    private String jvmOptions(final JsonParser json) throws IOException {
+    private String readJvmOptions(final JsonParser json) throws IOException {
         final StringJoiner options = new StringJoiner(" ");
         forEachElement(json, () -> {
-            final String option = text(json);
+            final String option = readText(json);
             if (option.startsWith("-X")) {
                 options.add(option);
             }
@@ -149,15 +152,15 @@ public final class JmhReader {
         return options.toString();
     }
 
-    private void secondary(final JsonParser json, final Map<String, JmhMetric> metrics) throws IOException {
+    private void readSecondaryMetrics(final JsonParser json, final Map<String, JmhMetric> metrics) throws IOException {
         for (String label = firstField(json); label != null; label = json.nextFieldName()) {
             json.nextToken();
             budget.reserve(METRIC_BYTES + label.length());
-            metrics.put(JmhResult.normalizeLabel(label), metric(json));
+            metrics.put(JmhResult.normalizeLabel(label), readMetric(json));
         }
     }
 
-    private JmhMetric metric(final JsonParser json) throws IOException {
+    private JmhMetric readMetric(final JsonParser json) throws IOException {
         double score = Double.NaN;
         double scoreError = Double.NaN;
         double median = Double.NaN;
@@ -167,24 +170,24 @@ public final class JmhReader {
         for (String field = firstField(json); field != null; field = json.nextFieldName()) {
             json.nextToken();
             switch (field) {
-                case "score" -> score = number(json);
-                case "scoreError" -> scoreError = number(json);
-                case "scorePercentiles" -> median = median(json);
-                case "scoreUnit" -> unit = LegacyNames.value("unit", text(json));
-                case "rawData" -> forEachElement(json, () -> values.add(fork(json)));
-                case "rawDataHistogram" -> forEachElement(json, () -> histograms.add(forkOfSamples(json)));
+                case "score" -> score = readDouble(json);
+                case "scoreError" -> scoreError = readDouble(json);
+                case "scorePercentiles" -> median = readMedian(json);
+                case "scoreUnit" -> unit = LegacyNames.value("unit", readText(json));
+                case "rawData" -> forEachElement(json, () -> values.add(readForkValues(json)));
+                case "rawDataHistogram" -> forEachElement(json, () -> histograms.add(readForkSamples(json)));
                 default -> json.skipChildren();
             }
         }
         return new JmhMetric(score, scoreError, median, unit, histograms.isEmpty() ? values : histograms);
     }
 
-    private static double median(final JsonParser json) throws IOException {
+    private static double readMedian(final JsonParser json) throws IOException {
         double median = Double.NaN;
         for (String percent = firstField(json); percent != null; percent = json.nextFieldName()) {
             json.nextToken();
             if (percent.equals("50.0")) {
-                median = number(json);
+                median = readDouble(json);
             } else {
                 json.skipChildren();
             }
@@ -192,23 +195,23 @@ public final class JmhReader {
         return median;
     }
 
-    private ForkData fork(final JsonParser json) throws IOException {
+    private ForkData readForkValues(final JsonParser json) throws IOException {
         final List<Double> iterations = new ArrayList<>();
-        forEachElement(json, () -> iterations.add(number(json)));
+        forEachElement(json, () -> iterations.add(readDouble(json)));
         return ForkData.ofValues(iterations);
     }
 
-    private ForkData forkOfSamples(final JsonParser json) throws IOException {
+    private ForkData readForkSamples(final JsonParser json) throws IOException {
         final List<Samples> iterations = new ArrayList<>();
-        forEachElement(json, () -> iterations.add(samples(json)));
+        forEachElement(json, () -> iterations.add(readSamples(json)));
         return ForkData.ofSamples(iterations);
     }
 
     /** Reads (value, count) pairs. The loop is inlined by hand, because a run has millions of them. */
-    private Samples samples(final JsonParser json) throws IOException {
+    private Samples readSamples(final JsonParser json) throws IOException {
         budget.reserve(ARRAY_BYTES);
         final Samples.Builder samples = new Samples.Builder();
-        long pairs = 0;
+        long pairCount = 0;
         if (!json.isExpectedStartArrayToken()) {
             json.skipChildren();
             return samples.build();
@@ -222,20 +225,20 @@ public final class JmhReader {
             long count = 0;
             for (int position = 0; json.nextToken() != JsonToken.END_ARRAY; position++) {
                 switch (position) {
-                    case 0 -> value = number(json);
-                    case 1 -> count = longValue(json, 0);
+                    case 0 -> value = readDouble(json);
+                    case 1 -> count = readLong(json, 0);
                     default -> json.skipChildren();
                 }
             }
             if (count > MAX_SAMPLE_COUNT) {
                 throw file.invalid("is not a JMH result: a sample has the impossible count " + count);
             }
-            if (++pairs % SAMPLE_BATCH == 0) {
-                budget.reserve(SAMPLE_BATCH * SAMPLE_BYTES);
+            if (++pairCount % SAMPLE_BATCH_SIZE == 0) {
+                budget.reserve(SAMPLE_BATCH_SIZE * SAMPLE_BYTES);
             }
             samples.add(value, count);
         }
-        budget.reserve((pairs % SAMPLE_BATCH) * SAMPLE_BYTES);
+        budget.reserve((pairCount % SAMPLE_BATCH_SIZE) * SAMPLE_BYTES);
         return samples.build();
     }
 
@@ -268,18 +271,18 @@ public final class JmhReader {
     }
 
     /** Returns a scalar as text, or an empty string for any other value. */
-    private String text(final JsonParser json) throws IOException {
+    private String readText(final JsonParser json) throws IOException {
         json.skipChildren();
         budget.reserve(json.getTextLength());
         return json.currentToken().isScalarValue() && json.currentToken() != JsonToken.VALUE_NULL ? json.getText() : "";
     }
 
-    private static long longValue(final JsonParser json, final long defaultValue) throws IOException {
+    private static long readLong(final JsonParser json, final long defaultValue) throws IOException {
         json.skipChildren();
         return json.getValueAsLong(defaultValue);
     }
 
-    private static double number(final JsonParser json) throws IOException {
+    private static double readDouble(final JsonParser json) throws IOException {
         return switch (json.currentToken()) {
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getDoubleValue();
             case VALUE_STRING -> JsonFile.parseNonFinite(json.getText());

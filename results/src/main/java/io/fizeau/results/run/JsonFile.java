@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads JSON files and reports each failure as a one-line {@link ResultsException}. */
 final class JsonFile {
-    /** Limits what an untrusted file can demand. */
-    private static final JsonFactory PARSERS = JsonFactory.builder()
+    /** The parser factory. Its constraints limit the resources that an untrusted file can consume. */
+    private static final JsonFactory PARSER_FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(64)
                     .maxNameLength(1 << 10)
@@ -39,12 +39,12 @@ final class JsonFile {
             .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .build();
 
-    /** The prefix of a file that is examined to explain a syntax error. */
+    /** The number of leading bytes of a file that are examined to explain a syntax error. */
     private static final int HEAD_BYTES = 8 << 10;
 
-    /** The estimated heap of an object or array in a tree. */
+    /** The estimated heap size of an object or array node. */
     private static final long CONTAINER_BYTES = 192;
-    /** The estimated heap of a field or scalar in a tree, without its text. */
+    /** The estimated heap size of a field or scalar node, excluding its text. */
     private static final long TOKEN_BYTES = 40;
 
     private JsonFile() {}
@@ -89,14 +89,14 @@ final class JsonFile {
     }
 
     static <T> T parse(final RunFile file, final JsonContentReader<T> reader) {
-        byte[] content = {};
+        byte[] head = {};
         try (InputStream in = file.open()) {
-            content = in.readNBytes(HEAD_BYTES);
-            if (content.length < HEAD_BYTES && isBlank(content)) {
+            head = in.readNBytes(HEAD_BYTES);
+            if (head.length < HEAD_BYTES && isBlank(head)) {
                 throw file.invalid("is empty");
             }
             try (JsonParser json =
-                    PARSERS.createParser(new SequenceInputStream(new ByteArrayInputStream(content), in))) {
+                    PARSER_FACTORY.createParser(new SequenceInputStream(new ByteArrayInputStream(head), in))) {
                 final T value = reader.read(json);
                 if (json.nextToken() != null) {
                     throw file.invalid("contains more than one JSON document: the second starts in line "
@@ -107,10 +107,10 @@ final class JsonFile {
         } catch (final NoSuchFileException e) {
             throw file.invalid("no such file", e);
         } catch (final JsonEOFException e) {
-            throw file.invalid("is truncated: the JSON ends unexpectedly in line " + line(e), e);
+            throw file.invalid("is truncated: the JSON ends unexpectedly in line " + lineNumber(e), e);
         } catch (final JsonProcessingException e) {
             throw file.invalid(
-                    isText(content) ? "is not JSON: syntax error in line " + line(e) : notTextMessage(file), e);
+                    isText(head) ? "is not JSON: syntax error in line " + lineNumber(e) : notTextMessage(file), e);
         } catch (final CharConversionException e) {
             throw file.invalid(notTextMessage(file), e);
         } catch (final IOException e) {
@@ -125,8 +125,8 @@ final class JsonFile {
     }
 
     private static boolean isBlank(final byte[] content) {
-        for (final byte each : content) {
-            if (!Character.isWhitespace(each)) {
+        for (final byte b : content) {
+            if (!Character.isWhitespace(b)) {
                 return false;
             }
         }
@@ -140,7 +140,7 @@ final class JsonFile {
                 .isError();
     }
 
-    private static int line(final JsonProcessingException e) {
+    private static int lineNumber(final JsonProcessingException e) {
         return e.getLocation() == null ? 1 : e.getLocation().getLineNr();
     }
 
@@ -185,7 +185,7 @@ final class JsonFile {
         return array.valueStream().map(JsonNode::asText).toList();
     }
 
-    /** Keeps the order of the file. Nested values appear as their JSON. */
+    /** Returns the fields of an object as text, in file order. Nested values are formatted as JSON. */
     static Map<String, String> textMap(final JsonNode object) {
         final Map<String, String> map = new LinkedHashMap<>();
         object.properties()

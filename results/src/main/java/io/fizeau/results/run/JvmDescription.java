@@ -34,7 +34,10 @@ public record JvmDescription(String version, String collector, List<String> opti
                         .toList());
     }
 
-    /** Returns the user's JVM options of a run without variants. It is empty for a run with variants, which have their own. */
+    /**
+     * Returns the JVM options that the user specified for a run without variants. Returns an empty list for a run with
+     * variants, because each variant has its own options.
+     */
     public static List<String> runOptions(final Manifest manifest) {
         return manifest.comparison().variants().isEmpty() ? of(manifest.jvm()).options() : List.of();
     }

@@ -10,28 +10,28 @@ import java.util.Optional;
  * empty string, an empty collection or NaN.
  *
  * @param label the user-defined name of the run.
- * @param complete false if the run was interrupted or something failed.
- * @param incompleteReason empty for a complete run.
- * @param startedAt ISO 8601, UTC.
- * @param endedAt ISO 8601, UTC.
- * @param profile for example {@code quick}.
+ * @param complete false if the run was interrupted or had a failure.
+ * @param incompleteReason the reason why the run is incomplete; empty for a complete run.
+ * @param startedAt the start time in ISO 8601, UTC.
+ * @param endedAt the end time in ISO 8601, UTC.
+ * @param profile the name of the profile, for example {@code quick}.
  * @param topology {@code LOOPBACK} if client and server ran on one host.
  * @param commandLine the arguments of the command.
  * @param build the version, commit, dirty flag and jar hash; an unreadable value is {@code unavailable: REASON}.
- * @param host the host metadata, in the same form.
- * @param jvm the JVM metadata, in the same form.
+ * @param host the host metadata, in the same form as {@code build}.
+ * @param jvm the JVM metadata, in the same form as {@code build}.
  * @param rounds the planned and finished rounds.
  * @param transports the requested transports.
  * @param skipped the transports that were skipped, with the reason.
  * @param probes the results of the host probes.
- * @param forks in execution order.
+ * @param forks the forks in execution order.
  * @param stopping the stopping rule of a sequential run; empty for a fixed number of rounds.
  * @param sweep the goal and result of a sweep; empty for any other run.
- * @param interleaved the run that this one was interleaved with, if any.
- * @param suites the suites of plug-ins, without the built-in ones.
+ * @param interleaved the run that this run was interleaved with, if any.
+ * @param suites the suites of plug-ins, excluding the built-in suites.
  * @param server the server's JVM, in the same form as {@code jvm}.
  * @param impairment the emulated links and the emulation method; {@code none} or empty if there were none.
- * @param comparison what the run compares.
+ * @param comparison the baseline and the variants that the run compares.
  */
 public record Manifest(
         String label,
@@ -60,7 +60,10 @@ public record Manifest(
     /** The supported schema; its minor versions are accepted too. */
     public static final String SCHEMA = "fizeau.manifest/1";
 
-    /** Returns the commit of a run's or a variant's build, with the suffix of {@code git describe} for local changes. */
+    /**
+     * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local
+     * changes.
+     */
     public static String commit(final Map<String, String> build) {
         return build.getOrDefault("gitCommit", "")
                 + (build.getOrDefault("gitDirty", "").equals("true") ? "-dirty" : "");

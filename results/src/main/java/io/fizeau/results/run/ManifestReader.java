@@ -36,7 +36,7 @@ final class ManifestReader {
     }
 
     /** Returns a placeholder for a run without a manifest. */
-    static Manifest absent(final String label, final String reason) {
+    static Manifest placeholder(final String label, final String reason) {
         return manifest(MissingNode.getInstance(), label, reason.isEmpty(), reason, List.of());
     }
 

@@ -7,16 +7,16 @@ import java.util.List;
  *
  * @param spec the requested spec, which is also the value of the parameter {@code transport}.
  * @param name the transport name without options or layers.
- * @param guarantees the guarantees with these settings.
- * @param waitStrategy {@code spinning}, {@code blocking}, or {@code library threads}, which sleep while the caller polls.
- *     Only transports with the same wait strategy are compared.
- * @param isRanked false for the harness baseline, {@code inproc}.
- * @param datagrams whether it sends datagrams, which a host may drop.
- * @param available false if it cannot run on this host.
- * @param reason why it is unavailable, otherwise empty.
+ * @param guarantees the guarantees that the transport gives with these settings.
+ * @param waitStrategy {@code spinning}, {@code blocking}, or {@code library threads} (the library's own threads block
+ *     while the caller polls). Only transports with the same wait strategy are compared.
+ * @param isRanked whether the transport takes part in rankings; false for the harness baseline, {@code inproc}.
+ * @param datagrams whether the transport sends datagrams, which a host may drop.
+ * @param available false if the transport cannot run on this host.
+ * @param reason the reason why the transport is unavailable, otherwise empty.
  * @param tck the TCK result.
- * @param maxMessageBytes the max message size; 0 if unknown.
- * @param baseSpec the spec without layers and built-in security; empty if it has neither.
+ * @param maxMessageBytes the maximum message size; 0 if unknown.
+ * @param baseSpec the spec without layers and built-in security; empty if the spec has neither.
  */
 public record ManifestTransport(
         String spec,

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The physical network of a run. Results from different networks belong to different scenarios.
  *
  * @param topology {@code LOOPBACK} or {@code NETWORK}.
- * @param hosts the client's and the server's; empty on loopback and with a server that the user started.
+ * @param hosts the client host and the server host; empty on loopback, or if the user started the server.
  */
 public record Network(String topology, List<NetworkHost> hosts) {
     /** Client and server share a host. An emulated link may lie between them. */
@@ -43,7 +43,10 @@ public record Network(String topology, List<NetworkHost> hosts) {
         return equals(LOOPBACK);
     }
 
-    /** Returns whether the client and the server are the first two of these hosts, each {@code NAME} or {@code NAME=ADDRESS}. */
+    /**
+     * Returns whether the client and the server are the first two of the given hosts. Each host has the form
+     * {@code NAME} or {@code NAME=ADDRESS}.
+     */
     public boolean isBetween(final List<String> names) {
         return hosts.size() == 2
                 && names.size() >= 2

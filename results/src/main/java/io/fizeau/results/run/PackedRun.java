@@ -35,7 +35,7 @@ public final class PackedRun {
      * Resolves a location, with or without {@code .zip}, to a packed run. Returns empty if it is a directory, another
      * file, or does not exist.
      */
-    public static Optional<Path> file(final Path location) {
+    public static Optional<Path> resolveArchive(final Path location) {
         final Path name = location.getFileName();
         if (name == null || Files.isDirectory(location)) {
             return Optional.empty();
@@ -45,10 +45,10 @@ public final class PackedRun {
     }
 
     /**
-     * Strips {@code .zip} from the path of a packed run if the result still resolves to it; otherwise returns the path
-     * unchanged.
+     * Strips {@code .zip} from the path of a packed run if the shorter path still resolves to that run; otherwise
+     * returns the path unchanged.
      */
-    public static Path shortName(final Path location) {
+    public static Path stripExtension(final Path location) {
         if (!isPacked(location) || !location.toString().endsWith(SUFFIX)) {
             return location;
         }

@@ -15,18 +15,18 @@ public final class RecordedLatencies {
 
     private static final Pattern JMH_FILE = Pattern.compile("jmh/([^/]+)\\.json$");
     private static final String SUFFIX = ".hlog";
-    /** The estimated heap of a handle, without its names. */
+    /** The estimated heap size of a {@link RunFile}, excluding its names. */
     private static final long HANDLE_BYTES = 128;
 
     private final Map<String, RunFile> logs;
     private final String benchmark;
-    private final int iterations;
+    private final int intervalCount;
     private final Map<String, Samples> cache = new ConcurrentHashMap<>();
 
-    private RecordedLatencies(final Map<String, RunFile> logs, final String benchmark, final int iterations) {
+    private RecordedLatencies(final Map<String, RunFile> logs, final String benchmark, final int intervalCount) {
         this.logs = logs;
         this.benchmark = benchmark;
-        this.iterations = iterations;
+        this.intervalCount = intervalCount;
     }
 
     /**
@@ -56,8 +56,8 @@ public final class RecordedLatencies {
      * Returns the samples of a latency such as {@code service}, in nanoseconds; empty if its log is missing or
      * unusable.
      */
-    public Samples of(final String latency) {
-        return benchmark.isEmpty() ? Samples.NONE : cache.computeIfAbsent(latency, this::read);
+    public Samples samples(final String latencyName) {
+        return benchmark.isEmpty() ? Samples.NONE : cache.computeIfAbsent(latencyName, this::read);
     }
 
     /**
@@ -65,29 +65,29 @@ public final class RecordedLatencies {
      *
      * @throws CorruptLogException if the log is missing or unusable.
      */
-    public Histogram histogram(final String latency) throws CorruptLogException {
-        final RunFile log = logs.get(latency);
+    public Histogram histogram(final String latencyName) throws CorruptLogException {
+        final RunFile log = logs.get(latencyName);
         if (log == null) {
             throw new CorruptLogException("does not exist");
         }
         // An iteration without loss-affected messages has no interval.
-        return HistogramLog.read(log, benchmark, latency.startsWith("affected.") ? 0 : iterations);
+        return HistogramLog.read(log, benchmark, latencyName.startsWith("affected.") ? 0 : intervalCount);
     }
 
-    private Samples read(final String latency) {
-        final RunFile log = logs.get(latency);
+    private Samples read(final String latencyName) {
+        final RunFile log = logs.get(latencyName);
         if (log == null) {
             return Samples.NONE;
         }
         try {
-            final Samples.Builder samples = new Samples.Builder();
-            histogram(latency)
+            final Samples.Builder builder = new Samples.Builder();
+            histogram(latencyName)
                     .recordedValues()
                     .forEach(value ->
-                            samples.add((double) value.getValueIteratedTo(), value.getCountAddedInThisIterationStep()));
-            final Samples built = samples.build();
-            log.budget().reserve(built.heapBytes());
-            return built;
+                            builder.add((double) value.getValueIteratedTo(), value.getCountAddedInThisIterationStep()));
+            final Samples result = builder.build();
+            log.budget().reserve(result.heapBytes());
+            return result;
         } catch (final CorruptLogException ignored) {
             // PercentileCurves reports the error. Callers fall back to the fork's max.
             return Samples.NONE;

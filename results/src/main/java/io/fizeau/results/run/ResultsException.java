@@ -61,11 +61,11 @@ public final class ResultsException extends RuntimeException {
     }
 
     /**
-     * Processes one run so that a failure affects no other run. This is the fallback for input that passes validation and
-     * still breaks a computation.
+     * Runs an action on one run and converts unexpected errors to a {@link ResultsException}, so that they affect no
+     * other run. This is the fallback for input that passes validation and still breaks a computation.
      *
-     * @throws ResultsException if the action fails; it names the run.
-     * @throws UncheckedIOException unchanged, because a failed output is not the run's fault.
+     * @throws ResultsException if the action fails; the message names the run.
+     * @throws UncheckedIOException rethrown unchanged, because an output error is not caused by the run.
      */
     public static <T> T isolate(final Path location, final Supplier<T> action) {
         try {

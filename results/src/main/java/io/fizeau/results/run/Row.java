@@ -33,19 +33,19 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
 
     /** Returns JMH's name of the mode, or an empty string if every fork failed. */
     public String mode() {
-        return firstResult(JmhResult::mode);
+        return firstResultProperty(JmhResult::mode);
     }
 
     /** Returns the unit of the primary result, or an empty string if every fork failed. */
     public String unit() {
-        return firstResult(r -> r.primary().unit());
+        return firstResultProperty(r -> r.primary().unit());
     }
 
     /**
      * Returns the key with the named {@link JmhResult#conditions()} added as parameters; unchanged if every fork
      * failed.
      */
-    public RowKey withConditions(final Set<String> names) {
+    public RowKey keyWithConditions(final Set<String> names) {
         final Map<String, String> params = new HashMap<>(key.params());
         forks.stream()
                 .flatMap(f -> f.result().stream())
@@ -55,7 +55,7 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
         return params.size() == key.params().size() ? key : new RowKey(key.benchmark(), params);
     }
 
-    private String firstResult(final Function<JmhResult, String> property) {
+    private String firstResultProperty(final Function<JmhResult, String> property) {
         return forks.stream()
                 .flatMap(f -> f.result().stream())
                 .map(property)

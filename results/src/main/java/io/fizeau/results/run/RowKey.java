@@ -21,9 +21,9 @@ public record RowKey(String benchmark, Map<String, String> params) {
 
     /** Returns the class and method without the package, such as {@code RoundTripBenchmark.closed}. */
     public String simpleName() {
-        final int method = benchmark.lastIndexOf('.');
-        final int type = benchmark.lastIndexOf('.', method - 1);
-        return benchmark.substring(type + 1);
+        final int methodDotIndex = benchmark.lastIndexOf('.');
+        final int classDotIndex = benchmark.lastIndexOf('.', methodDotIndex - 1);
+        return benchmark.substring(classDotIndex + 1);
     }
 
     /** Returns the value of a parameter, or an empty string if it is absent. */
@@ -46,10 +46,12 @@ public record RowKey(String benchmark, Map<String, String> params) {
      * Returns NaN if it is absent or not numeric.
      */
     public double number(final String name) {
-        final String lower = param(name).toLowerCase(Locale.ROOT);
-        final double factor = lower.endsWith("k") ? 1e3 : lower.endsWith("m") ? 1e6 : 1;
+        final String lowerCaseValue = param(name).toLowerCase(Locale.ROOT);
+        final double factor = lowerCaseValue.endsWith("k") ? 1e3 : lowerCaseValue.endsWith("m") ? 1e6 : 1;
         try {
-            return Double.parseDouble(factor == 1 ? lower : lower.substring(0, lower.length() - 1)) * factor;
+            return Double.parseDouble(
+                            factor == 1 ? lowerCaseValue : lowerCaseValue.substring(0, lowerCaseValue.length() - 1))
+                    * factor;
         } catch (final NumberFormatException ignored) {
             return Double.NaN;
         }

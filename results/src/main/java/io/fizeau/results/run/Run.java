@@ -11,11 +11,11 @@ import java.util.stream.Stream;
  * A parsed run: a run folder, a packed run, or a JMH JSON file of any project.
  *
  * @param location the path that the user specified.
- * @param files read-only access to its files, and the warnings about ignored entries.
- * @param manifest nearly empty for a JMH JSON file.
+ * @param files read-only access to the files of the run, and the warnings about ignored entries.
+ * @param manifest the manifest; a nearly empty placeholder for a JMH JSON file.
  * @param hasManifest false for a JMH JSON file and for a run folder without a manifest.
- * @param rows in order of first execution.
- * @param problems one line per read error; an affected fork is marked as failed with the same reason.
+ * @param rows the rows in order of first execution.
+ * @param problems one message per read error; an affected fork is marked as failed with that message as its reason.
  */
 public record Run(
         Path location, RunFiles files, Manifest manifest, boolean hasManifest, List<Row> rows, List<String> problems) {
@@ -54,8 +54,8 @@ public record Run(
     }
 
     /**
-     * Returns a key that is equal only for a run and its copies. Only the sides of an interleaved run share their start
-     * and end times. A JMH JSON file is identified by its path.
+     * Returns a key that is equal only for a run and its copies. The key includes the interleaving role, because the
+     * two runs of an interleaved pair share their start and end times. A JMH JSON file is identified by its path.
      */
     public Object identity() {
         return manifest.startedAt().isEmpty()

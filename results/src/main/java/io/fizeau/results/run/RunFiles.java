@@ -36,9 +36,9 @@ public final class RunFiles {
      * @throws ResultsException if it does not exist, cannot be read, or is a damaged or ambiguous archive.
      */
     public static RunFiles open(final Path location) {
-        final Optional<Path> packed = PackedRun.file(location);
-        if (packed.isPresent()) {
-            return ResultsException.isolate(location, () -> openZip(location, packed.get()));
+        final Optional<Path> archive = PackedRun.resolveArchive(location);
+        if (archive.isPresent()) {
+            return ResultsException.isolate(location, () -> openZip(location, archive.get()));
         }
         if (!Files.exists(location)) {
             throw new ResultsException(location, "no such run folder or file");
@@ -88,7 +88,10 @@ public final class RunFiles {
                 .toList();
     }
 
-    /** Returns the JMH JSON files: those of the forks, otherwise the merged one, otherwise none. */
+    /**
+     * Returns the per-fork JMH JSON files. Falls back to the merged {@code jmh.json}, or to an empty list if that is
+     * missing too.
+     */
     public List<RunFile> jmhResults() {
         if (isSingleFile()) {
             return list("");
@@ -110,7 +113,10 @@ public final class RunFiles {
         PackedRun.write(list(""), archive);
     }
 
-    /** Returns what has been ignored, one line per reason. The lines name the run and may contain control characters. */
+    /**
+     * Returns warnings about the ignored entries, one line per reason. The lines name the run and may contain control
+     * characters.
+     */
     public List<String> warnings() {
         return ignored.lines().stream().map(line -> location + ": " + line).toList();
     }

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The heap that one run may occupy. Parsers reserve an estimate for what they retain. Once the limit is exceeded, every
- * later reservation fails too. Thread-safe.
+ * The heap budget of one run. Parsers reserve the estimated size of the data that they retain. Once the limit is
+ * exceeded, every later reservation fails too. Thread-safe.
  */
 final class RunMemoryBudget {
-    /** The estimated heap of a fork and its row, without their data. */
+    /** The estimated heap size of a fork and its row, excluding their data. */
     static final long FORK_BYTES = 1024;
 
     private final Path location;
@@ -16,7 +16,9 @@ final class RunMemoryBudget {
     private final String remedy;
     private final AtomicLong reservedBytes = new AtomicLong();
 
-    /** Limits a run to half of the maximum heap, and to what its archive may expand to. */
+    /**
+     * Creates a budget of half the maximum heap size, or of the archive's maximum uncompressed size if that is smaller.
+     */
     RunMemoryBudget(final Path location, final long maxExpandedBytes) {
         this.location = location;
         this.limitBytes = Math.min(Runtime.getRuntime().maxMemory() / 2, maxExpandedBytes);
@@ -25,7 +27,7 @@ final class RunMemoryBudget {
 
     void reserve(final long bytes) {
         reservedBytes.addAndGet(bytes);
-        check();
+        checkLimit();
     }
 
     void release(final long bytes) {
@@ -33,7 +35,7 @@ final class RunMemoryBudget {
     }
 
     /** Throws a {@link ResultsException} if the limit has been exceeded. */
-    void check() {
+    void checkLimit() {
         if (reservedBytes.get() > limitBytes) {
             throw new ResultsException(
                     location,

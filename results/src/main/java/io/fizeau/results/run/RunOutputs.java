@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Prevents a received run from redirecting the output of a command. Stateless. */
+/**
+ * Prevents an untrusted run from redirecting the output of a command through a symlink or a special file. Stateless.
+ */
 public final class RunOutputs {
     private RunOutputs() {}
 
     /**
-     * Checks the value of {@code --out}. Symlinks outside the runs are the user's own and are allowed.
+     * Validates the value of {@code --out}. Symlinks outside the runs are allowed, because the user controls them.
      *
      * @param out a file or directory, which need not exist.
      * @param runs the locations that the command reads.
@@ -29,9 +31,9 @@ public final class RunOutputs {
                     runFolders.add(run.toRealPath());
                 }
             }
-            final Path absolute = out.toAbsolutePath();
-            Path current = Objects.requireNonNull(absolute.getRoot());
-            for (final Path segment : absolute) {
+            final Path absolutePath = out.toAbsolutePath();
+            Path current = Objects.requireNonNull(absolutePath.getRoot());
+            for (final Path segment : absolutePath) {
                 final Path next = current.resolve(segment).normalize();
                 if (runFolders.stream().anyMatch(current::startsWith)) {
                     rejectSpecialFiles(next, 0);
@@ -50,9 +52,9 @@ public final class RunOutputs {
 
     private static void rejectSpecialFiles(final Path start, final int maxDepth) throws IOException {
         if (Files.exists(start, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> special =
-                    Files.find(start, maxDepth, (file, type) -> type.isSymbolicLink() || type.isOther())) {
-                special.findFirst().ifPresent(file -> {
+            try (Stream<Path> specialFiles = Files.find(
+                    start, maxDepth, (file, attributes) -> attributes.isSymbolicLink() || attributes.isOther())) {
+                specialFiles.findFirst().ifPresent(file -> {
                     throw new ResultsException(file, "is a symlink or special file inside a run: choose another --out");
                 });
             }

@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Merges, in memory, a run that several Slurm jobs measured into {@code parts/NUMBER}. Each part has whole rounds, so paired
- * forks ran on the same hosts. In a sweep, each part searches on its own. Not thread-safe.
+ * Merges the parts of a Slurm run in memory. A part holds the results of one Slurm job and is stored in
+ * {@code parts/NUMBER}. Each part consists of whole rounds, so paired forks ran on the same hosts. In a sweep, each
+ * part performs an independent search. Not thread-safe.
  */
 public final class RunParts {
     private static final String JOB = "job.json";
@@ -37,7 +38,7 @@ public final class RunParts {
 
     private final RunFiles files;
     private final JsonNode job;
-    private final int planned;
+    private final int plannedCount;
     private final List<Part> startedParts = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
@@ -55,19 +56,19 @@ public final class RunParts {
         }
         this.files = files;
         this.job = JsonFile.read(files.file(JOB));
-        this.planned = job.path(PARTS).asInt();
-        if (planned < 1) {
+        this.plannedCount = job.path(PARTS).asInt();
+        if (plannedCount < 1) {
             throw files.file(JOB).invalid("is damaged: \"parts\" must be a positive number");
         }
         for (final RunFile file : files.list(PARTS + '/')) {
-            final Matcher name = PART_MANIFEST.matcher(file.name());
-            if (name.matches()) {
-                readPart(file, Integer.parseInt(name.group(2)), name.group(1));
+            final Matcher matcher = PART_MANIFEST.matcher(file.name());
+            if (matcher.matches()) {
+                readPart(file, Integer.parseInt(matcher.group(2)), matcher.group(1));
             } else if (file.fileName().equals(MANIFEST)) {
                 files.ignored().add(file.name(), "not in parts/NUMBER/RUN");
             }
         }
-        files.budget().check();
+        files.budget().checkLimit();
         startedParts.sort(Comparator.comparingInt(Part::number));
     }
 
@@ -96,7 +97,7 @@ public final class RunParts {
 
     /** Returns the number of planned parts. */
     public int plannedCount() {
-        return planned;
+        return plannedCount;
     }
 
     /** Returns the number of parts that have started. */
@@ -120,16 +121,20 @@ public final class RunParts {
         }
         final List<JsonNode> manifests =
                 startedParts.stream().map(Part::manifest).toList();
-        final int complete = completeCount();
+        final int completeCount = completeCount();
         final ObjectNode merged = shallowCopy(manifests.get(0));
-        merged.put("complete", complete == planned);
-        merged.put("incompleteReason", complete == planned ? "" : complete + " of " + planned + " parts are complete");
+        merged.put("complete", completeCount == plannedCount);
+        merged.put(
+                "incompleteReason",
+                completeCount == plannedCount ? "" : completeCount + " of " + plannedCount + " parts are complete");
         merged.put(
                 "endedAt",
-                text(manifests, "endedAt").max(Comparator.naturalOrder()).orElse(""));
+                fieldValues(manifests, "endedAt").max(Comparator.naturalOrder()).orElse(""));
         merged.put(
                 "startedAt",
-                text(manifests, "startedAt").min(Comparator.naturalOrder()).orElse(""));
+                fieldValues(manifests, "startedAt")
+                        .min(Comparator.naturalOrder())
+                        .orElse(""));
         final ObjectNode rounds = shallowCopy(merged.path(ROUNDS));
         merged.set(ROUNDS, rounds);
         for (final String name : List.of("planned", "finished")) {
@@ -151,10 +156,13 @@ public final class RunParts {
         return merged;
     }
 
-    /** Returns each transport once. If it failed the TCK or was unavailable in any part, that entry is kept. */
+    /**
+     * Returns one entry per transport. An entry of a part in which the transport failed the TCK or was unavailable
+     * takes precedence.
+     */
     private static ArrayNode transports(final List<JsonNode> parents) {
         final ArrayNode merged = JSON.arrayNode();
-        for (final List<JsonNode> entries : grouped(parents, TRANSPORTS, "spec")) {
+        for (final List<JsonNode> entries : groupElements(parents, TRANSPORTS, "spec")) {
             merged.add(entries.stream()
                     .filter(entry -> !JsonFile.flag(entry, "available", true)
                             || JsonFile.text(entry.path("tck"), "verdict").equals("FAILED"))
@@ -166,18 +174,19 @@ public final class RunParts {
 
     private static ArrayNode variants(final List<JsonNode> manifests) {
         final ArrayNode merged = JSON.arrayNode();
-        for (final List<JsonNode> entries : grouped(manifests, VARIANTS, "name")) {
+        for (final List<JsonNode> entries : groupElements(manifests, VARIANTS, "name")) {
             merged.add(shallowCopy(entries.get(0)).<ObjectNode>set(TRANSPORTS, transports(entries)));
         }
         return merged;
     }
 
     /** Groups the elements of the named array of all parents by the value of a field. */
-    private static List<List<JsonNode>> grouped(final List<JsonNode> parents, final String array, final String field) {
+    private static List<List<JsonNode>> groupElements(
+            final List<JsonNode> parents, final String arrayName, final String fieldName) {
         return List.copyOf(parents.stream()
-                .flatMap(owner -> owner.path(array).valueStream())
+                .flatMap(parent -> parent.path(arrayName).valueStream())
                 .collect(Collectors.groupingBy(
-                        element -> JsonFile.text(element, field), LinkedHashMap::new, Collectors.toList()))
+                        element -> JsonFile.text(element, fieldName), LinkedHashMap::new, Collectors.toList()))
                 .values());
     }
 
@@ -222,14 +231,14 @@ public final class RunParts {
         return noise;
     }
 
-    /** Returns an empty object for a node that is not an object. */
+    /** Returns a shallow copy of an object node, or an empty object if the node is not an object. */
     private static ObjectNode shallowCopy(final JsonNode node) {
         final ObjectNode copy = JSON.objectNode();
         node.properties().forEach(field -> copy.set(field.getKey(), field.getValue()));
         return copy;
     }
 
-    private static Stream<String> text(final List<JsonNode> manifests, final String name) {
+    private static Stream<String> fieldValues(final List<JsonNode> manifests, final String name) {
         return manifests.stream().map(manifest -> manifest.path(name).asText());
     }
 
@@ -237,8 +246,8 @@ public final class RunParts {
     private static int addForks(final ArrayNode forks, final Part part, final int firstRound) {
         final JsonNode manifest = part.manifest();
         int nextRound = firstRound;
-        for (final JsonNode each : manifest.path(FORKS)) {
-            final ObjectNode fork = shallowCopy(each);
+        for (final JsonNode partFork : manifest.path(FORKS)) {
+            final ObjectNode fork = shallowCopy(partFork);
             final int round = firstRound + fork.path(ROUND).asInt();
             final String file = fork.path("file").asText();
             fork.put(INDEX, forks.size());
@@ -256,7 +265,7 @@ public final class RunParts {
     }
 
     /** Returns the Slurm job ids. */
-    public List<String> jobs() {
+    public List<String> jobIds() {
         return JsonFile.texts(job.path("jobs"));
     }
 }

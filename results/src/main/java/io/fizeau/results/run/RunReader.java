@@ -39,8 +39,8 @@ public final class RunReader {
     public static Run read(final Path location) {
         final RunFiles files = RunFiles.open(location);
         final Run run = ResultsException.isolate(location, () -> parse(files));
-        // Unlike a damaged file, an exceeded budget fails the whole run: it hits arbitrary forks.
-        files.budget().check();
+        // Unlike a damaged file, an exceeded budget fails the whole run, because it affects arbitrary forks.
+        files.budget().checkLimit();
         return run;
     }
 
@@ -53,7 +53,7 @@ public final class RunReader {
         final RunFiles files = RunFiles.open(folder);
         final JsonNode manifest = manifestJson(files);
         ((ObjectNode) manifest).put("complete", true);
-        return withManifest(files, ManifestReader.read(manifest, files), Map.of(), new ArrayList<>());
+        return readWithManifest(files, ManifestReader.read(manifest, files), Map.of(), new ArrayList<>());
     }
 
     /**
@@ -80,16 +80,16 @@ public final class RunReader {
             final Consumer<Run> runConsumer,
             final Consumer<ResultsException> errorHandler,
             final IntConsumer progress) {
-        int done = 0;
-        final Set<Path> damaged = new LinkedHashSet<>();
-        final Deque<Path> pending = new ArrayDeque<>(locations);
-        while (!pending.isEmpty()) {
-            final Path location = pending.remove();
+        int processedCount = 0;
+        final Set<Path> damagedRuns = new LinkedHashSet<>();
+        final Deque<Path> pendingRuns = new ArrayDeque<>(locations);
+        while (!pendingRuns.isEmpty()) {
+            final Path location = pendingRuns.remove();
             try {
                 final Run run = read(location);
-                if (run.hasManifest() && !run.problems().isEmpty() && damaged.add(location)) {
+                if (run.hasManifest() && !run.problems().isEmpty() && damagedRuns.add(location)) {
                     // Read again later: all damaged runs together may not fit into memory.
-                    pending.add(location);
+                    pendingRuns.add(location);
                     continue;
                 }
                 ResultsException.isolate(location, () -> {
@@ -99,7 +99,7 @@ public final class RunReader {
             } catch (final ResultsException e) {
                 errorHandler.accept(e);
             }
-            progress.accept(++done);
+            progress.accept(++processedCount);
         }
     }
 
@@ -108,16 +108,17 @@ public final class RunReader {
             final RunParts parts = new RunParts(files);
             final Manifest manifest = ManifestReader.read(parts.manifest(), files);
             final Map<Integer, ForkNoise> noiseByFork = noise(parts.noise());
-            return withManifest(files, manifest, noiseByFork, new ArrayList<>(parts.problems()));
+            return readWithManifest(files, manifest, noiseByFork, new ArrayList<>(parts.problems()));
         }
         if (files.isSingleFile() || !files.contains(MANIFEST)) {
             return readWithoutManifest(files);
         }
         final List<String> problems = new ArrayList<>();
-        return withManifest(files, ManifestReader.read(manifestJson(files), files), noise(files, problems), problems);
+        return readWithManifest(
+                files, ManifestReader.read(manifestJson(files), files), noise(files, problems), problems);
     }
 
-    private static Run withManifest(
+    private static Run readWithManifest(
             final RunFiles files,
             final Manifest manifest,
             final Map<Integer, ForkNoise> noiseByFork,
@@ -131,7 +132,7 @@ public final class RunReader {
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // Parsing the fork files dominates the read time, and there may be thousands.
         final List<ForkResult> forks = Slices.withFittedMedians(manifest.forks().parallelStream()
-                .map(entry -> fork(files, entry, noiseByFork.getOrDefault(entry.index(), ForkNoise.NONE)))
+                .map(entry -> readFork(files, entry, noiseByFork.getOrDefault(entry.index(), ForkNoise.NONE)))
                 .toList());
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
@@ -156,7 +157,7 @@ public final class RunReader {
         }
     }
 
-    private static ForkResult fork(final RunFiles files, final ForkEntry entry, final ForkNoise noise) {
+    private static ForkResult readFork(final RunFiles files, final ForkEntry entry, final ForkNoise noise) {
         if (!entry.ok()) {
             return new ForkResult(entry, Optional.empty(), noise, 0);
         }
@@ -183,9 +184,9 @@ public final class RunReader {
                     Double.NaN);
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());
-            final ForkEntry failed = new ForkEntry(
+            final ForkEntry failedEntry = new ForkEntry(
                     entry.index(), entry.round(), entry.file(), entry.key(), false, problem, entry.notes());
-            return new ForkResult(failed, Optional.empty(), noise, 0);
+            return new ForkResult(failedEntry, Optional.empty(), noise, 0);
         }
     }
 
@@ -194,11 +195,11 @@ public final class RunReader {
         final Path location = files.location();
         final List<RunFile> jmhFiles = files.jmhResults();
         if (jmhFiles.isEmpty()) {
-            final String missing = "is not a run folder: it contains neither manifest.json nor jmh/*.json";
+            final String message = "is not a run folder: it contains neither manifest.json nor jmh/*.json";
             final List<String> ignored = files.ignored().lines();
             throw ignored.isEmpty()
-                    ? ResultsException.emptyRun(location, missing)
-                    : new ResultsException(location, missing + "; " + String.join("; ", ignored));
+                    ? ResultsException.emptyRun(location, message)
+                    : new ResultsException(location, message + "; " + String.join("; ", ignored));
         }
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         final List<String> problems = new ArrayList<>();
@@ -225,11 +226,11 @@ public final class RunReader {
                 files.budget()
                         .reserve(RunMemoryBudget.FORK_BYTES
                                 * result.primary().forks().size());
-                for (int fork = 0; fork < result.primary().forks().size(); fork++) {
+                for (int forkIndex = 0; forkIndex < result.primary().forks().size(); forkIndex++) {
                     final ForkEntry entry =
                             new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
-                            .add(new ForkResult(entry, Optional.of(result), ForkNoise.NONE, fork));
+                            .add(new ForkResult(entry, Optional.of(result), ForkNoise.NONE, forkIndex));
                 }
             }
         }
@@ -237,7 +238,7 @@ public final class RunReader {
             throw new ResultsException(
                     location, problems.isEmpty() ? "contains no forks: nothing was measured" : problems.get(0));
         }
-        final Manifest manifest = ManifestReader.absent(
+        final Manifest manifest = ManifestReader.placeholder(
                 String.valueOf(location.getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");
         return new Run(files.location(), files, manifest, false, rows(rows, manifest), problems);
     }
@@ -247,13 +248,13 @@ public final class RunReader {
      * pooled as forks.
      */
     private static Map<RowKey, Set<String>> varyingConditions(final Collection<List<JmhResult>> results) {
-        final Map<RowKey, JmhResult> first = new HashMap<>();
+        final Map<RowKey, JmhResult> firstResults = new HashMap<>();
         final Map<RowKey, Set<String>> varyingConditions = new HashMap<>();
         results.stream().flatMap(List::stream).forEach(result -> {
             final RowKey row = result.key(Set.of());
-            final JmhResult other = first.computeIfAbsent(row, key -> result);
+            final JmhResult firstResult = firstResults.computeIfAbsent(row, key -> result);
             result.conditions().forEach((name, value) -> {
-                if (!value.equals(other.conditions().get(name))) {
+                if (!value.equals(firstResult.conditions().get(name))) {
                     varyingConditions
                             .computeIfAbsent(row, key -> new TreeSet<>())
                             .add(name);

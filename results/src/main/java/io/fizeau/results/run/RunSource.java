@@ -15,7 +15,7 @@ interface RunSource {
     /** Returns the uncompressed size of a file; fails like {@link #open}. */
     long sizeBytes(String name) throws IOException;
 
-    /** Returns the estimated heap for indexing one name. */
+    /** Returns the estimated heap size of the index entry for a file name. */
     static long indexBytes(final String name) {
         return 256 + 4L * name.length();
     }

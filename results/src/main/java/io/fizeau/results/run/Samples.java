@@ -66,11 +66,11 @@ public final class Samples {
 
     /** Merges histograms exactly, such as the iterations of one fork. */
     public static Samples merge(final Collection<Samples> parts) {
-        return parts.stream().reduce(NONE, Samples::plus);
+        return parts.stream().reduce(NONE, Samples::mergeWith);
     }
 
     /** Merges in linear time, because every table merges the histograms of many forks. */
-    private Samples plus(final Samples other) {
+    private Samples mergeWith(final Samples other) {
         if (count() == 0 || other.count() == 0) {
             return count() == 0 ? other : this;
         }
@@ -120,10 +120,10 @@ public final class Samples {
             return Double.NaN;
         }
         // 99.9 / 100 * 1000 is slightly above 999, so snap ranks within rounding error to the integer.
-        final double exact = percent / 100 * count();
-        final long nearest = Math.round(exact);
-        final long rank = Math.abs(exact - nearest) < 1e-6 ? nearest : (long) Math.ceil(exact);
-        final int found = Arrays.binarySearch(cumulativeCounts, Math.max(1, rank));
-        return values[found >= 0 ? found : -found - 1];
+        final double exactRank = percent / 100 * count();
+        final long nearestRank = Math.round(exactRank);
+        final long rank = Math.abs(exactRank - nearestRank) < 1e-6 ? nearestRank : (long) Math.ceil(exactRank);
+        final int index = Arrays.binarySearch(cumulativeCounts, Math.max(1, rank));
+        return values[index >= 0 ? index : -index - 1];
     }
 }

@@ -33,19 +33,19 @@ public final class ShortNames {
 
     /** Maps each name to its shortest unique suffix of at least {@code minSegments} segments, or else to itself. */
     private static Map<String, String> of(final Collection<String> names, final char separator, final int minSegments) {
-        final Map<String, String> shortest = new HashMap<>();
+        final Map<String, String> shortNames = new HashMap<>();
         Collection<String> unresolved = names;
-        for (int segments = minSegments; !unresolved.isEmpty(); segments++) {
+        for (int segmentCount = minSegments; !unresolved.isEmpty(); segmentCount++) {
             final Map<String, List<String>> bySuffix = new LinkedHashMap<>();
             for (final String name : unresolved) {
-                bySuffix.computeIfAbsent(suffix(name, separator, segments), key -> new ArrayList<>())
+                bySuffix.computeIfAbsent(suffix(name, separator, segmentCount), key -> new ArrayList<>())
                         .add(name);
             }
             final List<String> ambiguous = new ArrayList<>();
             bySuffix.forEach((suffix, candidates) -> {
                 for (final String name : candidates) {
                     if (candidates.size() == 1 || suffix.equals(name)) {
-                        shortest.put(name, suffix);
+                        shortNames.put(name, suffix);
                     } else {
                         ambiguous.add(name);
                     }
@@ -53,14 +53,14 @@ public final class ShortNames {
             });
             unresolved = ambiguous;
         }
-        return shortest;
+        return shortNames;
     }
 
-    private static String suffix(final String name, final char separator, final int segments) {
-        int from = name.length();
-        for (int i = 0; i < segments && from >= 0; i++) {
-            from = name.lastIndexOf(separator, from - 1);
+    private static String suffix(final String name, final char separator, final int segmentCount) {
+        int separatorIndex = name.length();
+        for (int i = 0; i < segmentCount && separatorIndex >= 0; i++) {
+            separatorIndex = name.lastIndexOf(separator, separatorIndex - 1);
         }
-        return name.substring(from + 1);
+        return name.substring(separatorIndex + 1);
     }
 }

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The data of a time-sliced fork. Each JMH iteration is one slice, and equal indexes in the forks of a group belong to the
- * same cycle. The secondary results are in nanoseconds, and 0 if unknown. Stateless.
+ * Accessors for the data of a time-sliced fork. The forks of a slice group run interleaved, and each JMH iteration is
+ * one slice. A cycle runs one slice of each fork, so slices with the same index belong to the same cycle. The secondary
+ * results are in nanoseconds, and 0 if unknown. Stateless.
  */
 public final class Slices {
     /** The secondary result with the duration of a slice. */
@@ -28,7 +29,7 @@ public final class Slices {
     /** The note that identifies the forks that ran together. */
     public static final String GROUP_NOTE = "sliceGroup";
 
-    /** The note with the reason why a fork that should have been sliced was not. */
+    /** The note that records why a fork ran unsliced although time slicing was requested. */
     public static final String UNSLICED_NOTE = "unsliced";
 
     /** The note of a fork that failed because slicing would distort its results. */
@@ -51,12 +52,12 @@ public final class Slices {
 
     /** Returns whether two forks were sliced together. */
     public static boolean isSameGroup(final ForkResult first, final ForkResult second) {
-        return isSliced(first) && isSliced(second) && group(first).equals(group(second));
+        return isSliced(first) && isSliced(second) && groupKey(first).equals(groupKey(second));
     }
 
     /**
-     * Returns the number of intervals in a fork's histogram logs: one per iteration, unless the fork is time-sliced. It
-     * then logs one interval for many iterations, together with the client's CPU time.
+     * Returns the number of intervals in a fork's histogram logs. An unsliced fork logs one interval per iteration. A
+     * time-sliced fork logs one interval for many iterations and reports the client's CPU time once per interval.
      */
     static int loggedIntervalCount(final JmhResult result) {
         final JmhMetric intervals = result.secondary(DURATION)
@@ -67,16 +68,16 @@ public final class Slices {
                 : intervals.forks().get(0).iterations().size();
     }
 
-    private static List<Object> group(final ForkResult fork) {
+    private static List<Object> groupKey(final ForkResult fork) {
         return List.of(fork.entry().round(), fork.entry().key().benchmark(), fork.note(GROUP_NOTE));
     }
 
     /** Returns the forks in the same order, with {@link ForkResult#slicedMedianNs()} set where a group has slice medians. */
     static List<ForkResult> withFittedMedians(final List<ForkResult> forks) {
-        final Map<ForkEntry, Double> fitted = new HashMap<>();
+        final Map<ForkEntry, Double> fittedMedians = new HashMap<>();
         forks.stream()
                 .filter(fork -> !fork.note(GROUP_NOTE).isEmpty() && hasMedians(fork))
-                .collect(Collectors.groupingBy(fork -> List.of(group(fork), values(fork, MEDIAN).length)))
+                .collect(Collectors.groupingBy(fork -> List.of(groupKey(fork), values(fork, MEDIAN).length)))
                 .values()
                 .stream()
                 .filter(group -> group.size() > 1)
@@ -86,14 +87,14 @@ public final class Slices {
                     final double[] fit = TwoWayFit.rowValues(medians);
                     for (int i = 0; i < fit.length; i++) {
                         final Summary forkSummary = Summary.of(medians[i]);
-                        fitted.put(
+                        fittedMedians.put(
                                 group.get(i).entry(), Math.max(forkSummary.min(), Math.min(forkSummary.max(), fit[i])));
                     }
                 });
-        return fitted.isEmpty()
+        return fittedMedians.isEmpty()
                 ? forks
                 : forks.stream()
-                        .map(fork -> fork.withSlicedMedian(fitted.getOrDefault(fork.entry(), Double.NaN)))
+                        .map(fork -> fork.withSlicedMedian(fittedMedians.getOrDefault(fork.entry(), Double.NaN)))
                         .toList();
     }
 

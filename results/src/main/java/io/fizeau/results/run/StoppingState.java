@@ -1,6 +1,6 @@
 package io.fizeau.results.run;
 
-/** The reason why a sequential run stopped. */
+/** The state of a sequential run's stopping rule: either still running, or the reason why the run stopped. */
 public enum StoppingState {
     /** The stopping rule has not fired. */
     RUNNING,

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The bracket around the max sustainable rate of one transport.
+ * The interval that contains the maximum sustainable rate of one transport.
  *
  * @param params the row parameters, without the rate.
- * @param sustainedPerSecond the highest rate that all its forks sustained; 0 if there is none.
- * @param failedPerSecond the lowest rate that failed in all its forks and above which none was sustained; NaN if
- *     there is none.
+ * @param sustainedPerSecond the highest rate that was sustained in all forks; 0 if there is none.
+ * @param failedPerSecond the lowest rate that failed in all forks and above which no rate was sustained; NaN if there
+ *     is none.
  * @param state {@code FOUND}, {@code INCONSISTENT}, {@code NONE_SUSTAINED}, {@code NO_LIMIT} or {@code UNFINISHED}.
- * @param failureReason the reason for the failure at the upper end.
+ * @param failureReason the reason for the failure at {@code failedPerSecond}.
  * @param isGeneratorLimited whether the schedule lag of the load generator caused that failure.
- * @param part the number of the part that searched; 0 in a run without parts.
+ * @param part the number of the Slurm part that performed the search; 0 in a run without parts.
  */
 public record SweepBracket(
         Map<String, String> params,

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One of the compared sides of a run, as the manifest describes it.
+ * One configuration under comparison, as the manifest describes it.
  *
  * @param transport the spec that the variant sets; empty if the transport is part of the scenario.
- * @param against the other build as the user named it; empty for the build that ran the experiment.
- * @param plugins as the user named them.
- * @param java the JDK as the user named it; empty for the default.
- * @param jvmArgs as the user gave them.
+ * @param against the build that the variant uses, as the user specified it; empty for the build that ran the
+ *     experiment.
+ * @param plugins the plug-ins, as the user specified them.
+ * @param java the JDK, as the user specified it; empty for the default.
+ * @param jvmArgs the JVM options, as the user specified them.
  * @param build the version, commit and hash of the variant's build.
- * @param jvm what the client's JVM reported.
- * @param server what the server's JVM reported.
- * @param transports as the variant's build and plug-ins describe them.
+ * @param jvm the metadata that the client's JVM reported.
+ * @param server the metadata that the server's JVM reported.
+ * @param transports the transports, as the variant's build and plug-ins describe them.
  */
 public record Variant(
         String name,

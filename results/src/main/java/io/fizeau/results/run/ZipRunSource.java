@@ -26,8 +26,11 @@ import java.util.zip.ZipFile;
  * the file therefore stays open until this object is garbage-collected.
  */
 final class ZipRunSource implements RunSource {
-    /** Real runs compress about tenfold. */
-    private static final long MAX_EXPANSION = 300;
+    /**
+     * The maximum ratio of uncompressed to compressed size, which guards against ZIP bombs. Real runs have a ratio of
+     * about 10.
+     */
+    private static final long MAX_COMPRESSION_RATIO = 300;
 
     private static final long MIN_EXPANSION_LIMIT_BYTES = 64L << 20;
     /** Matches a file that identifies a run; the unmatched prefix is the run folder. */
@@ -42,7 +45,7 @@ final class ZipRunSource implements RunSource {
 
     ZipRunSource(final Path file) throws IOException {
         this.file = file;
-        this.maxExpandedBytes = Math.max(MIN_EXPANSION_LIMIT_BYTES, Files.size(file) * MAX_EXPANSION);
+        this.maxExpandedBytes = Math.max(MIN_EXPANSION_LIMIT_BYTES, Files.size(file) * MAX_COMPRESSION_RATIO);
         this.zip = openZip(file);
     }
 
@@ -62,9 +65,9 @@ final class ZipRunSource implements RunSource {
     @Override
     public List<String> scan(final IgnoredEntries ignored, final RunMemoryBudget budget) throws IOException {
         try {
-            final Map<String, ZipEntry> all = index(ignored, budget);
-            final String root = root(all.keySet());
-            all.forEach((name, entry) -> {
+            final Map<String, ZipEntry> allEntries = index(ignored, budget);
+            final String root = findRoot(allEntries.keySet());
+            allEntries.forEach((name, entry) -> {
                 if (name.startsWith(root) && RunFile.isConfined(name.substring(root.length()))) {
                     entries.put(name.substring(root.length()), entry);
                 } else {
@@ -81,21 +84,24 @@ final class ZipRunSource implements RunSource {
 
     private Map<String, ZipEntry> index(final IgnoredEntries ignored, final RunMemoryBudget budget)
             throws ZipException {
-        final Map<String, ZipEntry> all = new HashMap<>();
+        final Map<String, ZipEntry> allEntries = new HashMap<>();
         for (final Iterator<? extends ZipEntry> iterator = zip.entries().asIterator(); iterator.hasNext(); ) {
             final ZipEntry entry = iterator.next();
             // Windows PowerShell separates with backslashes.
             final String name = entry.getName().replace('\\', '/');
             budget.reserve(RunSource.indexBytes(name));
-            if (!name.endsWith("/") && !ignored.addIfDesktopMetadata(name) && all.put(name, entry) != null) {
+            if (!name.endsWith("/") && !ignored.addIfDesktopMetadata(name) && allEntries.put(name, entry) != null) {
                 throw new ZipException("duplicate entry " + name);
             }
         }
-        return all;
+        return allEntries;
     }
 
-    /** Returns the prefix of the outermost run. Tools store no folder, the run folder, or the whole path to it. */
-    private String root(final Set<String> names) {
+    /**
+     * Returns the path prefix of the outermost run. Depending on the ZIP tool, entry names have no prefix, the name of
+     * the run folder, or its whole path.
+     */
+    private String findRoot(final Set<String> names) {
         final TreeMap<Long, Set<String>> rootsByDepth = new TreeMap<>();
         for (final String name : names) {
             final Matcher marker = RUN_MARKER.matcher(name);
@@ -128,7 +134,7 @@ final class ZipRunSource implements RunSource {
                     if (expandedBytes > maxExpandedBytes) {
                         throw new ResultsException(
                                 file,
-                                "expands to more than " + MAX_EXPANSION
+                                "expands to more than " + MAX_COMPRESSION_RATIO
                                         + " times its size; if you trust this run, unpack it");
                     }
                 }

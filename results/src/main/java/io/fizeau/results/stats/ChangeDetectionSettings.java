@@ -4,9 +4,9 @@ package io.fizeau.results.stats;
  * The settings of change-point detection.
  *
  * @param level the significance level of the permutation test, in (0, 0.2].
- * @param minSegment the min number of values between change points; at least 2, as a within-segment distance
- *     requires.
- * @param seed the seed of the permutations.
+ * @param minSegment the minimum number of values between change points; at least 2, because the distance within a
+ *     segment needs two values.
+ * @param seed the random seed of the permutations.
  */
 public record ChangeDetectionSettings(double level, int minSegment, long seed) {
     /** The default settings. */

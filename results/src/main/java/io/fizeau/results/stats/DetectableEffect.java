@@ -19,21 +19,23 @@ public final class DetectableEffect {
      * designs", Evaluation Review 19 (1995). The sum of two central t quantiles approximates the noncentral t quantile,
      * within 5% for six or more pairs.
      *
-     * @param sdLog s, the standard deviation of the log ratios.
-     * @param pairs n.
+     * @param logRatioStdDev s, the standard deviation of the log ratios.
+     * @param pairCount n.
      * @return the effect as a fraction of the smaller side; NaN for fewer than two pairs.
      */
-    public static double relative(final double sdLog, final int pairs) {
-        return relative(sdLog, pairs, 1);
+    public static double relative(final double logRatioStdDev, final int pairCount) {
+        return relative(logRatioStdDev, pairCount, 1);
     }
 
     /**
      * Like {@link #relative(double, int)}, for one of a family of comparisons with a multiplicity correction.
      *
-     * @param comparisons the size of the family.
+     * @param comparisonCount the size of the family.
      */
-    public static double relative(final double sdLog, final int pairs, final int comparisons) {
-        return pairs < 2 ? Double.NaN : ofStandardError(sdLog / Math.sqrt(pairs), pairs - 1, comparisons);
+    public static double relative(final double logRatioStdDev, final int pairCount, final int comparisonCount) {
+        return pairCount < 2
+                ? Double.NaN
+                : ofStandardError(logRatioStdDev / Math.sqrt(pairCount), pairCount - 1, comparisonCount);
     }
 
     /**
@@ -42,16 +44,16 @@ public final class DetectableEffect {
      *
      * @param standardError e, the standard error of the log ratio.
      * @param degreesOfFreedom &nu;.
-     * @param comparisons m, at least 1.
+     * @param comparisonCount m, at least 1.
      * @return the effect as a fraction of the smaller side; NaN without a standard error.
      */
     public static double ofStandardError(
-            final double standardError, final double degreesOfFreedom, final int comparisons) {
+            final double standardError, final double degreesOfFreedom, final int comparisonCount) {
         if (Double.isNaN(standardError) || !(degreesOfFreedom > 0)) {
             return Double.NaN;
         }
         final TDistribution t = TDistribution.of(degreesOfFreedom);
-        final double quantiles = t.inverseSurvivalProbability(SIGNIFICANCE / 2 / Math.max(1, comparisons))
+        final double quantiles = t.inverseSurvivalProbability(SIGNIFICANCE / 2 / Math.max(1, comparisonCount))
                 + t.inverseSurvivalProbability(1 - POWER);
         return Math.expm1(quantiles * standardError);
     }

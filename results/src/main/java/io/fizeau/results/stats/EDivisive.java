@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  * seed.
  */
 public final class EDivisive {
-    /** The max length of a series. Callers should pass only the most recent values of a longer one. */
+    /** The maximum length of a series. Callers should pass only the most recent values of a longer one. */
     public static final int MAX_SERIES_LENGTH = 1_000;
 
     /** The relative tolerance within which two splits are tied, because the order of summation affects rounding. */
@@ -28,7 +28,8 @@ public final class EDivisive {
     private EDivisive() {}
 
     /**
-     * Returns the change points in ascending order; none if the series is shorter than two min segments.
+     * Returns the change points in ascending order, or an empty list if the series is shorter than twice the minimum
+     * segment length.
      *
      * @param series finite values in chronological order, at most {@link #MAX_SERIES_LENGTH}.
      */
@@ -39,44 +40,44 @@ public final class EDivisive {
         if (!Arrays.stream(series).allMatch(Double::isFinite)) {
             throw new IllegalArgumentException("the series contains a non-finite value");
         }
-        final BestSplit splitFinder = new BestSplit(series.length);
+        final SplitFinder splitFinder = new SplitFinder(series.length);
         final SplittableRandom random = new SplittableRandom(settings.seed());
         final List<Segment> segments = new ArrayList<>();
         segments.add(Segment.of(0, series.length, series, splitFinder, settings));
         final List<DetectedChange> changes = new ArrayList<>();
         while (true) {
-            final Segment next = segments.stream()
+            final Segment bestSegment = segments.stream()
                     .max(Comparator.comparingDouble(Segment::statistic))
                     .orElseThrow();
-            if (next.split() < 0) {
+            if (bestSegment.split() < 0) {
                 break;
             }
-            final double pValue = pValue(series, segments, next.statistic(), splitFinder, settings, random);
+            final double pValue = pValue(series, segments, bestSegment.statistic(), splitFinder, settings, random);
             if (pValue > settings.level()) {
                 break;
             }
-            changes.add(new DetectedChange(next.split(), pValue, next.statistic()));
-            segments.remove(next);
-            segments.add(Segment.of(next.from(), next.split(), series, splitFinder, settings));
-            segments.add(Segment.of(next.split(), next.to(), series, splitFinder, settings));
+            changes.add(new DetectedChange(bestSegment.split(), pValue, bestSegment.statistic()));
+            segments.remove(bestSegment);
+            segments.add(Segment.of(bestSegment.from(), bestSegment.split(), series, splitFinder, settings));
+            segments.add(Segment.of(bestSegment.split(), bestSegment.to(), series, splitFinder, settings));
         }
         changes.sort(Comparator.comparingInt(DetectedChange::index));
         return List.copyOf(changes);
     }
 
     /**
-     * Returns the permutation p-value. Stops early once it exceeds the significance level, so a larger result is only a
-     * lower bound.
+     * Returns the permutation p-value. Stops early once the p-value exceeds the significance level, so a result above
+     * that level is only a lower bound.
      */
     private static double pValue(
             final double[] series,
             final List<Segment> segments,
-            final double observed,
-            final BestSplit splitFinder,
+            final double observedStatistic,
+            final SplitFinder splitFinder,
             final ChangeDetectionSettings settings,
             final SplittableRandom random) {
         final int permutations = settings.permutations();
-        final double threshold = observed - Math.abs(observed) * EPSILON;
+        final double threshold = observedStatistic - Math.abs(observedStatistic) * EPSILON;
         final double[] shuffled = series.clone();
         int exceedances = 0;
         for (int i = 0; i < permutations; i++) {
@@ -110,7 +111,7 @@ public final class EDivisive {
                 final int from,
                 final int to,
                 final double[] series,
-                final BestSplit splitFinder,
+                final SplitFinder splitFinder,
                 final ChangeDetectionSettings settings) {
             splitFinder.find(series, from, to, settings.minSegment());
             return new Segment(from, to, splitFinder.split(), splitFinder.statistic());
@@ -131,13 +132,13 @@ public final class EDivisive {
      * change (Matteson and James 2014, with alpha = 1). The sums are updated incrementally, in O(n^2) time and O(n)
      * memory.
      */
-    static final class BestSplit {
+    static final class SplitFinder {
         private final double[] distanceToEarlier;
         private final double[] distanceToLeft;
         private int split;
         private double q;
 
-        BestSplit(final int length) {
+        SplitFinder(final int length) {
             distanceToEarlier = new double[length];
             distanceToLeft = new double[length];
         }
@@ -169,34 +170,39 @@ public final class EDivisive {
                 distanceToEarlier[k] = sum;
                 distanceToLeft[k] = 0;
             }
-            double withinLeft = 0;
+            double withinLeftSum = 0;
             for (int candidateSplit = from + 1; candidateSplit <= to - minSegment; candidateSplit++) {
-                final double moved = series[candidateSplit - 1];
-                withinLeft += distanceToEarlier[candidateSplit - 1];
+                final double movedValue = series[candidateSplit - 1];
+                withinLeftSum += distanceToEarlier[candidateSplit - 1];
                 for (int k = candidateSplit; k < to; k++) {
-                    distanceToLeft[k] += Math.abs(moved - series[k]);
+                    distanceToLeft[k] += Math.abs(movedValue - series[k]);
                 }
                 if (candidateSplit - from >= minSegment) {
-                    findEnd(from, candidateSplit, to, minSegment, withinLeft);
+                    findEnd(from, candidateSplit, to, minSegment, withinLeftSum);
                 }
             }
         }
 
         private void findEnd(
-                final int from, final int candidateSplit, final int to, final int minSegment, final double withinLeft) {
+                final int from,
+                final int candidateSplit,
+                final int to,
+                final int minSegment,
+                final double withinLeftSum) {
             final double n = candidateSplit - from;
-            final double left = 2 * withinLeft / (n * (n - 1));
-            double between = 0;
-            double withinRight = 0;
+            final double meanWithinLeft = 2 * withinLeftSum / (n * (n - 1));
+            double betweenSum = 0;
+            double withinRightSum = 0;
             for (int k = candidateSplit; k < to; k++) {
-                between += distanceToLeft[k];
-                withinRight += distanceToEarlier[k] - distanceToLeft[k];
+                betweenSum += distanceToLeft[k];
+                withinRightSum += distanceToEarlier[k] - distanceToLeft[k];
                 final double m = k + 1 - candidateSplit;
                 if (m >= minSegment) {
-                    final double distance = 2 * between / (n * m) - left - 2 * withinRight / (m * (m - 1));
-                    final double scaled = n * m / (n + m) * distance;
-                    if (scaled > q) {
-                        q = scaled;
+                    final double distance =
+                            2 * betweenSum / (n * m) - meanWithinLeft - 2 * withinRightSum / (m * (m - 1));
+                    final double scaledDistance = n * m / (n + m) * distance;
+                    if (scaledDistance > q) {
+                        q = scaledDistance;
                         split = candidateSplit;
                     }
                 }

@@ -9,14 +9,14 @@ import org.apache.commons.statistics.distribution.TDistribution;
  *
  * <p>All calculations use logarithms, which makes the ratio symmetric and multiplicative noise additive. With the
  * difference of the means m, its standard error e and &nu; degrees of freedom, the ratio is exp(m) and the interval is
- * exp(m &plusmn; t(0.975, &nu;) &middot; e) at the default level. Values that are not finite or not positive are skipped. See R. Jain, "The
- * Art of Computer Systems Performance Analysis" (1991), sections 12.6 and 13.4.
+ * exp(m &plusmn; t(0.975, &nu;) &middot; e) at the default level. Values that are not finite or not positive are
+ * skipped. See R. Jain, "The Art of Computer Systems Performance Analysis" (1991), sections 12.6 and 13.4.
  *
  * @param pairs the number of rounds with a value on both sides; 0 for independent samples.
- * @param ratio NaN if a side has no value.
- * @param low the lower confidence limit. It and all following components are NaN below two values per side.
- * @param pValue of the two-sided t test of m against 0.
- * @param standardError e.
+ * @param ratio the estimated ratio; NaN if a side has no value.
+ * @param low the lower confidence limit. This and all following components are NaN if a side has fewer than two values.
+ * @param pValue the p-value of the two-sided t test of m against 0.
+ * @param standardError the standard error e.
  */
 public record RatioEstimate(
         int pairs,
@@ -34,10 +34,10 @@ public record RatioEstimate(
     /** The estimate without any value. */
     public static final RatioEstimate NONE = unpaired(new double[0], new double[0]);
 
-    /** A smaller standard error is floating-point rounding. */
+    /** A standard error below this value is floating-point rounding error and is treated as zero. */
     private static final double EPSILON = 1e-12;
 
-    /** The correlation of two pairs is always 1 or -1. */
+    /** The minimum number of pairs to estimate a correlation. The correlation of two pairs is always 1 or -1. */
     private static final int MIN_PAIRS_FOR_CORRELATION = 3;
 
     /**
@@ -54,14 +54,16 @@ public record RatioEstimate(
             throw new IllegalArgumentException(
                     "base has " + base.length + " values and candidate " + candidate.length + ": pairs are needed");
         }
-        final int[] complete = IntStream.range(0, base.length)
+        final int[] pairedIndexes = IntStream.range(0, base.length)
                 .filter(i -> isUsable(base[i]) && isUsable(candidate[i]))
                 .toArray();
         return estimate(
                 logs(base),
                 logs(candidate),
-                Arrays.stream(complete).mapToDouble(i -> Math.log(base[i])).toArray(),
-                Arrays.stream(complete).mapToDouble(i -> Math.log(candidate[i])).toArray());
+                Arrays.stream(pairedIndexes).mapToDouble(i -> Math.log(base[i])).toArray(),
+                Arrays.stream(pairedIndexes)
+                        .mapToDouble(i -> Math.log(candidate[i]))
+                        .toArray());
     }
 
     /**
@@ -81,9 +83,9 @@ public record RatioEstimate(
             return new RatioEstimate(
                     pairs, x.length, y.length, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
         }
-        final double error = Math.sqrt(squaredError(x, y, pairedX, pairedY));
+        final double error = Math.sqrt(squaredStandardError(x, y, pairedX, pairedY));
         if (error < EPSILON) {
-            // The t statistic divides by zero here; its limit is certainty.
+            // The t statistic would divide by zero. Use its limit: p is 1 for equal means and 0 otherwise.
             final double p = Math.abs(meanLog) < EPSILON ? 1 : 0;
             return new RatioEstimate(pairs, x.length, y.length, ratio, ratio, ratio, p, 0, x.length - 1);
         }
@@ -102,7 +104,7 @@ public record RatioEstimate(
                 df);
     }
 
-    private static double squaredError(
+    private static double squaredStandardError(
             final double[] x, final double[] y, final double[] pairedX, final double[] pairedY) {
         final int pairs = pairedX.length;
         if (pairs == x.length && pairs == y.length) {
@@ -119,15 +121,18 @@ public record RatioEstimate(
         return Math.max(0, variance(x) / x.length + variance(y) / y.length - covarianceTerm);
     }
 
-    /** Interpolates between the paired test's pairs - 1 and the Welch-Satterthwaite value. */
+    /**
+     * Returns the degrees of freedom, interpolated between the paired test's value (pairs - 1) and the
+     * Welch-Satterthwaite value.
+     */
     private static double degreesOfFreedom(final double[] x, final double[] y, final int pairs) {
         final double meanVarianceX = variance(x) / x.length;
         final double meanVarianceY = variance(y) / y.length;
-        final double welch = (meanVarianceX + meanVarianceY)
+        final double welchDegreesOfFreedom = (meanVarianceX + meanVarianceY)
                 * (meanVarianceX + meanVarianceY)
                 / (meanVarianceX * meanVarianceX / (x.length - 1) + meanVarianceY * meanVarianceY / (y.length - 1));
         final double unpairedFraction = 1 - 2.0 * pairs / (x.length + y.length);
-        return Math.max(1, pairs - 1 + (welch - pairs + 1) * unpairedFraction);
+        return Math.max(1, pairs - 1 + (welchDegreesOfFreedom - pairs + 1) * unpairedFraction);
     }
 
     private static boolean isUsable(final double value) {
@@ -159,7 +164,7 @@ public record RatioEstimate(
     }
 
     /** Returns a copy whose interval has another confidence level, such as 0.99. */
-    public RatioEstimate atConfidence(final double level) {
+    public RatioEstimate withConfidence(final double level) {
         if (level == CONFIDENCE || !(standardError > 0)) {
             return this;
         }
@@ -182,8 +187,8 @@ public record RatioEstimate(
         return high / ratio - 1;
     }
 
-    /** Returns the standard deviation of the log ratio of one round, or NaN below two pairs. */
-    public double sdLog() {
+    /** Returns the standard deviation of the log ratio of one round, or NaN for fewer than two pairs. */
+    public double logRatioStdDev() {
         return pairs < 2 ? Double.NaN : standardError * Math.sqrt(pairs);
     }
 
@@ -200,17 +205,19 @@ public record RatioEstimate(
     /**
      * Returns the {@linkplain DetectableEffect minimum detectable effect} as a fraction, or NaN without an interval.
      *
-     * @param comparisons the size of the family for Holm's correction.
+     * @param comparisonCount the size of the family for Holm's correction.
      */
-    public double detectableEffect(final int comparisons) {
-        return DetectableEffect.ofStandardError(standardError, degreesOfFreedom, comparisons);
+    public double detectableEffect(final int comparisonCount) {
+        return DetectableEffect.ofStandardError(standardError, degreesOfFreedom, comparisonCount);
     }
 
     /** Returns the geometric mean of the finite, positive values, or NaN if there are none. */
     public static double geometricMean(final double... values) {
-        final double[] usable =
+        final double[] usableValues =
                 Arrays.stream(values).filter(RatioEstimate::isUsable).toArray();
         // Equal values must not pick up the rounding error of the logarithm.
-        return Arrays.stream(usable).distinct().count() == 1 ? usable[0] : Math.exp(mean(logs(usable)));
+        return Arrays.stream(usableValues).distinct().count() == 1
+                ? usableValues[0]
+                : Math.exp(mean(logs(usableValues)));
     }
 }

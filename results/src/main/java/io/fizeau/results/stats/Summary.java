@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
- * The median and range of the values of several forks. All three are NaN if there are no values.
+ * The median, minimum and maximum of the values of several forks. All three are NaN if there are no values.
  *
  * @param count the number of forks with a value.
- * @param median for an even count, the mean of the middle two.
+ * @param median the median; for an even count, the mean of the two middle values.
  * @param uncertainCount the number of uncertain values; they are included in the statistics.
  * @param isMedianUncertain whether an uncertain value contributes to the median.
  */
@@ -29,25 +29,25 @@ public record Summary(int count, double median, double min, double max, int unce
      * @param isUncertain whether the value at the same index is uncertain.
      */
     public static Summary of(final double[] values, final boolean[] isUncertain) {
-        final int[] sorted = IntStream.range(0, values.length)
+        final int[] sortedIndexes = IntStream.range(0, values.length)
                 .filter(i -> Double.isFinite(values[i]))
                 .boxed()
                 .sorted(Comparator.comparingDouble(i -> values[i]))
                 .mapToInt(Integer::intValue)
                 .toArray();
-        final int n = sorted.length;
+        final int n = sortedIndexes.length;
         if (n == 0) {
             return new Summary(0, Double.NaN, Double.NaN, Double.NaN);
         }
-        final int lower = sorted[(n - 1) / 2];
-        final int upper = sorted[n / 2];
+        final int lowerMiddleIndex = sortedIndexes[(n - 1) / 2];
+        final int upperMiddleIndex = sortedIndexes[n / 2];
         return new Summary(
                 n,
-                (values[lower] + values[upper]) / 2,
-                values[sorted[0]],
-                values[sorted[n - 1]],
-                (int) Arrays.stream(sorted).filter(i -> isUncertain[i]).count(),
-                isUncertain[lower] || isUncertain[upper]);
+                (values[lowerMiddleIndex] + values[upperMiddleIndex]) / 2,
+                values[sortedIndexes[0]],
+                values[sortedIndexes[n - 1]],
+                (int) Arrays.stream(sortedIndexes).filter(i -> isUncertain[i]).count(),
+                isUncertain[lowerMiddleIndex] || isUncertain[upperMiddleIndex]);
     }
 
     /** Returns whether at least one fork has a value. */

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  */
 public final class TwoWayFit {
     /** The fraction of the values that a trimmed mean drops at each end. */
-    private static final double TRIM = 0.2;
+    private static final double TRIM_FRACTION = 0.2;
 
     private TwoWayFit() {}
 
@@ -20,35 +20,35 @@ public final class TwoWayFit {
      * @param table positive values by row and column; at least one row, and the same number of columns in each.
      */
     public static double[] rowValues(final double[][] table) {
-        final int columns = table[0].length;
+        final int columnCount = table[0].length;
         final double[][] logs = Arrays.stream(table)
                 .map(row -> Arrays.stream(row).map(Math::log).toArray())
                 .toArray(double[][]::new);
-        final double[] centres =
+        final double[] rowMeans =
                 Arrays.stream(logs).mapToDouble(TwoWayFit::trimmedMean).toArray();
-        final double[] effects = new double[columns];
+        final double[] columnEffects = new double[columnCount];
         Arrays.setAll(
-                effects,
+                columnEffects,
                 column -> Summary.of(IntStream.range(0, logs.length)
-                                .mapToDouble(row -> logs[row][column] - centres[row])
+                                .mapToDouble(row -> logs[row][column] - rowMeans[row])
                                 .toArray())
                         .median());
-        final double typical = trimmedMean(effects);
+        final double typicalColumnEffect = trimmedMean(columnEffects);
         return Arrays.stream(logs)
-                .map(row -> IntStream.range(0, columns)
-                        .mapToDouble(column -> row[column] - effects[column])
+                .map(row -> IntStream.range(0, columnCount)
+                        .mapToDouble(column -> row[column] - columnEffects[column])
                         .toArray())
-                .mapToDouble(residuals -> Math.exp(typical + trimmedMean(residuals)))
+                .mapToDouble(residuals -> Math.exp(typicalColumnEffect + trimmedMean(residuals)))
                 .toArray();
     }
 
     /** Returns the mean without the lowest and the highest fifth of the values; NaN if there are none. */
     public static double trimmedMean(final double... values) {
-        final int dropped = (int) (TRIM * values.length);
+        final int trimCount = (int) (TRIM_FRACTION * values.length);
         return Arrays.stream(values)
                 .sorted()
-                .skip(dropped)
-                .limit(values.length - 2L * dropped)
+                .skip(trimCount)
+                .limit(values.length - 2L * trimCount)
                 .average()
                 .orElse(Double.NaN);
     }

@@ -95,7 +95,7 @@ public final class CsvExport {
                 for (final StoreTable table : StoreTable.values()) {
                     requireReplaceable(table);
                 }
-                ScratchDirectory.recreate(staging());
+                ScratchDirectory.recreate(stagingDirectory());
                 for (final StoreTable table : StoreTable.values()) {
                     final FileChannel channel = FileChannel.open(
                             stagedFile(table),
@@ -116,7 +116,10 @@ public final class CsvExport {
             }
         }
 
-        /** The user names only the directory, so a file in it is replaced only if it has the header of an export. */
+        /**
+         * Throws unless an existing file starts with the header of an export. The user specifies only the directory, so
+         * other files in it must not be overwritten.
+         */
         private void requireReplaceable(final StoreTable table) throws IOException {
             final Path file = directory.resolve(table.label() + ".csv");
             if (Files.isRegularFile(file) && Files.size(file) > 0) {
@@ -131,7 +134,10 @@ public final class CsvExport {
             }
         }
 
-        /** Appends all records of a run, or none if it fails. Returns its problems. */
+        /**
+         * Appends all records of a run, or none if the conversion fails. Returns one message per unreadable histogram
+         * log.
+         */
         List<String> addRun(final Run run, final String name) {
             try {
                 flush();
@@ -204,20 +210,20 @@ public final class CsvExport {
                 for (final BufferedWriter writer : writers.values()) {
                     writer.close();
                 }
-                if (ScratchDirectory.exists(staging())) {
-                    ScratchDirectory.delete(staging());
+                if (ScratchDirectory.exists(stagingDirectory())) {
+                    ScratchDirectory.delete(stagingDirectory());
                 }
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
-        private Path staging() {
+        private Path stagingDirectory() {
             return directory.resolve(".csv-staging");
         }
 
         private Path stagedFile(final StoreTable table) {
-            return staging().resolve(table.label() + ".csv");
+            return stagingDirectory().resolve(table.label() + ".csv");
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** An in-memory DuckDB instance with a memory limit. Not thread-safe. */
 final class DuckDb implements AutoCloseable {
-    /** Keeps the total, including the JVM heap, below 1 GiB. */
+    /** DuckDB's memory limit, chosen to keep the process, including the JVM heap, below 1 GiB. */
     private static final String MEMORY_LIMIT = "300MB";
 
     private final Connection connection;

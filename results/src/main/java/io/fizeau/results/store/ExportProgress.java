@@ -26,11 +26,11 @@ public final class ExportProgress {
     }
 
     /** Reports progress if the interval has elapsed and runs remain. */
-    public void update(final int done, final int total) {
+    public void update(final int completedCount, final int totalCount) {
         final long nowNs = nanoTime.getAsLong();
-        if (nowNs - nextReportNs >= 0 && done < total) {
+        if (nowNs - nextReportNs >= 0 && completedCount < totalCount) {
             nextReportNs = nowNs + INTERVAL_NS;
-            output.accept(done + " of " + total + " runs");
+            output.accept(completedCount + " of " + totalCount + " runs");
         }
     }
 }

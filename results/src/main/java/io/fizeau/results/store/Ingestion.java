@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads runs into a target one at a time, so that only one is in memory, and skips unusable ones. Not thread-safe or
- * reusable.
+ * Reads runs into a {@link RunTarget} one at a time, so that only one run is in memory. Unusable runs are skipped. Not
+ * thread-safe or reusable.
  */
 final class Ingestion {
     private static final List<String> MUTABLE_FILES = List.of("manifest.json", "jmh.json", "noise.json");
@@ -49,19 +49,21 @@ final class Ingestion {
 
     private void ingest(final Path location) {
         try {
-            final Path realPath = PackedRun.file(location).orElse(location).toRealPath();
-            final String name = String.valueOf(PackedRun.shortName(realPath).getFileName());
-            final Path previous = ingestedByName.get(name);
-            if (previous != null) {
-                if (previous.equals(realPath)) {
+            final Path realPath =
+                    PackedRun.resolveArchive(location).orElse(location).toRealPath();
+            final String name =
+                    String.valueOf(PackedRun.stripExtension(realPath).getFileName());
+            final Path previousPath = ingestedByName.get(name);
+            if (previousPath != null) {
+                if (previousPath.equals(realPath)) {
                     notices.add(location + ": specified twice; exported once");
                 } else {
-                    problems.add(
-                            location + ": skipped, because a run with the same name was already exported: " + previous);
+                    problems.add(location + ": skipped, because a run with the same name was already exported: "
+                            + previousPath);
                 }
                 return;
             }
-            ingestSource(new IngestSource(name, realPath, stamp(realPath)));
+            ingestSource(new IngestSource(name, realPath, fingerprint(realPath)));
             ingestedByName.put(name, realPath);
         } catch (final ResultsException e) {
             (e.isEmptyRun() ? notices : problems).add(String.valueOf(e.getMessage()));
@@ -78,9 +80,9 @@ final class Ingestion {
         final Run run = RunReader.read(source.location());
         final String hash = hash(run);
         notices.addAll(run.files().warnings());
-        final Optional<String> duplicate = target.findDuplicate(source, hash);
-        if (duplicate.isPresent()) {
-            notices.add(source.location() + ": skipped as a duplicate of " + duplicate.get());
+        final Optional<String> duplicateName = target.findDuplicate(source, hash);
+        if (duplicateName.isPresent()) {
+            notices.add(source.location() + ": skipped as a duplicate of " + duplicateName.get());
             return;
         }
         Stream.concat(run.problems().stream(), target.accept(source, hash, run).stream())
@@ -89,35 +91,36 @@ final class Ingestion {
     }
 
     /** Returns a fingerprint of the file sizes and modification times of a run, which changes when the run grows. */
-    private static String stamp(final Path location) {
-        final StringBuilder stamp = new StringBuilder();
+    private static String fingerprint(final Path location) {
+        final StringBuilder fingerprint = new StringBuilder();
         for (final String name : MUTABLE_FILES) {
-            appendFileStamp(stamp, location.resolve(name));
+            appendFileFingerprint(fingerprint, location.resolve(name));
         }
         if (Files.exists(location.resolve("job.json"))) {
-            stamp.append(hash(location, partManifests(RunFiles.open(location))));
+            fingerprint.append(hash(location, partManifests(RunFiles.open(location))));
         }
-        if (stamp.isEmpty()) {
+        if (fingerprint.isEmpty()) {
             // A single file, or a directory with only fork files, where each new file updates the directory's
             // modification time.
-            appendFileStamp(stamp, location);
-            appendFileStamp(stamp, location.resolve("jmh"));
+            appendFileFingerprint(fingerprint, location);
+            appendFileFingerprint(fingerprint, location.resolve("jmh"));
         }
-        return stamp.toString();
+        return fingerprint.toString();
     }
 
-    private static void appendFileStamp(final StringBuilder stamp, final Path file) {
+    private static void appendFileFingerprint(final StringBuilder fingerprint, final Path file) {
         try {
             final BasicFileAttributes attributes =
                     Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            stamp.append(file.getFileName())
+            fingerprint
+                    .append(file.getFileName())
                     .append(' ')
                     .append(attributes.size())
                     .append(' ')
                     .append(attributes.lastModifiedTime())
                     .append(' ');
         } catch (final IOException ignored) {
-            // Missing or unreadable files are not part of the stamp; the reader reports them.
+            // Missing or unreadable files are not part of the fingerprint; the reader reports them.
             return;
         }
     }

@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class ParquetStore implements RunTarget, AutoCloseable {
     /** The number of records that are buffered before a batch is written. */
     private static final long BATCH_RECORDS = 300_000;
-    /** A month is compacted when it has more parts than this that are smaller than a batch. */
+    /**
+     * The maximum number of small parts per month, above which the month is compacted. A part is small if it has fewer
+     * records than a batch.
+     */
     private static final int MAX_SMALL_PARTS = 8;
 
     private static final Pattern MONTH = Pattern.compile("(\\d{4})-?(\\d{2})-?\\d{2}T.*");
@@ -48,7 +51,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     private final Map<String, StoredRun> runs = new TreeMap<>();
     private final Map<String, String> runNamesByHash = new HashMap<>();
     /** The buffered runs, by month. */
-    private final Map<String, Map<String, StoredRun>> pending = new TreeMap<>();
+    private final Map<String, Map<String, StoredRun>> pendingRuns = new TreeMap<>();
 
     private int nextPartNumber;
 
@@ -135,7 +138,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         if (entry == null) {
             return false;
         }
-        if (entry.stamp().equals(source.stamp())) {
+        if (entry.stamp().equals(source.fingerprint())) {
             return true;
         }
         if (!entry.location().equals(source.location().toString()) && Files.exists(Path.of(entry.location()))) {
@@ -156,15 +159,16 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         try {
             problems = ResultsException.isolate(run.location(), () -> RunRecords.write(run, source.name(), tables));
         } catch (final ResultsException e) {
-            // Keeps the pending runs and discards the records of this one.
+            // Commit the pending runs and discard the records of the failed run.
             commit(Set.of());
             tables.clear();
             throw e;
         }
-        pending.computeIfAbsent(month(run, source.name()), month -> new TreeMap<>())
+        pendingRuns
+                .computeIfAbsent(month(run, source.name()), month -> new TreeMap<>())
                 .put(
                         source.name(),
-                        new StoredRun(source.name(), source.location().toString(), source.stamp(), hash, ""));
+                        new StoredRun(source.name(), source.location().toString(), source.fingerprint(), hash, ""));
         runNamesByHash.put(hash, source.name());
         if (tables.recordCount() >= BATCH_RECORDS) {
             commit(Set.of());
@@ -173,11 +177,11 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     }
 
     private static String month(final Run run, final String name) {
-        final Matcher started = MONTH.matcher(run.manifest().startedAt());
-        final Matcher named = MONTH.matcher(name);
-        return started.matches()
-                ? started.group(1) + '-' + started.group(2)
-                : named.matches() ? named.group(1) + '-' + named.group(2) : "unknown";
+        final Matcher startTimeMatcher = MONTH.matcher(run.manifest().startedAt());
+        final Matcher nameMatcher = MONTH.matcher(name);
+        return startTimeMatcher.matches()
+                ? startTimeMatcher.group(1) + '-' + startTimeMatcher.group(2)
+                : nameMatcher.matches() ? nameMatcher.group(1) + '-' + nameMatcher.group(2) : "unknown";
     }
 
     private Set<String> deletedRuns() {
@@ -190,9 +194,9 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     /** Writes the buffered runs, removes replaced and deleted runs, and publishes the result atomically. */
     private void commit(final Set<String> deletedRuns) {
         final Set<String> removedRuns = new TreeSet<>(deletedRuns);
-        pending.values().forEach(batch -> removedRuns.addAll(batch.keySet()));
+        pendingRuns.values().forEach(batch -> removedRuns.addAll(batch.keySet()));
         removedRuns.retainAll(runs.keySet());
-        if (pending.isEmpty() && removedRuns.isEmpty()) {
+        if (pendingRuns.isEmpty() && removedRuns.isEmpty()) {
             return;
         }
         for (final String part : partsOf(removedRuns)) {
@@ -200,11 +204,11 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         }
         removedRuns.forEach(runs::remove);
         tables.finish();
-        pending.forEach((month, batch) -> write(
+        pendingRuns.forEach((month, batch) -> write(
                 month,
                 batch,
                 table -> "SELECT * FROM " + table.label() + " WHERE run IN (" + sqlList(batch.keySet()) + ')'));
-        pending.clear();
+        pendingRuns.clear();
         tables.clear();
         publish();
     }
@@ -219,27 +223,27 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     /** Copies the remaining runs of a part to a new part. */
     private void rewrite(final String name, final Set<String> removedRuns) {
         final StorePart part = Objects.requireNonNull(parts.remove(name));
-        final Map<String, StoredRun> retained = runsInParts(Set.of(name));
-        retained.keySet().removeAll(removedRuns);
-        if (!retained.isEmpty()) {
+        final Map<String, StoredRun> retainedRuns = runsInParts(Set.of(name));
+        retainedRuns.keySet().removeAll(removedRuns);
+        if (!retainedRuns.isEmpty()) {
             write(
                     part.month(),
-                    retained,
+                    retainedRuns,
                     table ->
                             files.selectAll(List.of(part), table) + " WHERE run NOT IN (" + sqlList(removedRuns) + ')');
         }
     }
 
     private Map<String, StoredRun> runsInParts(final Set<String> partNames) {
-        final Map<String, StoredRun> found = new TreeMap<>(runs);
-        found.values().removeIf(entry -> !partNames.contains(entry.part()));
-        return found;
+        final Map<String, StoredRun> matchingRuns = new TreeMap<>(runs);
+        matchingRuns.values().removeIf(entry -> !partNames.contains(entry.part()));
+        return matchingRuns;
     }
 
     private void write(
-            final String month, final Map<String, StoredRun> batch, final Function<StoreTable, String> source) {
+            final String month, final Map<String, StoredRun> batch, final Function<StoreTable, String> queryForTable) {
         final String name = String.format(Locale.ROOT, "%06d", nextPartNumber++);
-        parts.put(name, files.write(name, month, source));
+        parts.put(name, files.write(name, month, queryForTable));
         batch.forEach((run, entry) -> runs.put(run, entry.withPart(name)));
     }
 
@@ -249,17 +253,17 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
 
     /** Merges the small parts of each month to limit the number of files. */
     private void compact() {
-        final Map<String, List<StorePart>> small = parts.values().stream()
+        final Map<String, List<StorePart>> smallParts = parts.values().stream()
                 .filter(part -> part.lines() < BATCH_RECORDS)
                 .collect(Collectors.groupingBy(StorePart::month, TreeMap::new, Collectors.toList()));
-        small.values().removeIf(monthParts -> monthParts.size() <= MAX_SMALL_PARTS);
-        small.forEach((month, monthParts) -> {
+        smallParts.values().removeIf(monthParts -> monthParts.size() <= MAX_SMALL_PARTS);
+        smallParts.forEach((month, monthParts) -> {
             final Set<String> partNames =
                     monthParts.stream().map(StorePart::name).collect(Collectors.toSet());
             write(month, runsInParts(partNames), table -> files.selectAll(monthParts, table));
             parts.keySet().removeAll(partNames);
         });
-        if (!small.isEmpty()) {
+        if (!smallParts.isEmpty()) {
             publish();
         }
     }

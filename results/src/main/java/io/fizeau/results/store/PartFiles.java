@@ -44,9 +44,9 @@ final class PartFiles {
      * Writes one file per table for a new part.
      *
      * @param month the partition.
-     * @param source returns the query for a table, without ORDER BY.
+     * @param queryForTable returns the query for a table, without ORDER BY.
      */
-    StorePart write(final String name, final String month, final Function<StoreTable, String> source) {
+    StorePart write(final String name, final String month, final Function<StoreTable, String> queryForTable) {
         final StorePart part = new StorePart(name, month, 0);
         long recordCount = 0;
         try {
@@ -55,7 +55,7 @@ final class PartFiles {
                 final Path file = part.file(directory, table);
                 Files.createDirectories(stagedFile.getParent());
                 Files.createDirectories(file.getParent());
-                recordCount += duckDb.execute("COPY (" + source.apply(table) + orderByClause(table) + ") TO "
+                recordCount += duckDb.execute("COPY (" + queryForTable.apply(table) + orderByClause(table) + ") TO "
                         + DuckDb.sqlLiteral(stagedFile.toString()) + " (FORMAT parquet, COMPRESSION zstd)");
                 OutputFile.publish(stagedFile, file);
             }
@@ -82,12 +82,12 @@ final class PartFiles {
                         parts.stream().map(part -> part.file(directory, table)).toList());
     }
 
-    /** Deletes the files of all other parts. Keeps Parquet files that are not named like a part. */
+    /** Deletes the files of all parts except the given ones. Keeps Parquet files that are not named like a part. */
     void deleteAllExcept(final Set<String> parts) {
         try {
             for (final Path file : listParquetFiles(directory)) {
-                final Matcher name = PART_FILE.matcher(file.toUri().getPath());
-                if (name.find() && !parts.contains(name.group(1))) {
+                final Matcher matcher = PART_FILE.matcher(file.toUri().getPath());
+                if (matcher.find() && !parts.contains(matcher.group(1))) {
                     Files.delete(file);
                 }
             }
@@ -98,16 +98,16 @@ final class PartFiles {
 
     /** Returns all Parquet files in the table directories of a store. */
     static List<Path> listParquetFiles(final Path directory) throws IOException {
-        final List<Path> found = new ArrayList<>();
+        final List<Path> parquetFiles = new ArrayList<>();
         for (final StoreTable table : StoreTable.values()) {
             final Path root = directory.resolve(table.label());
             if (Files.isDirectory(root)) {
                 try (Stream<Path> files = Files.walk(root, 2)) {
-                    files.filter(file -> file.toString().endsWith(EXTENSION)).forEach(found::add);
+                    files.filter(file -> file.toString().endsWith(EXTENSION)).forEach(parquetFiles::add);
                 }
             }
         }
-        return found;
+        return parquetFiles;
     }
 
     /** Copies the transport colours next to the tables, so that notebooks use the same colours as the report. */

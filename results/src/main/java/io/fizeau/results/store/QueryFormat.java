@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The output formats of a query result. */
 public enum QueryFormat {
-    /** For a terminal. */
+    /** An aligned table, for a terminal. */
     TEXT,
-    /** For a notebook. */
+    /** CSV, for a spreadsheet or a notebook. */
     CSV,
-    /** For a program: an array with one object per row. */
+    /** A JSON array with one object per row, for other programs. */
     JSON;
 
     /**
      * Executes a query and writes its result.
      *
-     * @param maxRows the max number of rows in text output, or 0 for all; the other formats are always complete.
+     * @param maxRows the maximum number of rows in text output, or 0 for all; the other formats are always complete.
      * @param screenColumns the terminal width.
      */
     public void write(final QueryAction query, final PrintWriter out, final int maxRows, final int screenColumns) {
@@ -66,7 +66,7 @@ public enum QueryFormat {
 
     private static final class JsonResultHandler implements QueryResultHandler {
         private final PrintWriter out;
-        private final List<String> names = new ArrayList<>();
+        private final List<String> columnNames = new ArrayList<>();
         private int rowCount;
 
         JsonResultHandler(final PrintWriter out) {
@@ -75,14 +75,14 @@ public enum QueryFormat {
 
         @Override
         public void onColumns(final List<String> columns) {
-            names.addAll(columns);
+            columnNames.addAll(columns);
         }
 
         @Override
         public void onRow(final List<@Nullable Object> values) {
             final ObjectNode object = JsonNodeFactory.instance.objectNode();
-            for (int i = 0; i < names.size(); i++) {
-                object.set(names.get(i), QueryValues.json(values.get(i)));
+            for (int i = 0; i < columnNames.size(); i++) {
+                object.set(columnNames.get(i), QueryValues.json(values.get(i)));
             }
             out.print((rowCount++ == 0 ? "[\n" : ",\n") + object);
         }
@@ -97,11 +97,11 @@ public enum QueryFormat {
         /** The cell width limits, tried in order until all columns fit. */
         private static final List<Integer> MAX_CELL_WIDTHS = List.of(60, 40, 28);
 
-        private static final int GAP = 2;
+        private static final int COLUMN_GAP = 2;
 
         private final int maxRows;
         private final int screenColumns;
-        private final List<String> names = new ArrayList<>();
+        private final List<String> columnNames = new ArrayList<>();
         private final List<List<@Nullable Object>> visibleRows = new ArrayList<>();
         private long rowCount;
 
@@ -112,7 +112,7 @@ public enum QueryFormat {
 
         @Override
         public void onColumns(final List<String> columns) {
-            names.addAll(columns);
+            columnNames.addAll(columns);
         }
 
         @Override
@@ -125,66 +125,66 @@ public enum QueryFormat {
 
         /** Returns the table and its footer. */
         List<String> lines() {
-            int fittingColumns = 0;
+            int fittingColumnCount = 0;
             int maxCellWidth = 0;
             for (final int candidate : MAX_CELL_WIDTHS) {
                 maxCellWidth = candidate;
-                fittingColumns = fittingColumns(candidate);
-                if (fittingColumns == names.size()) {
+                fittingColumnCount = fittingColumnCount(candidate);
+                if (fittingColumnCount == columnNames.size()) {
                     break;
                 }
             }
-            final Grid grid = new Grid(columns(fittingColumns));
+            final Grid grid = new Grid(columns(fittingColumnCount));
             for (final List<@Nullable Object> values : visibleRows) {
                 final List<String> cells = new ArrayList<>();
-                for (int i = 0; i < fittingColumns; i++) {
+                for (int i = 0; i < fittingColumnCount; i++) {
                     cells.add(truncate(ControlCharacters.escape(QueryValues.displayText(values.get(i))), maxCellWidth));
                 }
                 grid.add(cells);
             }
-            final List<String> lines = new ArrayList<>(grid.text());
-            lines.add(footer(fittingColumns));
+            final List<String> lines = new ArrayList<>(grid.toText());
+            lines.add(footer(fittingColumnCount));
             return lines;
         }
 
-        private String footer(final int fittingColumns) {
+        private String footer(final int fittingColumnCount) {
             final boolean hasHiddenRows = rowCount > visibleRows.size();
-            final boolean hasHiddenColumns = fittingColumns < names.size();
+            final boolean hasHiddenColumns = fittingColumnCount < columnNames.size();
             return "(" + (hasHiddenRows ? visibleRows.size() + " of " : "") + NumberFormats.pluralize(rowCount, "row")
-                    + (hasHiddenColumns ? ", " + fittingColumns + " of " + names.size() + " columns" : "")
+                    + (hasHiddenColumns ? ", " + fittingColumnCount + " of " + columnNames.size() + " columns" : "")
                     + (hasHiddenRows
                             ? "; --limit 0 or --format csv for all"
                             : hasHiddenColumns ? "; --format csv for all" : "")
                     + ')';
         }
 
-        private GridColumn[] columns(final int fittingColumns) {
-            return IntStream.range(0, fittingColumns)
+        private GridColumn[] columns(final int fittingColumnCount) {
+            return IntStream.range(0, fittingColumnCount)
                     .mapToObj(i -> {
                         final boolean isNumeric =
                                 visibleRows.stream().anyMatch(values -> QueryValues.isNumber(values.get(i)));
-                        return isNumeric ? GridColumn.right(names.get(i)) : GridColumn.left(names.get(i));
+                        return isNumeric ? GridColumn.right(columnNames.get(i)) : GridColumn.left(columnNames.get(i));
                     })
                     .toArray(GridColumn[]::new);
         }
 
         /** Returns the number of leading columns that fit on the screen, at least one. */
-        private int fittingColumns(final int maxCellWidth) {
-            int used = -GAP;
-            for (int i = 0; i < names.size(); i++) {
-                int width = names.get(i).length();
+        private int fittingColumnCount(final int maxCellWidth) {
+            int usedWidth = -COLUMN_GAP;
+            for (int i = 0; i < columnNames.size(); i++) {
+                int width = columnNames.get(i).length();
                 for (final List<@Nullable Object> values : visibleRows) {
                     width = Math.max(
                             width,
                             truncate(ControlCharacters.escape(QueryValues.displayText(values.get(i))), maxCellWidth)
                                     .length());
                 }
-                used += GAP + width;
-                if (used > screenColumns) {
+                usedWidth += COLUMN_GAP + width;
+                if (usedWidth > screenColumns) {
                     return Math.max(1, i);
                 }
             }
-            return names.size();
+            return columnNames.size();
         }
 
         private static String truncate(final String text, final int maxCellWidth) {

@@ -22,12 +22,12 @@ final class QueryValues {
     /** Converts a value to JSON; SQL NULL and non-finite numbers become null. */
     static JsonNode json(final @Nullable Object value) {
         final JsonNodeFactory nodes = JsonNodeFactory.instance;
-        if (value == null || (isFloating(value) && !Double.isFinite(((Number) value).doubleValue()))) {
+        if (value == null || (isFloatingPoint(value) && !Double.isFinite(((Number) value).doubleValue()))) {
             return nodes.nullNode();
         }
         if (value instanceof Map<?, ?> map) {
             final ObjectNode object = nodes.objectNode();
-            map.forEach((key, inner) -> object.set(String.valueOf(key), json(inner)));
+            map.forEach((key, entryValue) -> object.set(String.valueOf(key), json(entryValue)));
             return object;
         }
         return value instanceof Number || value instanceof Boolean
@@ -40,7 +40,7 @@ final class QueryValues {
         if (value == null) {
             return "";
         }
-        if (isFloating(value)) {
+        if (isFloatingPoint(value)) {
             return Csv.number(((Number) value).doubleValue());
         }
         return value instanceof Map<?, ?> ? json(value).toString() : text(value);
@@ -51,13 +51,13 @@ final class QueryValues {
         if (value == null) {
             return "-";
         }
-        if (isFloating(value)) {
-            return digits(((Number) value).doubleValue());
+        if (isFloatingPoint(value)) {
+            return formatDouble(((Number) value).doubleValue());
         }
-        return value instanceof Map<?, ?> map ? params(map) : text(value).replaceAll("\\s+", " ");
+        return value instanceof Map<?, ?> map ? formatMap(map) : text(value).replaceAll("\\s+", " ");
     }
 
-    private static String digits(final double number) {
+    private static String formatDouble(final double number) {
         if (!Double.isFinite(number)) {
             return Double.toString(number);
         }
@@ -69,7 +69,7 @@ final class QueryValues {
         return Math.abs(number) < MIN_SCIENTIFIC_NOTATION ? rounded.toPlainString() : rounded.toString();
     }
 
-    private static String params(final Map<?, ?> map) {
+    private static String formatMap(final Map<?, ?> map) {
         final StringBuilder text = new StringBuilder();
         map.forEach((key, value) ->
                 text.append(text.isEmpty() ? "" : " ").append(key).append('=').append(value));
@@ -80,7 +80,7 @@ final class QueryValues {
         return value instanceof Number;
     }
 
-    private static boolean isFloating(final Object value) {
+    private static boolean isFloatingPoint(final Object value) {
         return value instanceof Double || value instanceof Float;
     }
 

@@ -32,24 +32,24 @@ import org.jspecify.annotations.Nullable;
 /** Converts a run to table records, using the same metrics and validity rules as all other commands. */
 final class RunRecords {
     private final Run run;
-    private final String name;
+    private final String runName;
     private final RecordSink sink;
     private final List<String> problems = new ArrayList<>();
 
-    private RunRecords(final Run run, final String name, final RecordSink sink) {
+    private RunRecords(final Run run, final String runName, final RecordSink sink) {
         this.run = run;
-        this.name = name;
+        this.runName = runName;
         this.sink = sink;
     }
 
     /**
      * Writes all records of a run, ending with its record in {@link StoreTable#RUNS}.
      *
-     * @param name the key of the run in the tables.
+     * @param runName the key of the run in the tables.
      * @return one line per unreadable log, whose curves are then missing.
      */
-    static List<String> write(final Run run, final String name, final RecordSink sink) {
-        final RunRecords records = new RunRecords(run, name, sink);
+    static List<String> write(final Run run, final String runName, final RecordSink sink) {
+        final RunRecords records = new RunRecords(run, runName, sink);
         for (int i = 0; i < run.rows().size(); i++) {
             records.addRow(i, run.rows().get(i));
         }
@@ -65,23 +65,23 @@ final class RunRecords {
         final Network network = Network.of(manifest);
         sink.add(
                 StoreTable.RUNS,
-                name,
-                text(manifest.label()),
-                time(manifest.startedAt()),
-                time(manifest.endedAt()),
+                runName,
+                textOrNull(manifest.label()),
+                instantOrNull(manifest.startedAt()),
+                instantOrNull(manifest.endedAt()),
                 manifest.complete(),
-                text(manifest.incompleteReason()),
-                text(manifest.profile()),
-                text(manifest.topology()),
-                text(build.getOrDefault("version", "")),
-                text(Manifest.commit(build)),
-                text(manifest.host().getOrDefault("cpuModel", "")),
+                textOrNull(manifest.incompleteReason()),
+                textOrNull(manifest.profile()),
+                textOrNull(manifest.topology()),
+                textOrNull(build.getOrDefault("version", "")),
+                textOrNull(Manifest.commit(build)),
+                textOrNull(manifest.host().getOrDefault("cpuModel", "")),
                 roundedOrNull(new RowKey("", manifest.host()).number("availableProcessors")),
-                text(manifest.host().getOrDefault("kernel", "")),
-                text(manifest.jvm().getOrDefault("javaVersion", "")),
-                text(String.join(" ", manifest.commandLine())),
-                text(manifest.interleaved().map(InterleavedPair::id).orElse("")),
-                text(manifest.interleaved().map(InterleavedPair::side).orElse("")),
+                textOrNull(manifest.host().getOrDefault("kernel", "")),
+                textOrNull(manifest.jvm().getOrDefault("javaVersion", "")),
+                textOrNull(String.join(" ", manifest.commandLine())),
+                textOrNull(manifest.interleaved().map(InterleavedPair::id).orElse("")),
+                textOrNull(manifest.interleaved().map(InterleavedPair::side).orElse("")),
                 network.hosts().isEmpty() ? null : network.toString());
     }
 
@@ -89,76 +89,80 @@ final class RunRecords {
         final ComparisonPlan plan = run.manifest().comparison();
         sink.add(
                 StoreTable.VARIANTS,
-                name,
-                text(variant.name()),
+                runName,
+                textOrNull(variant.name()),
                 variant.equals(plan.baseline()
                         .flatMap(plan::variant)
                         .orElse(plan.variants().get(0))),
-                text(variant.transport()),
-                text(variant.against()),
-                text(String.join(" ", variant.plugins())),
-                text(variant.java()),
-                text(String.join(" ", variant.jvmArgs())),
-                text(variant.build().getOrDefault("version", "")),
-                text(Manifest.commit(variant.build())),
-                text(variant.jvm().getOrDefault("javaVersion", "")),
-                text(variant.jvm().getOrDefault("collector", "")),
+                textOrNull(variant.transport()),
+                textOrNull(variant.against()),
+                textOrNull(String.join(" ", variant.plugins())),
+                textOrNull(variant.java()),
+                textOrNull(String.join(" ", variant.jvmArgs())),
+                textOrNull(variant.build().getOrDefault("version", "")),
+                textOrNull(Manifest.commit(variant.build())),
+                textOrNull(variant.jvm().getOrDefault("javaVersion", "")),
+                textOrNull(variant.jvm().getOrDefault("collector", "")),
                 variant.jvm(),
                 variant.server());
     }
 
-    private void addRow(final long index, final Row row) {
+    private void addRow(final long rowIndex, final Row row) {
         final RowKey key = row.key();
         final Validity validity = Validity.of(run, row);
         final long successfulForkCount = row.successfulForks().size();
         sink.add(
                 StoreTable.ROWS,
-                name,
-                index,
+                runName,
+                rowIndex,
                 key.simpleName(),
                 key.benchmark(),
-                text(row.mode()),
-                text(key.variant()),
-                text(key.transport()),
+                textOrNull(row.mode()),
+                textOrNull(key.variant()),
+                textOrNull(key.transport()),
                 run.transport(key).map(ManifestTransport::waitStrategy).orElse(null),
                 roundedOrNull(key.number("messageBytes")),
-                number(key.number("rate")),
-                text(key.param("impair")),
+                finiteOrNull(key.number("rate")),
+                textOrNull(key.param("impair")),
                 key.params(),
                 successfulForkCount,
                 row.forks().size() - successfulForkCount,
                 validity.isValid(),
-                text(String.join("; ", validity.reasons())),
-                text(String.join("; ", validity.warnings())));
-        validity.findings().forEach(finding -> addFinding(index, row, finding));
+                textOrNull(String.join("; ", validity.reasons())),
+                textOrNull(String.join("; ", validity.warnings())));
+        validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
             for (final ForkResult fork : row.successfulForks()) {
-                addFork(index, row, fork, rowMetric, validity.isValid());
+                addFork(rowIndex, row, fork, rowMetric, validity.isValid());
             }
         }
         final RowCurves curves = PercentileCurves.read(run, row, latency -> true);
         problems.addAll(curves.problems());
         for (final ForkCurve curve : curves.curves()) {
             for (final CurvePoint point : curve.points()) {
-                addPercentile(index, row, curve, point, validity.isValid());
+                addPercentile(rowIndex, row, curve, point, validity.isValid());
             }
         }
     }
 
     private void addFork(
-            final long index, final Row row, final ForkResult fork, final RowMetric rowMetric, final boolean isValid) {
-        final Double value = number(rowMetric.of(fork));
+            final long rowIndex,
+            final Row row,
+            final ForkResult fork,
+            final RowMetric rowMetric,
+            final boolean isValid) {
+        final Double value = finiteOrNull(rowMetric.valueIn(fork));
         if (value == null) {
             return;
         }
         addRowRecord(
                 StoreTable.FORKS,
-                index,
+                rowIndex,
                 row.key(),
                 (long) fork.entry().index(),
                 (long) fork.entry().round(),
-                rowMetric.name(),
-                text(rowMetric.unit()),
+                rowMetric.id(),
+                textOrNull(rowMetric.unit()),
                 rowMetric.direction().label(),
                 value,
                 isValid,
@@ -167,26 +171,26 @@ final class RunRecords {
     }
 
     private void addPercentile(
-            final long index, final Row row, final ForkCurve curve, final CurvePoint point, final boolean isValid) {
+            final long rowIndex, final Row row, final ForkCurve curve, final CurvePoint point, final boolean isValid) {
         addRowRecord(
                 StoreTable.PERCENTILES,
-                index,
+                rowIndex,
                 row.key(),
                 (long) curve.fork().entry().index(),
-                curve.latency(),
+                curve.latencyName(),
                 point.percentile(),
-                number(point.valueNs()),
+                finiteOrNull(point.valueNs()),
                 point.tailCount(),
                 isValid,
-                Basis.of(curve.latency()).label());
+                Basis.of(curve.latencyName()).label());
     }
 
-    private void addFinding(final long index, final Row row, final Finding finding) {
+    private void addFinding(final long rowIndex, final Row row, final Finding finding) {
         final Map<String, String> details = new LinkedHashMap<>();
         finding.values().forEach((key, value) -> details.put(key, value.toString()));
         addRowRecord(
                 StoreTable.FINDINGS,
-                index,
+                rowIndex,
                 row.key(),
                 finding.kind().name(),
                 finding.severity().name(),
@@ -196,16 +200,16 @@ final class RunRecords {
 
     /** Adds a record that starts with the columns that identify a row. */
     private void addRowRecord(
-            final StoreTable table, final long index, final RowKey key, final @Nullable Object... values) {
+            final StoreTable table, final long rowIndex, final RowKey key, final @Nullable Object... values) {
         final List<@Nullable Object> fields = new ArrayList<>();
-        fields.add(name);
-        fields.add(index);
+        fields.add(runName);
+        fields.add(rowIndex);
         fields.add(key.simpleName());
-        fields.add(text(key.variant()));
-        fields.add(text(key.transport()));
+        fields.add(textOrNull(key.variant()));
+        fields.add(textOrNull(key.transport()));
         fields.add(roundedOrNull(key.number("messageBytes")));
-        fields.add(number(key.number("rate")));
-        fields.add(text(key.param("impair")));
+        fields.add(finiteOrNull(key.number("rate")));
+        fields.add(textOrNull(key.param("impair")));
         fields.addAll(Arrays.asList(values));
         sink.add(table, fields.toArray());
     }
@@ -214,23 +218,23 @@ final class RunRecords {
         final RowKey key = new RowKey("", bracket.params());
         sink.add(
                 StoreTable.BRACKETS,
-                name,
-                text(key.variant()),
-                text(key.transport()),
+                runName,
+                textOrNull(key.variant()),
+                textOrNull(key.transport()),
                 roundedOrNull(key.number("messageBytes")),
-                text(key.param("impair")),
+                textOrNull(key.param("impair")),
                 (long) bracket.part(),
-                number(bracket.sustainedPerSecond()),
-                number(bracket.failedPerSecond()),
-                text(bracket.state()),
-                text(bracket.failureReason()));
+                finiteOrNull(bracket.sustainedPerSecond()),
+                finiteOrNull(bracket.failedPerSecond()),
+                textOrNull(bracket.state()),
+                textOrNull(bracket.failureReason()));
     }
 
-    private static @Nullable String text(final String text) {
-        return text.isEmpty() ? null : text;
+    private static @Nullable String textOrNull(final String textOrNull) {
+        return textOrNull.isEmpty() ? null : textOrNull;
     }
 
-    private static @Nullable Double number(final double value) {
+    private static @Nullable Double finiteOrNull(final double value) {
         return Double.isFinite(value) ? value : null;
     }
 
@@ -238,7 +242,7 @@ final class RunRecords {
         return Double.isFinite(value) ? Math.round(value) : null;
     }
 
-    private static @Nullable Instant time(final String text) {
+    private static @Nullable Instant instantOrNull(final String text) {
         try {
             // A signed year can be outside the range of an SQL timestamp.
             return text.isEmpty() || !Character.isDigit(text.charAt(0)) ? null : Instant.parse(text);

@@ -17,7 +17,7 @@ interface RunTarget {
      * Adds a run, replacing any run of the same name.
      *
      * @param hash the content hash.
-     * @return one line per part of the run that could not be read.
+     * @return one message per file of the run that could not be read.
      */
     List<String> accept(IngestSource source, String hash, Run run);
 }

@@ -24,8 +24,8 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
     private static final String FILE = "store.json";
 
     /**
-     * The format version. Increment it when a column of {@link StoreTable} or a stored name, such as that of a metric,
-     * changes: an export does not rewrite unchanged runs, so the store would mix both formats.
+     * The format version. Increment it whenever a column of {@link StoreTable} or a stored name, such as a metric name,
+     * changes. An export does not rewrite unchanged runs, so the store would otherwise mix both formats.
      */
     static final String SCHEMA = "fizeau.store/5";
 

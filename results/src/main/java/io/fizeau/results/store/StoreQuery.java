@@ -37,21 +37,21 @@ public final class StoreQuery {
     public static void execute(
             final Path directory, final String sql, final int timeoutSeconds, final QueryResultHandler handler) {
         final StoreCatalog catalog = StoreCatalog.read(directory)
-                .filter(found -> !found.parts().isEmpty())
+                .filter(storedCatalog -> !storedCatalog.parts().isEmpty())
                 .orElseThrow(
                         () -> new ResultsException(directory + ": contains no store: create one with 'fizeau export'"));
         // A query writes nothing, so it cannot interfere with the scratch directory of a concurrent export.
         try (DuckDb duckDb = DuckDb.open(Path.of(""))) {
             final Connection connection = duckDb.connection();
             checkSelect(connection, sql);
-            final Set<String> readable = new TreeSet<>();
+            final Set<String> allowedPaths = new TreeSet<>();
             for (final StoreTable table : StoreTable.values()) {
                 final List<Path> files =
                         catalog.files(directory.toAbsolutePath().normalize(), table);
-                files.forEach(file -> readable.add(DuckDb.sqlLiteral(file.toString())));
+                files.forEach(file -> allowedPaths.add(DuckDb.sqlLiteral(file.toString())));
                 duckDb.execute("CREATE VIEW " + table.label() + " AS SELECT * FROM " + DuckDb.files(files));
             }
-            duckDb.execute("SET allowed_paths = [" + String.join(", ", readable) + "]");
+            duckDb.execute("SET allowed_paths = [" + String.join(", ", allowedPaths) + "]");
             duckDb.execute("SET enable_external_access = false");
             duckDb.execute("SET lock_configuration = true");
             executeWithTimeout(connection, sql, timeoutSeconds, handler);

@@ -34,7 +34,7 @@ public enum StoreTable {
     PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT,"
             + " valid BOOLEAN, basis VARCHAR"),
-    /** One record per max sustainable rate that a sweep, or a part of it, found. */
+    /** One record per sweep result: the maximum sustainable rate that a sweep, or one Slurm part of a sweep, found. */
     BRACKETS(
             "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"
                     + " failed_per_s DOUBLE, state VARCHAR, reason VARCHAR");

@@ -1,13 +1,13 @@
 package io.fizeau.results.store;
 
 /**
- * A run in the store.
+ * The catalog entry of a run in the store.
  *
- * @param run its name.
- * @param location the path that it was read from.
- * @param stamp the fingerprint of its files at that time.
- * @param hash its content hash.
- * @param part the name of the part that contains it.
+ * @param run the name of the run.
+ * @param location the path that the run was read from.
+ * @param stamp the fingerprint of the run's files when they were read.
+ * @param hash the content hash of the run.
+ * @param part the name of the {@link StorePart} that contains the run.
  */
 record StoredRun(String run, String location, String stamp, String hash, String part) {
     StoredRun withPart(final String newPart) {

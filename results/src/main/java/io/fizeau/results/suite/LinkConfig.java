@@ -3,9 +3,9 @@ package io.fizeau.results.suite;
 /**
  * An emulated link with its TCP settings.
  *
- * @param impairment in the syntax of {@code --impair}.
- * @param congestion TCP's congestion control.
- * @param rtoMin TCP's min retransmission timeout.
+ * @param impairment the impairment, in the syntax of {@code --impair}.
+ * @param congestion TCP's congestion control algorithm.
+ * @param rtoMin TCP's minimum retransmission timeout.
  */
 public record LinkConfig(String impairment, String congestion, String rtoMin) {
     /** Linux's default min retransmission timeout. */

@@ -27,7 +27,8 @@ public record LinkGrid(
 
     private static final LinkConfig SHORT_LOSSY = LinkConfig.of("loss=1%:" + SHORT_DELAY);
     private static final LinkConfig LONG_LOSSY = LinkConfig.of("loss=1%:" + LONG_DELAY);
-    private static final List<LinkConfig> ALL_LATENCY_LINKS = product(withLosses(SHORT_DELAY, LONG_DELAY), RTO_MINS);
+    private static final List<LinkConfig> ALL_LATENCY_LINKS =
+            crossProduct(withLosses(SHORT_DELAY, LONG_DELAY), RTO_MINS);
 
     static final LinkGrid OPEN_LOOP = new LinkGrid(
             List.of(
@@ -50,19 +51,20 @@ public record LinkGrid(
             true);
 
     static final LinkGrid GOODPUT = new LinkGrid(
-            product(
+            crossProduct(
                     List.of(
                             LONG_DELAY + RATE_LIMIT,
                             "loss=0.1%:" + LONG_DELAY + RATE_LIMIT,
                             "loss=1%:" + LONG_DELAY + RATE_LIMIT),
                     List.of(LinkConfig.LINUX_RTO_MIN)),
-            product(withLosses(SHORT_DELAY + RATE_LIMIT, LONG_DELAY + RATE_LIMIT), List.of(LinkConfig.LINUX_RTO_MIN)),
+            crossProduct(
+                    withLosses(SHORT_DELAY + RATE_LIMIT, LONG_DELAY + RATE_LIMIT), List.of(LinkConfig.LINUX_RTO_MIN)),
             List.of(LinkConfig.of("loss=1%:" + LONG_DELAY + RATE_LIMIT)),
             false);
 
     static final LinkGrid BLACKOUT = new LinkGrid(
             List.of(LinkConfig.of(LONG_DELAY), LinkConfig.of(LONG_DELAY).withCongestion("bbr")),
-            product(List.of(SHORT_DELAY, LONG_DELAY), RTO_MINS),
+            crossProduct(List.of(SHORT_DELAY, LONG_DELAY), RTO_MINS),
             List.of(),
             false);
 
@@ -88,13 +90,13 @@ public record LinkGrid(
         return impairments;
     }
 
-    private static List<LinkConfig> product(final List<String> impairments, final List<String> rtoMins) {
-        final List<LinkConfig> cells = new ArrayList<>();
+    private static List<LinkConfig> crossProduct(final List<String> impairments, final List<String> rtoMins) {
+        final List<LinkConfig> configs = new ArrayList<>();
         for (final String impairment : impairments) {
             for (final String congestion : CONGESTION_CONTROLS) {
-                rtoMins.forEach(rtoMin -> cells.add(new LinkConfig(impairment, congestion, rtoMin)));
+                rtoMins.forEach(rtoMin -> configs.add(new LinkConfig(impairment, congestion, rtoMin)));
             }
         }
-        return cells;
+        return configs;
     }
 }

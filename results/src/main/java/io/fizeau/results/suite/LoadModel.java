@@ -2,8 +2,8 @@ package io.fizeau.results.suite;
 
 /** The load model, which determines the latency distribution that the percentiles describe. */
 public enum LoadModel {
-    /** The percentiles describe round-trip times. */
+    /** A closed loop. The percentiles describe round-trip times. */
     CLOSED,
-    /** The percentiles describe response times from the intended send time, free of coordinated omission. */
+    /** An open loop. The percentiles describe latency from the intended send time, free of coordinated omission. */
     OPEN
 }

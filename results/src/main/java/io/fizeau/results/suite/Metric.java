@@ -6,9 +6,11 @@ import java.util.Objects;
  * The declaration of a metric, shared by the benchmark that writes it and the code that reads it. Immutable.
  *
  * @param id the name for {@code --metric} and in CSV. It is the label of a JMH secondary result, unless {@link Metrics}
- *     describes it as derived.
+ *     describes the metric as derived.
  * @param label the name in sentences, such as {@code mean response time}.
- * @param unit such as {@code ns}, {@code 1/s} or {@code Mbit/s}; {@code #} for a count and {@code share} for a fraction.
+ * @param unit the unit, such as {@code ns}, {@code 1/s} or {@code Mbit/s}; {@code #} for a count and {@code fraction}
+ *     for a fraction.
+ * @param better whether lower or higher values are better.
  * @param threshold the default equivalence margin, as a fraction greater than 0 and at most 1.
  */
 public record Metric(
@@ -45,12 +47,12 @@ public record Metric(
     }
 
     /** Returns a copy with another aggregation. */
-    public Metric withAggregation(final Aggregation other) {
-        return new Metric(id, label, unit, better, other, threshold);
+    public Metric withAggregation(final Aggregation newAggregation) {
+        return new Metric(id, label, unit, better, newAggregation, threshold);
     }
 
     /** Returns a copy with another default threshold. */
-    public Metric withThreshold(final double fraction) {
-        return new Metric(id, label, unit, better, aggregation, fraction);
+    public Metric withThreshold(final double newThreshold) {
+        return new Metric(id, label, unit, better, aggregation, newThreshold);
     }
 }

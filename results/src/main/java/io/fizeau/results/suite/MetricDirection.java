@@ -1,6 +1,6 @@
 package io.fizeau.results.suite;
 
-/** The direction in which a metric is better. */
+/** Whether lower or higher values of a metric are better. */
 public enum MetricDirection {
     /** Lower is better, as for latency or CPU time. */
     LOWER,

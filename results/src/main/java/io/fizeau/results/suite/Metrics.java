@@ -20,7 +20,7 @@ public final class Metrics {
     private static final String MBIT = "Mbit/s";
     private static final String FRACTION = "fraction";
 
-    /** Tail latency varies more between forks than the median does. */
+    /** The equivalence margin of tail percentiles, which vary more between forks than the median does. */
     private static final double TAIL_THRESHOLD = 0.10;
 
     /** Derived: the median round-trip time of a closed loop, or the median response time of an open loop. */
@@ -99,7 +99,7 @@ public final class Metrics {
     /** The time from the end of a blackout to the first delivery. */
     public static final Metric FIRST_DELIVERY = lowerIsBetter("blackout:first", "first delivery", "ms");
 
-    /** The time from the end of a blackout until 90% of the earlier rate is reached. */
+    /** The time from the end of a blackout until the delivery rate reaches 90% of the rate before the blackout. */
     public static final Metric RECOVERY_TIME = lowerIsBetter("blackout:recovered", "recovery time", "ms");
 
     /** The mean time to encode a message. */
@@ -135,7 +135,7 @@ public final class Metrics {
     static final Metric SERVER_OFF_HEAP = cost("server:memory.offHeap", "server off-heap memory", "B/connection");
     static final Metric WIRE_BYTES = lowerIsBetter("wire:perPayloadByte", "wire bytes per payload byte", "B/B");
 
-    /** The points of a latency distribution that are metrics, in ascending order. */
+    /** The percentiles of a latency distribution that are reported as metrics, in ascending order. */
     public static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9", "p99.99", "max");
 
     /** The latency distributions that benchmarks write as {@code distribution:percentile}. */
@@ -154,7 +154,8 @@ public final class Metrics {
                             total("messages:lost"),
                             total("goodput:lost")),
                     DISTRIBUTIONS.stream()
-                            .flatMap(name -> PERCENTILES.stream().map(point -> percentile(name + ':' + point))))
+                            .flatMap(name -> PERCENTILES.stream()
+                                    .map(percentileName -> percentile(name + ':' + percentileName))))
             .toList();
 
     private Metrics() {}
@@ -165,9 +166,9 @@ public final class Metrics {
     }
 
     /**
-     * Declares a point of a latency distribution.
+     * Declares a percentile of a latency distribution.
      *
-     * @param id one of {@link #PERCENTILES}, optionally after the name of a distribution and a colon.
+     * @param id one of {@link #PERCENTILES}, optionally prefixed with the name of a distribution and a colon.
      */
     public static Metric percentile(final String id) {
         final Metric metric = lowerIsBetter(id, id, NS);

@@ -5,20 +5,23 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The descriptor of a benchmark. The summary, the verdicts, the regression gate and the CSV are derived from it. Several
- * suites may share a label; {@code --suites} then selects all of them. Immutable.
+ * The descriptor of a benchmark. The summary, the verdicts, the regression gate and the CSV are derived from it.
+ * Several suites may share a label; {@code --suites} then selects all of them. Immutable.
  *
  * @param label the name for {@code --suites}.
  * @param benchmark the class, or the class and the method, without the package.
- * @param title names the measurement in sentences, tables and charts.
- * @param messageLatency whether the percentiles describe single messages on an open connection, as {@code choose} requires.
+ * @param title the name of the measurement in sentences, tables and charts.
+ * @param loop the load model: closed loop or open loop.
+ * @param messageLatency whether the percentiles describe single messages on an open connection, as
+ *     {@code fizeau choose} requires.
  * @param comparedParameter the JMH parameter whose values are compared in a run without variants.
  * @param qualifiers the parameters that apply to only some values of the compared parameter, such as TCP's congestion
  *     control. They are part of a row's name and do not separate scenarios.
- * @param scenarioParameters the parameters that a heading names even if all rows share their value.
- * @param primaryMetrics the metrics that get verdicts and decide the gate. The summary leads with the first.
- * @param columns of the full table. A primary metric that they lack gets a column before them.
- * @param legend explains the columns in a sentence or two.
+ * @param scenarioParameters the parameters that a scenario's heading shows even if all rows have the same value.
+ * @param primaryMetrics the metrics that get verdicts and decide the regression gate. The summary starts with the first
+ *     one.
+ * @param columns the columns of the full table. Primary metrics without a column get one before these columns.
+ * @param legend a sentence or two that explain the columns.
  */
 public record Suite(
         String label,
@@ -60,7 +63,10 @@ public record Suite(
         }
     }
 
-    /** Starts the descriptor of a closed-loop suite that compares transports, with the first as the baseline. */
+    /**
+     * Returns a builder for a suite. By default, the suite is a closed loop that compares transports, with the first
+     * transport as the baseline.
+     */
     public static SuiteBuilder builder(
             final String label, final String benchmark, final String title, final SuitePlan plan) {
         return new SuiteBuilder(label, benchmark, title, plan);
@@ -82,7 +88,10 @@ public record Suite(
                 .toList();
     }
 
-    /** Returns the ids of its metrics that can get a verdict. A suite with percentiles has all of them. */
+    /**
+     * Returns the ids of the metrics that can get a verdict. If the suite reports p99, the other percentiles are
+     * included too.
+     */
     public List<String> comparableMetrics() {
         final Stream<Metric> percentiles = metrics().contains(Metrics.P99)
                 ? Metrics.PERCENTILES.stream().map(Metrics::percentile)

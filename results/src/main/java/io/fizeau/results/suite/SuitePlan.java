@@ -6,14 +6,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * How a run plans a suite, and which options the suite supports beyond its benchmark's parameters. Immutable.
+ * The planning settings of a suite: durations, time budget, traits, layers and links. Immutable.
  *
- * @param minWarmupSeconds the min warm-up of a fork; 0 leaves it to the profile.
- * @param minMeasuredSeconds the min measurement time of a fork; 0 leaves it to the profile.
- * @param budgetMinutes the min time budget for the default transports; 0 leaves it to the profile.
- * @param roundsDivisor divides the rounds of the quick profile, and of a thorough link grid, if the user selects neither
- *     transports nor variants; at least 1.
- * @param layers the layers that the suite measures over a selected transport that has none of them, such as {@code raft}.
+ * @param minWarmupSeconds the minimum warm-up time of a fork; 0 uses the profile's value.
+ * @param minMeasuredSeconds the minimum measurement time of a fork; 0 uses the profile's value.
+ * @param budgetMinutes the minimum time budget for the default transports; 0 uses the profile's value.
+ * @param roundsDivisor divides the round count in the quick profile, and in the thorough profile if the suite uses an
+ *     emulated link. At least 1. It applies only if the user selects neither transports nor variants.
+ * @param layers the layers under test, such as {@code raft}; added to each selected transport unless its spec already
+ *     names one.
  * @param grid the emulated links that the suite measures by default.
  */
 public record SuitePlan(
@@ -27,16 +28,19 @@ public record SuitePlan(
     /** Measures the run's transports and sizes, with the profile's times and rounds. */
     public static final SuitePlan STANDARD = new SuitePlan(0, 0, 0, 1, List.of(), List.of(), LinkGrid.NONE);
 
-    private static final SuitePlan CUSTOM_DEFAULTS = STANDARD.with(SuiteTrait.OWN_DEFAULTS);
+    private static final SuitePlan OWN_DEFAULTS = STANDARD.with(SuiteTrait.OWN_DEFAULTS);
 
-    /** An emulated link drops too few packets in less than 5 s. */
+    /**
+     * The plan for suites on an emulated link. Forks measure for at least 5 s, because a shorter fork sees too few
+     * packet losses.
+     */
     private static final SuitePlan EMULATED_LINK =
-            CUSTOM_DEFAULTS.withMinDurations(0, 5).withBudget(35, 2);
+            OWN_DEFAULTS.withMinDurations(0, 5).withBudgetMinutes(35).withRoundsDivisor(2);
 
     static final SuitePlan SLICED = STANDARD.with(SuiteTrait.SLICEABLE);
     static final SuitePlan LATENCY = SLICED.with(SuiteTrait.NOISE_FLOOR);
-    /** Throughput is a quotient of totals, so it needs more slices than a median to average out host stalls. */
-    static final SuitePlan THROUGHPUT = SLICED.withMinDurations(0, 2).withBudget(0, 3);
+    /** Forks measure for at least 2 s, because host stalls affect mean throughput more than median latency. */
+    static final SuitePlan THROUGHPUT = SLICED.withMinDurations(0, 2).withRoundsDivisor(3);
 
     static final SuitePlan BASELINE = STANDARD;
     static final SuitePlan OPEN_LOOP_LOSSES =
@@ -45,32 +49,39 @@ public record SuitePlan(
             EMULATED_LINK.withLinks(LinkGrid.CLOSED_LOOP).with(SuiteTrait.NEEDS_RELIABLE);
     static final SuitePlan GOODPUT = EMULATED_LINK.withLinks(LinkGrid.GOODPUT);
     static final SuitePlan BLACKOUT = EMULATED_LINK.withLinks(LinkGrid.BLACKOUT).with(SuiteTrait.CONTROLS_LINK);
-    static final SuitePlan CONNECTIONS = CUSTOM_DEFAULTS.withBudget(30, 2).with(SuiteTrait.NEEDS_RELIABLE);
+    static final SuitePlan CONNECTIONS =
+            OWN_DEFAULTS.withBudgetMinutes(30).withRoundsDivisor(2).with(SuiteTrait.NEEDS_RELIABLE);
     static final SuitePlan FAN_OUT = CONNECTIONS.with(SuiteTrait.NEEDS_DUPLEX);
-    static final SuitePlan CONSENSUS = CUSTOM_DEFAULTS.withBudget(15, 1).withLayers("raft", "multi-paxos");
+    static final SuitePlan CONSENSUS = OWN_DEFAULTS.withBudgetMinutes(15).withLayers("raft", "multi-paxos");
     static final SuitePlan BALANCING =
-            CUSTOM_DEFAULTS.withMinDurations(0, 5).withBudget(20, 1).with(SuiteTrait.PLACES_SERVERS);
-    static final SuitePlan CODECS = CUSTOM_DEFAULTS.withBudget(12, 1);
+            OWN_DEFAULTS.withMinDurations(0, 5).withBudgetMinutes(20).with(SuiteTrait.PLACES_SERVERS);
+    static final SuitePlan CODECS = OWN_DEFAULTS.withBudgetMinutes(12);
 
-    static final SuitePlan COMPRESSION = CUSTOM_DEFAULTS
-            .withBudget(12, 1)
+    static final SuitePlan COMPRESSION = OWN_DEFAULTS
+            .withBudgetMinutes(12)
             .withLinks(LinkGrid.COMPRESSION)
             .with(SuiteTrait.REPLACES_IMPAIRMENT)
             .with(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
             .with(SuiteTrait.CONTROLS_LINK)
             .withLayers("lz4", "zstd");
 
-    /** An iteration needs several faults. */
-    static final SuitePlan FAILOVER = CUSTOM_DEFAULTS
+    /** The plan for failover. Forks measure for at least 5 s, because an iteration needs several faults. */
+    static final SuitePlan FAILOVER = OWN_DEFAULTS
             .withMinDurations(0, 5)
-            .withBudget(15, 1)
+            .withBudgetMinutes(15)
             .withLayers("raft?electionTimeout=100ms", "multi-paxos?electionTimeout=100ms");
 
-    /** Most of the JDK's TLS code is not compiled after one second. */
-    static final SuitePlan SECURITY =
-            CUSTOM_DEFAULTS.withMinDurations(4, 0).withBudget(40, 2).with(SuiteTrait.SLICEABLE);
+    /**
+     * The plan for security. Forks warm up for at least 4 s, because most of the JDK's TLS code is not yet compiled
+     * after one second.
+     */
+    static final SuitePlan SECURITY = OWN_DEFAULTS
+            .withMinDurations(4, 0)
+            .withBudgetMinutes(40)
+            .withRoundsDivisor(2)
+            .with(SuiteTrait.SLICEABLE);
 
-    /** Copies the lists. Manifests of earlier versions lack the last four components. */
+    /** Copies the lists. Defaults roundsDivisor, traits, layers and grid, which older manifests omit. */
     public SuitePlan {
         roundsDivisor = Math.max(1, roundsDivisor);
         traits = List.copyOf(Objects.requireNonNullElse(traits, List.of()));
@@ -83,9 +94,9 @@ public record SuitePlan(
         return traits.contains(trait);
     }
 
-    /** Returns whether the suite always measures over an emulated link, unless it runs between hosts. */
+    /** Returns whether single-host runs of the suite use an emulated link by default. */
     @JsonIgnore
-    public boolean isOverLink() {
+    public boolean usesEmulatedLink() {
         return !grid.standard().isEmpty();
     }
 
@@ -101,8 +112,12 @@ public record SuitePlan(
         return new SuitePlan(warmupSeconds, measuredSeconds, budgetMinutes, roundsDivisor, traits, layers, grid);
     }
 
-    private SuitePlan withBudget(final int minutes, final int divisor) {
-        return new SuitePlan(minWarmupSeconds, minMeasuredSeconds, minutes, divisor, traits, layers, grid);
+    private SuitePlan withBudgetMinutes(final int minutes) {
+        return new SuitePlan(minWarmupSeconds, minMeasuredSeconds, minutes, roundsDivisor, traits, layers, grid);
+    }
+
+    private SuitePlan withRoundsDivisor(final int divisor) {
+        return new SuitePlan(minWarmupSeconds, minMeasuredSeconds, budgetMinutes, divisor, traits, layers, grid);
     }
 
     private SuitePlan withLayers(final String... specs) {

@@ -84,7 +84,7 @@ public final class Suites {
             .build();
 
     private static final String SECURITY_LEGEND =
-            "Security: each row is compared with the same transport without security; adds: time per message.";
+            "Security: each row is compared with the same transport without security; overhead: added time per message.";
 
     private static final String CONSENSUS_LEGEND =
             "Commit: from a client's command to the response, which is sent when a quorum has the command. The baseline is the"
@@ -99,13 +99,13 @@ public final class Suites {
                     .build(),
             OPEN_LOOP,
             ONE_WAY,
-            handWritten("clockCost", "Clock cost", TIME),
-            handWritten("clockTick", "Clock tick", TIME),
-            handWritten("closed", "Hand-written round trip", LATENCY),
-            handWritten("closedBatch", "Hand-written batched round trips", TIME),
-            handWritten("oneWay", "Hand-written throughput", THROUGHPUT),
-            lossRecovery("LossRecoveryBenchmark.offered", "Loss recovery, open loop", LoadModel.OPEN),
-            lossRecovery("LossRecoveryBenchmark.closed", "Loss recovery, closed loop", LoadModel.CLOSED),
+            handWrittenSuite("clockCost", "Clock cost", TIME),
+            handWrittenSuite("clockTick", "Clock tick", TIME),
+            handWrittenSuite("closed", "Hand-written round trip", LATENCY),
+            handWrittenSuite("closedBatch", "Hand-written batched round trips", TIME),
+            handWrittenSuite("oneWay", "Hand-written throughput", THROUGHPUT),
+            lossRecoverySuite("LossRecoveryBenchmark.offered", "Loss recovery, open loop", LoadModel.OPEN),
+            lossRecoverySuite("LossRecoveryBenchmark.closed", "Loss recovery, closed loop", LoadModel.CLOSED),
             Suite.builder(GOODPUT, "GoodputBenchmark", "Goodput", SuitePlan.GOODPUT)
                     .compares(Suite.TRANSPORT, TCP_SETTINGS)
                     .primary(Metrics.GOODPUT)
@@ -138,7 +138,7 @@ public final class Suites {
                     .scenario("inFlight")
                     .primary(THROUGHPUT, P50)
                     .table(
-                            "Concurrent handshakes: new connections per second, with inFlight of them in flight.",
+                            "Concurrent handshakes: new connections per second; inFlight: the number of concurrent handshakes.",
                             SuiteColumn.of(P99),
                             CPU,
                             ALLOCATION)
@@ -191,15 +191,15 @@ public final class Suites {
                             Metrics.COMPRESS_TIME,
                             Metrics.DECOMPRESS_TIME)
                     .table(
-                            "Compression: break-even: the bandwidth below which it increases goodput, up to 10 Gbit/s; computed: the"
-                                    + " break-even derived from the slower of compression and decompression; single: computed for one message in flight; data=4: compression"
+                            "Compression: break-even: the bandwidth below which it increases goodput, up to 10 Gbit/s; model (stream): the"
+                                    + " break-even derived from the slower of compression and decompression; model (latency): the same for one message in flight; data=4: compression"
                                     + " ratio 4.",
                             SuiteColumn.of("break-even", Metrics.BREAK_EVEN),
                             SuiteColumn.of("size ratio", Metrics.COMPRESSION_RATIO),
                             SuiteColumn.of("compress", Metrics.COMPRESS_TIME),
                             SuiteColumn.of("decompress", Metrics.DECOMPRESS_TIME),
-                            SuiteColumn.of("computed", descriptive("compression:predictedBreakEven", "Mbit/s")),
-                            SuiteColumn.of("single", descriptive("compression:latencyBreakEven", "Mbit/s")))
+                            SuiteColumn.of("model (stream)", descriptive("compression:predictedBreakEven", "Mbit/s")),
+                            SuiteColumn.of("model (latency)", descriptive("compression:latencyBreakEven", "Mbit/s")))
                     .build(),
             Suite.builder("consensus", "ConsensusBenchmark.commit", "Commit", SuitePlan.CONSENSUS)
                     .baseline(WITHOUT_LAYERS)
@@ -215,11 +215,11 @@ public final class Suites {
                     .scenario("fault")
                     .primary(Metrics.FAILOVER_GAP)
                     .table(
-                            "Failover: response gap: the longest time without a response. From a node's failure until another node"
-                                    + " starts an election (detection), until it leads (election), and until it has committed a command"
-                                    + " (commit).",
+                            "Failover: response gap: the longest time without a response; detection: from a node's failure until"
+                                    + " another node starts an election; election: until that node is the leader; commit: until it has"
+                                    + " committed a command.",
                             SuiteColumn.of(
-                                    "longest", duration("failover:maxGap").withAggregation(Aggregation.MAX)),
+                                    "max gap", duration("failover:maxGap").withAggregation(Aggregation.MAX)),
                             SuiteColumn.of("detection", duration("failover:detection")),
                             SuiteColumn.of("election", duration("failover:election")),
                             SuiteColumn.of("commit", duration("failover:commit")))
@@ -230,8 +230,8 @@ public final class Suites {
                     .primary(MEAN_RESPONSE_TIME, P99)
                     .table(
                             "Balancing: times are measured from the intended send time; model: the mean for the same arrivals, choices and"
-                                    + " service times; copies: requests that a second server received; moved: to another server after a"
-                                    + " failure.",
+                                    + " service times; copies: requests that a second server received; moved: requests sent to another"
+                                    + " server after a failure.",
                             SuiteColumn.of("mean", MEAN_RESPONSE_TIME),
                             SuiteColumn.of(
                                     "model",
@@ -259,21 +259,21 @@ public final class Suites {
 
     private Suites() {}
 
-    private static Suite handWritten(final String method, final String title, final Metric... primary) {
+    private static Suite handWrittenSuite(final String method, final String title, final Metric... primary) {
         return Suite.builder("baseline", "BaselineBenchmark." + method, title, SuitePlan.BASELINE)
                 .compares("loop")
                 .primary(primary)
                 .build();
     }
 
-    private static Suite lossRecovery(final String benchmark, final String title, final LoadModel loop) {
+    private static Suite lossRecoverySuite(final String benchmark, final String title, final LoadModel loadModel) {
         return Suite.builder(
                         LOSSES,
                         benchmark,
                         title,
-                        loop == LoadModel.OPEN ? SuitePlan.OPEN_LOOP_LOSSES : SuitePlan.CLOSED_LOOP_LOSSES)
+                        loadModel == LoadModel.OPEN ? SuitePlan.OPEN_LOOP_LOSSES : SuitePlan.CLOSED_LOOP_LOSSES)
                 .messageLatency()
-                .loop(loop)
+                .loop(loadModel)
                 .compares(Suite.TRANSPORT, TCP_SETTINGS)
                 .primary(P99, P50)
                 .table(

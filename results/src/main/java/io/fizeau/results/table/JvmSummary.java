@@ -16,7 +16,7 @@ import java.util.Set;
 final class JvmSummary {
     private static final double NS_PER_MS = 1e6;
 
-    /** Their MXBeans report concurrent cycles as well as pauses, and the forks record the sum. */
+    /** The collectors whose MXBeans report concurrent cycles as well as pauses. Forks record the sum of both. */
     private static final Set<String> CONCURRENT_COLLECTORS = Set.of("ZGC", "Shenandoah");
 
     private JvmSummary() {}
@@ -45,7 +45,7 @@ final class JvmSummary {
                     .flatMap(row -> row.successfulForks().stream())
                     .toList();
             final String text = Document.joinNonEmpty(
-                    "; ", activity(forks, "client", "noise:"), activity(forks, "server", "noise:server."));
+                    "; ", gcActivity(forks, "client", "noise:"), gcActivity(forks, "server", "noise:server."));
             if (!text.isEmpty()) {
                 lines.add(variant.name() + " (" + NumberFormats.pluralize(forks.size(), "fork") + "): " + text);
             }
@@ -60,7 +60,7 @@ final class JvmSummary {
         return LabeledText.of("gc", lines).toList();
     }
 
-    private static String activity(final List<ForkResult> forks, final String side, final String prefix) {
+    private static String gcActivity(final List<ForkResult> forks, final String side, final String prefix) {
         if (!isRecorded(forks, prefix + "gc.count")) {
             return "";
         }

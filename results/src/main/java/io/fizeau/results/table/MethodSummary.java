@@ -20,45 +20,53 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The sentences about time slices, sequential stopping and host states. Stateless. */
+/**
+ * Describes the measurement method of a run in sentences: time slicing, sequential stopping and the effect of
+ * core-to-core latency. Stateless.
+ */
 final class MethodSummary {
     private MethodSummary() {}
 
     /** Returns how the forks were interleaved and why the run stopped; empty without a manifest or a result. */
-    static String method(final Run run) {
+    static String describeMethod(final Run run) {
         return run.hasManifest()
                         && run.rows().stream()
                                 .anyMatch(row -> !row.successfulForks().isEmpty())
                 ? Document.joinNonEmpty(
                         " ",
-                        slicing(run),
-                        run.manifest().stopping().map(MethodSummary::stopping).orElse(""))
+                        describeSlicing(run),
+                        run.manifest()
+                                .stopping()
+                                .map(MethodSummary::describeStopping)
+                                .orElse(""))
                 : "";
     }
 
-    private static String slicing(final Run run) {
-        final List<String> sliced = new ArrayList<>();
-        final List<String> unsliced = new ArrayList<>();
+    private static String describeSlicing(final Run run) {
+        final List<String> slicedSuites = new ArrayList<>();
+        final List<String> unslicedSuites = new ArrayList<>();
         run.rows()
                 .forEach(row -> row.successfulForks()
-                        .forEach(fork -> (Slices.isSliced(fork) ? sliced : unsliced)
+                        .forEach(fork -> (Slices.isSliced(fork) ? slicedSuites : unslicedSuites)
                                 .add(row.suite()
                                         .map(Suite::label)
                                         .orElse(row.key().simpleName()))));
-        if (sliced.isEmpty()) {
+        if (slicedSuites.isEmpty()) {
             return "Not time-sliced: one fork at a time.";
         }
-        final List<String> partlySliced =
-                sliced.stream().filter(unsliced::contains).toList();
-        unsliced.removeAll(sliced);
-        sliced.replaceAll(suite -> partlySliced.contains(suite) ? "part of " + suite : suite);
-        return "Time-sliced: " + String.join(", ", sliced.stream().distinct().toList()) + " (median slice "
+        final List<String> partlySlicedSuites =
+                slicedSuites.stream().filter(unslicedSuites::contains).toList();
+        unslicedSuites.removeAll(slicedSuites);
+        slicedSuites.replaceAll(suite -> partlySlicedSuites.contains(suite) ? "part of " + suite : suite);
+        return "Time-sliced: "
+                + String.join(", ", slicedSuites.stream().distinct().toList()) + " (median slice "
                 + NumberFormats.duration(medianNs(run, Slices.DURATION)) + ", boundary "
                 + NumberFormats.duration(medianNs(run, Slices.BOUNDARY)) + ")."
-                + (unsliced.isEmpty()
+                + (unslicedSuites.isEmpty()
                         ? ""
                         : " Not sliced: "
-                                + String.join(", ", unsliced.stream().distinct().toList()) + '.');
+                                + String.join(
+                                        ", ", unslicedSuites.stream().distinct().toList()) + '.');
     }
 
     private static double medianNs(final Run run, final String label) {
@@ -69,22 +77,25 @@ final class MethodSummary {
                 .median();
     }
 
-    private static String stopping(final StoppingStatus stopping) {
-        final String goal = stopping.precision() > 0 ? "+-" + NumberFormats.percent(stopping.precision()) : "a verdict";
-        return switch (stopping.state()) {
+    private static String describeStopping(final StoppingStatus describeStopping) {
+        final String goal = describeStopping.precision() > 0
+                ? "+-" + NumberFormats.percent(describeStopping.precision())
+                : "a verdict";
+        return switch (describeStopping.state()) {
             case RUNNING -> "";
             case RESOLVED -> "Stopped when each testable comparison had reached " + goal + '.';
             case NOTHING_TESTABLE -> "Stopped without reaching " + goal + ", because no comparison can be tested.";
             case TIME_LIMIT ->
-                "Stopped at the time limit of " + stopping.timeLimitSeconds() + " s, before all comparisons reached "
-                        + goal + " (--full lists them): raise --time-limit, or select a --metric.";
+                "Stopped at the time limit of " + describeStopping.timeLimitSeconds()
+                        + " s, before all comparisons reached " + goal
+                        + " (--full lists them): raise --time-limit, or select a --metric.";
             case MAX_ROUNDS ->
-                "Stopped at the max number of rounds, before all comparisons reached " + goal
-                        + (stopping.precision() > 0 ? "." : ": use --precision to continue further.");
+                "Stopped at the maximum number of rounds, before all comparisons reached " + goal
+                        + (describeStopping.precision() > 0 ? "." : ": use --precision to run more rounds.");
         };
     }
 
-    /** Returns one sentence if ratios of a scenario depend on the host's state. */
+    /** Returns a sentence if the ratios of a scenario depend on the host's core-to-core latency, otherwise empty. */
     static Optional<String> hostStates(final RunEvaluation evaluation, final Scenario scenario) {
         final Metric metric = evaluation.leadMetric(scenario);
         final List<String> clauses = new ArrayList<>();

@@ -2,7 +2,7 @@ package io.fizeau.results.table;
 
 import java.util.Locale;
 
-/** Whether the forks at one rate of a sweep sustained it. */
+/** The outcome at one offered rate of a sweep: whether the forks sustained that rate. */
 public enum RateOutcome {
     /** All forks sustained it. */
     PASS,

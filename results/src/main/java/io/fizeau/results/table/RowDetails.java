@@ -26,15 +26,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The per-fork details of selected rows: latencies, host stalls, settings and findings.
+ * The per-fork details of selected rows: latencies, host stalls, transport settings, warnings and reasons for
+ * invalidity.
  *
- * @param rows at least one.
+ * @param rows the selected rows, at least one.
  */
 public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     private static final double NS_PER_MS = 1e6;
     private static final String CSV_HEADER =
             "row,round,ok,per_second,p50_ns,p99_ns,basis,corrected_p99_low_ns,corrected_p99_high_ns,"
-                    + "stall_fraction,longest_stall_ns,excluded_fraction,own_cpu_fraction,reason";
+                    + "stall_fraction,max_stall_ns,excluded_fraction,background_cpu_fraction,reason";
 
     /**
      * Selects rows by text.
@@ -43,14 +44,14 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
      * @throws ResultsException if no row matches; the message lists the transports of the run.
      */
     public static RowDetails of(final Run run, final String text) {
-        final List<Row> exact = run.rows().stream()
+        final List<Row> exactMatches = run.rows().stream()
                 .filter(row -> row.key().transport().equals(text)
                         || row.key().variant().equals(text))
                 .toList();
-        final List<Row> found = exact.isEmpty()
+        final List<Row> matches = exactMatches.isEmpty()
                 ? run.rows().stream().filter(row -> name(row).contains(text)).toList()
-                : exact;
-        if (found.isEmpty()) {
+                : exactMatches;
+        if (matches.isEmpty()) {
             throw new ResultsException("no row of this run matches '" + text + "'. Its transports: "
                     + String.join(
                             ", ",
@@ -59,7 +60,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                                     .distinct()
                                     .toList()));
         }
-        return new RowDetails(run, found);
+        return new RowDetails(run, matches);
     }
 
     private static String name(final Row row) {
@@ -70,7 +71,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     public Document document(final boolean isAbridged) {
         final List<DocumentTable> tables = new ArrayList<>();
         for (final Row row : rows) {
-            final Grid grid = hasLatencies(row) ? latencies(row) : rates(row);
+            final Grid grid = hasLatencies(row) ? latencyGrid(row) : throughputGrid(row);
             final Validity validity = Validity.of(run, row);
             final List<LabeledText> footer = Stream.of(
                             TransportSettings.details(row),
@@ -90,7 +91,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 List.of(new LabeledText(
                         "legend",
                         "stalled: fraction of run time in host stalls; longest: the longest stall; excluded: messages that the"
-                                + " correction excludes; own CPU: used by other threads of the client or server; JIT: CPU use of the"
+                                + " correction excludes; background CPU: used by other threads of the client or server; JIT: CPU use of the"
                                 + " compilers during measurement; warm-up: duration of the adaptive warm-up.")));
     }
 
@@ -98,16 +99,16 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
         return row.forks().stream().anyMatch(fork -> !Double.isNaN(latencyNs(row, fork, "p50")));
     }
 
-    private static Grid latencies(final Row row) {
+    private static Grid latencyGrid(final Row row) {
         final Grid grid = new Grid(
                 GridColumn.right("round"),
                 GridColumn.right("raw p50"),
                 GridColumn.right(SuiteTable.RAW_P99_HEADING),
                 GridColumn.right(SuiteTable.CORRECTED_P99_HEADING),
                 GridColumn.right("stalled"),
-                GridColumn.right("longest"),
+                GridColumn.right("max stall"),
                 GridColumn.right("excluded"),
-                GridColumn.right("own CPU"),
+                GridColumn.right("background CPU"),
                 GridColumn.right("JIT"),
                 GridColumn.right("warm-up"),
                 GridColumn.left(""));
@@ -118,26 +119,26 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                         NumberFormats.duration(ForkMetrics.summarize(List.of(fork), Percentile.of(row, "p99"))),
                         correctedP99(row, fork).map(CorrectedLatency::text).orElse(NumberFormats.NONE),
                         NumberFormats.percent(StallMetrics.fraction(fork)),
-                        NumberFormats.duration(StallMetrics.maxNs(fork)),
-                        NumberFormats.percent(ForkMetrics.merged(fork, StallMetrics.EXCLUDED)),
-                        NumberFormats.percent(ForkMetrics.merged(fork, StallMetrics.OWN_THREADS)),
+                        NumberFormats.duration(StallMetrics.maxStallNs(fork)),
+                        NumberFormats.percent(ForkMetrics.mergedSecondary(fork, StallMetrics.EXCLUDED)),
+                        NumberFormats.percent(ForkMetrics.mergedSecondary(fork, StallMetrics.BACKGROUND_THREADS)),
                         NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
         return grid;
     }
 
-    private static Grid rates(final Row row) {
+    private static Grid throughputGrid(final Row row) {
         final Grid grid = new Grid(
                 GridColumn.right("round"),
-                GridColumn.right("per second"),
+                GridColumn.right("ops/s"),
                 GridColumn.right("JIT"),
                 GridColumn.right("warm-up"),
                 GridColumn.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
-                        NumberFormats.count(ForkMetrics.perSecond(fork)),
+                        NumberFormats.count(ForkMetrics.throughputPerSecond(fork)),
                         NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
@@ -153,8 +154,8 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
         return Integer.toString(fork.entry().round() + 1);
     }
 
-    private static double latencyNs(final Row row, final ForkResult fork, final String point) {
-        return Percentile.of(row, point).applyAsDouble(fork);
+    private static double latencyNs(final Row row, final ForkResult fork, final String percentileName) {
+        return Percentile.of(row, percentileName).applyAsDouble(fork);
     }
 
     private static Optional<CorrectedLatency> correctedP99(final Row row, final ForkResult fork) {
@@ -194,7 +195,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 .with("row", name(row))
                 .with("round", fork.entry().round() + 1)
                 .with("ok", fork.entry().ok())
-                .with("per_second", ForkMetrics.perSecond(fork))
+                .with("per_second", ForkMetrics.throughputPerSecond(fork))
                 .with("p50_ns", latencyNs(row, fork, "p50"))
                 .with("p99_ns", latencyNs(row, fork, "p99"))
                 .with("basis", Basis.RAW.label())
@@ -205,9 +206,9 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                         "corrected_p99_high_ns",
                         corrected.map(CorrectedLatency::highNs).orElse(Double.NaN))
                 .with("stall_fraction", StallMetrics.fraction(fork))
-                .with("longest_stall_ns", StallMetrics.maxNs(fork))
-                .with("excluded_fraction", ForkMetrics.merged(fork, StallMetrics.EXCLUDED))
-                .with("own_cpu_fraction", ForkMetrics.merged(fork, StallMetrics.OWN_THREADS))
+                .with("max_stall_ns", StallMetrics.maxStallNs(fork))
+                .with("excluded_fraction", ForkMetrics.mergedSecondary(fork, StallMetrics.EXCLUDED))
+                .with("background_cpu_fraction", ForkMetrics.mergedSecondary(fork, StallMetrics.BACKGROUND_THREADS))
                 .with("reason", fork.entry().reason());
     }
 }

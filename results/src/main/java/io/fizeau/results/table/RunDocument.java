@@ -39,8 +39,11 @@ final class RunDocument {
     static final String UNCERTAINTY_LEGEND =
             "some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
 
-    /** The abridged output reports these only through the machine and warm-up lines, or through {@code ~}. */
-    private static final Set<FindingCategory> DETAIL_GROUPS =
+    /**
+     * The finding categories that the abridged output does not list as warnings. It shows them only in the machine and
+     * warm-up lines, or as {@code ~}.
+     */
+    private static final Set<FindingCategory> DETAIL_CATEGORIES =
             Set.of(FindingCategory.NOISE, FindingCategory.SAMPLES, FindingCategory.GENERATOR);
 
     private final RunEvaluation evaluation;
@@ -64,9 +67,9 @@ final class RunDocument {
 
     Document document() {
         final RunHeader header = new RunHeader(run);
-        final Optional<AaFindings> aa = AaFindings.of(evaluation);
+        final Optional<AaFindings> aaFindings = AaFindings.of(evaluation);
         final List<LabeledText> headerLines = new ArrayList<>();
-        aa.ifPresent(findings ->
+        aaFindings.ifPresent(findings ->
                 LabeledText.of(Document.SUMMARY_LABEL, findings.sentences()).forEach(headerLines::add));
         LabeledText.of(Document.SUMMARY_LABEL, summary).forEach(headerLines::add);
         LabeledText.of(
@@ -83,10 +86,11 @@ final class RunDocument {
                 .values()
                 .forEach(scenarios ->
                         tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios, isFull).grid(footnotes))));
-        aa.filter(findings -> !findings.comparisons().isEmpty())
+        aaFindings
+                .filter(findings -> !findings.comparisons().isEmpty())
                 .ifPresent(findings -> tables.add(new DocumentTable(findings.table())));
         final List<LabeledText> footerLines = new ArrayList<>();
-        LabeledText.of("method", List.of(MethodSummary.method(run))).forEach(footerLines::add);
+        LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
         if (isFull) {
             headerLines.addAll(header.lines());
             testedComparisons().ifPresent(tables::add);
@@ -114,41 +118,44 @@ final class RunDocument {
     }
 
     private Optional<DocumentTable> testedComparisons() {
-        final List<MetricComparison> all = evaluation.comparisons();
-        return all.stream().noneMatch(comparison -> comparison.verdict().isTested())
+        final List<MetricComparison> comparisons = evaluation.comparisons();
+        return comparisons.stream().noneMatch(comparison -> comparison.verdict().isTested())
                 ? Optional.empty()
                 : Optional.of(new DocumentTable(
                         "",
-                        ComparisonTable.of(all, comparison -> evaluation.fullName(comparison.row()), footnotes),
+                        ComparisonTable.of(comparisons, comparison -> evaluation.fullName(comparison.row()), footnotes),
                         List.of(new LabeledText("legend", ComparisonTable.LEGEND))));
     }
 
     private Stream<ScenarioMember> visibleRows() {
-        return evaluation.scenarios().stream().flatMap(scenario -> scenario.withoutHarnessBaseline().stream());
+        return evaluation.scenarios().stream().flatMap(scenario -> scenario.withoutNoiseFloor().stream());
     }
 
     private String warmUpWarning() {
-        final Predicate<ScenarioMember> isUnsettled = scenarioRow -> 2 * WarmUpMetrics.unsettledForks(scenarioRow.row())
-                >= Math.max(1, scenarioRow.row().successfulForks().size());
+        final Predicate<ScenarioMember> isUnsettled = member -> 2 * WarmUpMetrics.unsettledForkCount(member.row())
+                >= Math.max(1, member.row().successfulForks().size());
         final String rows =
                 visibleRows().count() > 2 && visibleRows().allMatch(isUnsettled) ? "all rows" : rowNames(isUnsettled);
         return rows.isEmpty()
                 ? ""
-                : "Not settled: " + rows + ". Use --profile standard, or a longer warm-up such as -- -wi 10 -w 3s.";
+                : "Not settled: " + rows
+                        + ". Use --profile standard, or pass JMH options for a longer warm-up: '-- -wi 10 -w 3s'.";
     }
 
-    /** Returns one line for each kind of warning that affects how a value is read, with the text of its first row. */
+    /**
+     * Returns one line for each kind of warning that affects how a value is interpreted. The line uses the text of the
+     * first affected row.
+     */
     private List<String> warnings() {
         final Map<FindingKind, Finding> examples = new EnumMap<>(FindingKind.class);
         visibleRows()
-                .flatMap(scenarioRow -> evaluation.validity(scenarioRow).findings().stream())
+                .flatMap(member -> evaluation.validity(member).findings().stream())
                 .filter(finding -> !finding.invalidates()
-                        && !DETAIL_GROUPS.contains(finding.kind().category()))
+                        && !DETAIL_CATEGORIES.contains(finding.kind().category()))
                 .forEach(finding -> examples.putIfAbsent(finding.kind(), finding));
         return examples.values().stream()
-                .map(finding ->
-                        rowNames(scenarioRow -> evaluation.validity(scenarioRow).has(finding.kind())) + ": "
-                                + finding.text() + '.')
+                .map(finding -> rowNames(member -> evaluation.validity(member).has(finding.kind())) + ": "
+                        + finding.text() + '.')
                 .toList();
     }
 
@@ -156,8 +163,7 @@ final class RunDocument {
         return visibleRows()
                 .filter(isIncluded)
                 .collect(Collectors.groupingBy(
-                        scenarioRow -> scenarioRow
-                                .row()
+                        member -> member.row()
                                 .suite()
                                 .map(suite -> " (" + suite.label() + ')')
                                 .orElse(""),
@@ -172,10 +178,9 @@ final class RunDocument {
     /** Returns one example for each kind of finding that invalidates a row. */
     private List<String> invalidRows() {
         final Map<FindingKind, String> examples = new LinkedHashMap<>();
-        visibleRows().forEach(scenarioRow -> {
-            final Optional<Finding> reason = evaluation.validity(scenarioRow).firstReason();
-            reason.ifPresent(
-                    finding -> examples.putIfAbsent(finding.kind(), scenarioRow.name() + ": " + finding.text()));
+        visibleRows().forEach(member -> {
+            final Optional<Finding> reason = evaluation.validity(member).firstReason();
+            reason.ifPresent(finding -> examples.putIfAbsent(finding.kind(), member.name() + ": " + finding.text()));
         });
         return List.copyOf(examples.values());
     }
@@ -184,26 +189,28 @@ final class RunDocument {
     private List<String> guarantees() {
         final Map<String, List<String>> byTransport = new LinkedHashMap<>();
         visibleRows()
-                .forEach(scenarioRow -> run.transport(scenarioRow.key())
+                .forEach(member -> run.transport(member.key())
                         .ifPresent((ManifestTransport transport) ->
                                 byTransport.putIfAbsent(transport.spec(), transport.guarantees())));
-        final Set<String> all = new LinkedHashSet<>();
-        byTransport.values().forEach(all::addAll);
+        final Set<String> allGuarantees = new LinkedHashSet<>();
+        byTransport.values().forEach(allGuarantees::addAll);
         final Map<String, String> partialGuarantees = new TreeMap<>();
-        final List<String> common = new ArrayList<>();
-        for (final String guarantee : all) {
+        final List<String> commonGuarantees = new ArrayList<>();
+        for (final String guarantee : allGuarantees) {
             final List<String> transports = byTransport.entrySet().stream()
                     .filter(entry -> entry.getValue().contains(guarantee))
                     .map(Map.Entry::getKey)
                     .toList();
             if (transports.size() == byTransport.size()) {
-                common.add(guarantee);
+                commonGuarantees.add(guarantee);
             } else {
                 partialGuarantees.merge(String.join(", ", transports), guarantee, (a, b) -> a + ", " + b);
             }
         }
         return List.of(
-                common.isEmpty() ? "" : (byTransport.size() == 1 ? "" : "all: ") + String.join(", ", common),
+                commonGuarantees.isEmpty()
+                        ? ""
+                        : (byTransport.size() == 1 ? "" : "all: ") + String.join(", ", commonGuarantees),
                 partialGuarantees.entrySet().stream()
                         .map(entry -> entry.getKey() + ": " + entry.getValue())
                         .collect(Collectors.joining("; ")));
@@ -215,12 +222,12 @@ final class RunDocument {
                 .flatMap(documentTable -> documentTable.grid().columns().stream())
                 .map(GridColumn::heading)
                 .collect(Collectors.toSet());
-        final String perMessage = Stream.of(SuiteColumn.CPU, SuiteColumn.ALLOCATION)
+        final String perMessageHeadings = Stream.of(SuiteColumn.CPU, SuiteColumn.ALLOCATION)
                 .map(SuiteColumn::heading)
                 .filter(headings::contains)
                 .collect(Collectors.joining(", "));
         final boolean isUncertain = tables.stream()
-                .flatMap(documentTable -> documentTable.grid().lines().stream())
+                .flatMap(documentTable -> documentTable.grid().rows().stream())
                 .flatMap(List::stream)
                 .anyMatch(cell -> cell.contains("~"));
         final boolean hasPercentiles =
@@ -231,7 +238,7 @@ final class RunDocument {
                 isFull
                         ? "Times and rates are geometric means over forks; range: lowest to highest fork."
                         : "Values are geometric means over forks.",
-                perMessage.isEmpty() ? "" : perMessage + ": client/server.",
+                perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
                 run.hasManifest() && hasPercentiles ? Basis.LEGEND : "",
                 headings.contains(SuiteTable.CORRECTED_P99_HEADING)
                         ? "A corrected value is a range if its two bounds disagree."

@@ -33,13 +33,14 @@ final class RunHeader {
             .withZone(ZoneOffset.UTC);
 
     /**
-     * Cross-core latency of an idle guest varies by up to this factor; a larger change indicates another host state.
+     * The factor by which the Unix socket RTT of an idle virtual machine may vary. A larger change indicates that the
+     * host state changed.
      */
     private static final double MAX_PROBE_RATIO = 1.5;
 
     private static final String NETWORK_NOTE_PREFIX = "network.";
     private static final double MIN_CORE_TO_CORE_RATIO = 2;
-    /** One in this many values is dropped as an outlier at each end. */
+    /** The divisor for trimming outliers: the lowest and the highest 1/TRIM_DIVISOR of the values are dropped. */
     private static final int TRIM_DIVISOR = 10;
 
     private final Run run;
@@ -68,7 +69,10 @@ final class RunHeader {
                         manifest.complete() ? "complete, " + measuredRounds() : "");
     }
 
-    /** Counts the actual forks, because a profile runs some suites in only a part of its rounds. */
+    /**
+     * Describes the number of rounds from the actual fork counts, because a profile runs some suites in only some of
+     * its rounds.
+     */
     private String measuredRounds() {
         final Map<String, Integer> forksBySuite = new TreeMap<>();
         run.rows()
@@ -76,12 +80,13 @@ final class RunHeader {
                         run.suite(row.key()).map(Suite::label).orElse(row.key().simpleName()),
                         row.forks().size(),
                         Math::max));
-        final int max = forksBySuite.values().stream().reduce(0, Math::max);
-        final String fewer = forksBySuite.entrySet().stream()
-                .filter(suite -> suite.getValue() < max)
+        final int maxRounds = forksBySuite.values().stream().reduce(0, Math::max);
+        final String suitesWithFewerRounds = forksBySuite.entrySet().stream()
+                .filter(suite -> suite.getValue() < maxRounds)
                 .map(suite -> suite.getKey() + ": " + suite.getValue())
                 .collect(Collectors.joining(", "));
-        return NumberFormats.pluralize(max, "round") + (fewer.isEmpty() ? "" : " (" + fewer + ')');
+        return NumberFormats.pluralize(maxRounds, "round")
+                + (suitesWithFewerRounds.isEmpty() ? "" : " (" + suitesWithFewerRounds + ')');
     }
 
     /** Returns the marker that precedes the title of an incomplete run. */
@@ -103,13 +108,13 @@ final class RunHeader {
 
     private String startAndDuration() {
         try {
-            final Instant started = Instant.parse(manifest.startedAt());
-            final String text = TIMESTAMP_FORMAT.format(started);
+            final Instant startTime = Instant.parse(manifest.startedAt());
+            final String text = TIMESTAMP_FORMAT.format(startTime);
             if (manifest.endedAt().isEmpty()) {
                 return text;
             }
-            final long seconds =
-                    Duration.between(started, Instant.parse(manifest.endedAt())).toSeconds();
+            final long seconds = Duration.between(startTime, Instant.parse(manifest.endedAt()))
+                    .toSeconds();
             return text + ", " + (seconds < 180 ? seconds + " s" : (seconds + 30) / 60 + " min");
         } catch (final DateTimeException ignored) {
             return manifest.startedAt();
@@ -119,11 +124,13 @@ final class RunHeader {
     private String build() {
         final String version = valueOrEmpty(manifest.build(), "version");
         final String commit = valueOrEmpty(manifest.build(), "gitCommit");
-        final String modified = valueOrEmpty(manifest.build(), "gitDirty").equals("true") ? " (modified)" : "";
+        final String modifiedSuffix = valueOrEmpty(manifest.build(), "gitDirty").equals("true") ? " (modified)" : "";
         return Document.joinNonEmpty(
                 ", ",
                 version.isEmpty() ? "" : "fizeau " + version,
-                commit.isEmpty() ? "" : "commit " + commit.substring(0, Math.min(10, commit.length())) + modified);
+                commit.isEmpty()
+                        ? ""
+                        : "commit " + commit.substring(0, Math.min(10, commit.length())) + modifiedSuffix);
     }
 
     String machine() {
@@ -161,14 +168,14 @@ final class RunHeader {
                 .filter(note -> note.getKey().startsWith(NETWORK_NOTE_PREFIX))
                 .map(note -> note.getKey().substring(NETWORK_NOTE_PREFIX.length()) + ' ' + note.getValue())
                 .collect(Collectors.joining("; "));
-        final String connect = Double.isNaN(probes.connectNsBefore())
+        final String connectText = Double.isNaN(probes.connectNsBefore())
                 ? probes.notes().getOrDefault("connectNsBefore", "")
                 : "TCP connect (kernel RTT) "
                         + NumberFormats.duration(probes.connectNsBefore())
                         + (Double.isNaN(probes.connectNsAfter())
                                 ? ""
                                 : " before and " + NumberFormats.duration(probes.connectNsAfter()) + " after");
-        return Document.joinNonEmpty("; ", connect, hosts);
+        return Document.joinNonEmpty("; ", connectText, hosts);
     }
 
     /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
@@ -181,7 +188,8 @@ final class RunHeader {
                 .filter(Double::isFinite)
                 .average()
                 .orElse(Double.NaN);
-        final double maxNs = ForkMetrics.summarize(forks, StallMetrics::maxNs).max();
+        final double maxNs =
+                ForkMetrics.summarize(forks, StallMetrics::maxStallNs).max();
         return Double.isNaN(fraction)
                 ? ""
                 : "host stalls: " + NumberFormats.percent(fraction) + " of run time"
@@ -244,8 +252,8 @@ final class RunHeader {
             final String reason = manifest.probes().notes().getOrDefault("unixSocketRttNsBefore", "");
             return reason.isEmpty() ? "" : "Unix socket not probed: " + reason;
         }
-        final double change = Math.max(beforeNs / afterNs, afterNs / beforeNs);
+        final double changeRatio = Math.max(beforeNs / afterNs, afterNs / beforeNs);
         return "Unix socket " + NumberFormats.duration(beforeNs) + " before, " + NumberFormats.duration(afterNs)
-                + " after" + (change > MAX_PROBE_RATIO ? " (the host state changed during the run)" : "");
+                + " after" + (changeRatio > MAX_PROBE_RATIO ? " (the host state changed during the run)" : "");
     }
 }

@@ -22,12 +22,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The conclusions of a run as sentences: for each suite, one per scenario. */
+/** Summarizes the conclusions of a run in one sentence per scenario, grouped by suite. */
 final class RunSummary {
     /** A run with more scenarios gets one sentence per suite, so that its summary fits on one screen. */
     private static final int MAX_SCENARIOS = 4;
 
-    /** A metric that is worse by this factor more than the lead metric is named separately. */
+    /**
+     * A worse metric is mentioned separately if its regression exceeds the lead metric's regression by at least this
+     * factor.
+     */
     private static final double NOTABLE_FACTOR = 2;
 
     private static final String IMPAIR = "impair";
@@ -39,33 +42,43 @@ final class RunSummary {
         this.evaluation = evaluation;
     }
 
-    /** Returns the sentences. Within a suite, scenarios with a worse row come first, then valid ones, then those with packet loss. */
+    /**
+     * Returns the sentences. Within a suite, scenarios with a regression come first, then valid scenarios, then
+     * scenarios with packet loss.
+     */
     List<String> sentences() {
         final List<String> sentences = new ArrayList<>();
         evaluation.scenarios().stream()
                 .filter(scenario -> !scenario.suite().title().isEmpty())
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .forEach((suite, scenarios) -> {
-                    final List<Scenario> ranked = scenarios.stream()
+                    final List<Scenario> rankedScenarios = scenarios.stream()
                             .sorted(Comparator.comparing((Scenario scenario) -> !hasWorseRow(scenario))
                                     .thenComparing(scenario -> !scenario.members().stream()
                                             .allMatch(member ->
                                                     evaluation.validity(member).isValid()))
-                                    .thenComparing(
-                                            scenario -> lossless(scenario).isEmpty()))
+                                    .thenComparing(scenario ->
+                                            losslessScenario(scenario).isEmpty()))
                             .toList();
                     final int shownCount =
-                            evaluation.scenarios().size() <= MAX_SCENARIOS && !lacksRounds(ranked) ? ranked.size() : 1;
-                    ranked.subList(0, shownCount).forEach(scenario -> sentences.add(sentence(scenario)));
-                    final List<Scenario> rest = ranked.subList(shownCount, ranked.size());
-                    if (!rest.isEmpty()) {
-                        sentences.add(sentences.remove(sentences.size() - 1) + ' ' + remainder(rest));
+                            evaluation.scenarios().size() <= MAX_SCENARIOS && !lacksRounds(rankedScenarios)
+                                    ? rankedScenarios.size()
+                                    : 1;
+                    rankedScenarios.subList(0, shownCount).forEach(scenario -> sentences.add(sentence(scenario)));
+                    final List<Scenario> remainingScenarios =
+                            rankedScenarios.subList(shownCount, rankedScenarios.size());
+                    if (!remainingScenarios.isEmpty()) {
+                        sentences.add(
+                                sentences.remove(sentences.size() - 1) + ' ' + describeRemaining(remainingScenarios));
                     }
                 });
         return sentences;
     }
 
-    /** Returns whether no scenario has a verdict because of too few rounds. One sentence then states that for all. */
+    /**
+     * Returns whether too few rounds prevented a verdict in all scenarios. A single sentence then reports this for all
+     * of them.
+     */
     private boolean lacksRounds(final List<Scenario> scenarios) {
         final List<Verdict> verdicts = scenarios.stream()
                 .flatMap(scenario -> scenario.members().stream())
@@ -75,8 +88,8 @@ final class RunSummary {
         return verdicts.contains(Verdict.TOO_FEW_ROUNDS) && verdicts.stream().noneMatch(Verdict::isTested);
     }
 
-    private String remainder(final List<Scenario> rest) {
-        final String worse = rest.stream()
+    private String describeRemaining(final List<Scenario> remainingScenarios) {
+        final String worseRows = remainingScenarios.stream()
                 .flatMap(scenario -> scenario.members().stream())
                 .flatMap(member -> evaluation.comparisons(member).stream()
                         .filter(comparison -> comparison.verdict() == Verdict.WORSE)
@@ -84,8 +97,8 @@ final class RunSummary {
                                 member.name() + " in " + comparison.metric().label()))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return "The table has " + NumberFormats.pluralize(rest.size(), "more scenario")
-                + (worse.isEmpty() ? "." : "; worse there: " + worse + '.');
+        return "The table has " + NumberFormats.pluralize(remainingScenarios.size(), "more scenario")
+                + (worseRows.isEmpty() ? "." : "; worse in those scenarios: " + worseRows + '.');
     }
 
     private boolean hasWorseRow(final Scenario scenario) {
@@ -102,18 +115,18 @@ final class RunSummary {
                     + valueText(baseline, metric) + "): " + clauses(scenario, baseline, metric));
         }
         if (parts.isEmpty()) {
-            final Map<Boolean, List<ScenarioMember>> byValidity = scenario.withoutHarnessBaseline().stream()
+            final Map<Boolean, List<ScenarioMember>> byValidity = scenario.withoutNoiseFloor().stream()
                     .collect(Collectors.partitioningBy(
                             member -> evaluation.validity(member).isValid()));
             final String values = byValidity.getOrDefault(true, List.of()).stream()
                     .map(member -> valueText(member, metric) + " for " + member.name())
                     .collect(Collectors.joining(", "));
-            final Map<String, String> invalid = new LinkedHashMap<>();
-            byValidity.getOrDefault(false, List.of()).forEach(member -> invalid.put(member.name(), ""));
+            final Map<String, String> invalidRows = new LinkedHashMap<>();
+            byValidity.getOrDefault(false, List.of()).forEach(member -> invalidRows.put(member.name(), ""));
             parts.add(Document.joinNonEmpty(
                     "; ",
                     values.isEmpty() ? "" : metric.label() + " is " + values,
-                    invalid.isEmpty() ? "" : clause(Verdict.INVALID, invalid)));
+                    invalidRows.isEmpty() ? "" : clause(Verdict.INVALID, invalidRows)));
         }
         return scenario.fullTitle() + ": " + String.join(". ", parts) + '.' + otherDifferences(scenario, metric)
                 + lossEffect(scenario);
@@ -134,9 +147,10 @@ final class RunSummary {
                         ? comparison.map(MetricComparison::verdict).orElse(Verdict.NO_RATIO)
                         : Verdict.INVALID;
                 final String values = comparison
-                        .filter(found ->
-                                verdict != Verdict.INVALID && found.value().isPresent())
-                        .map(found -> " (" + found.value().text() + changeText(found) + ')')
+                        .filter(metricComparison -> verdict != Verdict.INVALID
+                                && metricComparison.value().isPresent())
+                        .map(metricComparison ->
+                                " (" + metricComparison.value().text() + changeText(metricComparison) + ')')
                         .orElse("");
                 byVerdict.computeIfAbsent(verdict, key -> new LinkedHashMap<>()).put(member.name(), values);
             }
@@ -146,7 +160,10 @@ final class RunSummary {
                 .collect(Collectors.joining("; "));
     }
 
-    /** An interval that excludes 1 is not significant only because of the other comparisons, so its change is shown too. */
+    /**
+     * Formats the change. It is also shown for an inconclusive comparison whose interval excludes 1, because only
+     * Holm's correction makes that change insignificant.
+     */
     private static String changeText(final MetricComparison comparison) {
         if (comparison.verdict() == Verdict.INCONCLUSIVE
                 && (comparison.ratio().low() > 1 || comparison.ratio().high() < 1)) {
@@ -155,7 +172,7 @@ final class RunSummary {
         return comparison.verdict().isDifference() ? ", " + comparison.changeText() : "";
     }
 
-    /** Returns a clause about the rows with one verdict, given as their names and the texts of their values. */
+    /** Returns a clause about the rows that share a verdict. The map holds each row's name and formatted value. */
     private static String clause(final Verdict verdict, final Map<String, String> rows) {
         final String names = rows.entrySet().stream()
                 .map(row -> row.getKey() + row.getValue())
@@ -170,7 +187,10 @@ final class RunSummary {
         };
     }
 
-    /** Names the significant differences of the other metrics, unless they only repeat that of the lead metric. */
+    /**
+     * Describes the significant differences in the other metrics, unless they only repeat the difference in the lead
+     * metric.
+     */
     private String otherDifferences(final Scenario scenario, final Metric leadMetric) {
         final StringBuilder text = new StringBuilder();
         for (final Verdict verdict : List.of(Verdict.WORSE, Verdict.BETTER)) {
@@ -178,7 +198,7 @@ final class RunSummary {
                     .flatMap(member -> evaluation.comparisons(member).stream()
                             .filter(comparison -> comparison.verdict() == verdict
                                     && evaluation.comparison(member, leadMetric).stream()
-                                            .noneMatch(leadComparison -> repeats(comparison, leadComparison)))
+                                            .noneMatch(leadComparison -> isRedundant(comparison, leadComparison)))
                             .map(comparison -> member.name() + " in "
                                     + comparison.metric().label() + " (" + comparison.changeText() + ')'))
                     .collect(Collectors.joining(", "));
@@ -191,16 +211,16 @@ final class RunSummary {
         return text.toString();
     }
 
-    private static boolean repeats(final MetricComparison comparison, final MetricComparison leadMetric) {
-        return comparison.verdict() == leadMetric.verdict()
-                && (leadMetric.verdict() == Verdict.BETTER
-                        || comparison.logRegression() - leadMetric.logRegression() < Math.log(NOTABLE_FACTOR));
+    private static boolean isRedundant(final MetricComparison comparison, final MetricComparison leadComparison) {
+        return comparison.verdict() == leadComparison.verdict()
+                && (leadComparison.verdict() == Verdict.BETTER
+                        || comparison.logRegression() - leadComparison.logRegression() < Math.log(NOTABLE_FACTOR));
     }
 
     /** Returns the values of the same rows over the same link without packet loss, if the run has them. */
     private String lossEffect(final Scenario scenario) {
         final Metric metric = scenario.suite().primaryMetrics().get(0);
-        final String values = lossless(scenario).stream()
+        final String values = losslessScenario(scenario).stream()
                 .flatMap(other -> other.members().stream())
                 .filter(member -> evaluation.validity(member).isValid())
                 .flatMap(member -> Stream.of(evaluation.value(member, metric))
@@ -210,7 +230,7 @@ final class RunSummary {
         return values.isEmpty() ? "" : " Without loss, " + metric.label() + " is " + values + '.';
     }
 
-    private Optional<Scenario> lossless(final Scenario scenario) {
+    private Optional<Scenario> losslessScenario(final Scenario scenario) {
         final String link = scenario.key().param(IMPAIR);
         final String losslessLink = Arrays.stream(link.split(":"))
                 .filter(setting -> !setting.matches(LOSS_SETTING))

@@ -55,16 +55,16 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
     /** Returns the transports that were not measured, with the reasons. */
     public List<SkippedTransport> skipped() {
         final Manifest manifest = evaluation.run().manifest();
-        final Set<String> known = Stream.concat(
+        final Set<String> listedSpecs = Stream.concat(
                         evaluation.run().rows().stream().map(row -> row.key().transport()),
                         manifest.skipped().stream().map(SkippedTransport::spec))
                 .collect(Collectors.toSet());
-        final Stream<SkippedTransport> unavailable = manifest.transports().stream()
-                .filter(transport -> !known.contains(transport.spec()))
+        final Stream<SkippedTransport> unmeasuredTransports = manifest.transports().stream()
+                .filter(transport -> !listedSpecs.contains(transport.spec()))
                 .map(transport -> new SkippedTransport(
                         transport.spec(),
                         transport.available() ? "no fork finished" : "cannot run here: " + transport.reason()));
-        return Stream.concat(manifest.skipped().stream(), unavailable).toList();
+        return Stream.concat(manifest.skipped().stream(), unmeasuredTransports).toList();
     }
 
     @Override
@@ -82,7 +82,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         final Run run = evaluation.run();
         final RunHeader header = new RunHeader(run);
         final Map<String, String> headlines = new LinkedHashMap<>();
-        header.lines().forEach(line -> headlines.put(line.name(), line.text()));
+        header.lines().forEach(line -> headlines.put(line.label(), line.text()));
         final RegressionGate gate = evaluation.gate();
         final Fields data = new Fields()
                 .with("schema", "fizeau.table/2")
@@ -170,7 +170,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with("suite", member.row().suite().map(suite -> suite.label()).orElse(""))
                 .with(member.key().columns())
                 .with("scenario", scenario.title())
-                .with("compared", scenario.parameter())
+                .with("compared", scenario.comparedParameter())
                 .with("variant", member.name())
                 .with(
                         "wait_strategy",
@@ -192,11 +192,15 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with(
                         "baseline",
                         comparison
-                                .map(found -> scenario.member(found.baseline()).name())
+                                .map(metricComparison -> scenario.member(metricComparison.baseline())
+                                        .name())
                                 .orElse(""))
                 .with(
                         "baseline_value",
-                        comparison.map(found -> found.baselineValue().value()).orElse(Double.NaN))
+                        comparison
+                                .map(metricComparison ->
+                                        metricComparison.baselineValue().value())
+                                .orElse(Double.NaN))
                 .with(comparison.map(MetricComparison::columns).orElseGet(() -> withoutComparison(isBaseline)))
                 .with(evaluation.validity(member).columns());
     }

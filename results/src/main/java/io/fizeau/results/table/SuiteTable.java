@@ -39,8 +39,8 @@ final class SuiteTable {
     private final Suite suite;
     private final boolean isFull;
     private final List<ScenarioMember> members;
-    private final List<GridColumn> headings = new ArrayList<>();
-    private final List<Function<ScenarioMember, String>> cells = new ArrayList<>();
+    private final List<GridColumn> gridColumns = new ArrayList<>();
+    private final List<Function<ScenarioMember, String>> cellFormatters = new ArrayList<>();
 
     /**
      * Creates the table.
@@ -58,65 +58,66 @@ final class SuiteTable {
     }
 
     Grid grid(final Footnotes footnotes) {
-        headings.add(GridColumn.left(suite.title().isEmpty() ? "benchmark" : suite.title()));
-        cells.add(ScenarioMember::name);
+        gridColumns.add(GridColumn.left(suite.title().isEmpty() ? "benchmark" : suite.title()));
+        cellFormatters.add(ScenarioMember::name);
         if (members.stream().map(this::waitStrategy).distinct().count() > 1) {
-            add(GridColumn.left("wait"), this::waitStrategy);
+            addColumn(GridColumn.left("wait"), this::waitStrategy);
         }
         columns().forEach(this::addMetrics);
         if (isFull && suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
-            add(GridColumn.right("adds"), this::addedTime);
+            addColumn(GridColumn.right("overhead"), this::addedTime);
         }
-        add(
+        addColumn(
                 GridColumn.right("ratio"),
                 member ->
                         leadComparison(member).map(MetricComparison::ratioText).orElse(""));
-        add(
+        addColumn(
                 GridColumn.leftJoined(evaluation.design().intervalHeading()),
                 member -> leadComparison(member)
-                        .filter(found -> isFull || found.verdict().isTested())
+                        .filter(comparison -> isFull || comparison.verdict().isTested())
                         .map(MetricComparison::intervalText)
                         .orElse(""));
         if (scenarios.stream().anyMatch(scenario -> scenario.baselines().size() > 1)) {
-            add(
-                    GridColumn.left("to"),
+            addColumn(
+                    GridColumn.left("baseline"),
                     member -> member.baseline()
                             .map(key -> scenario(member).member(key).name())
                             .orElse(""));
         }
-        add(GridColumn.left("verdict"), member -> verdict(evaluation, member));
+        addColumn(GridColumn.left("verdict"), member -> verdict(evaluation, member));
         if (isFull && !evaluation.run().hasManifest()) {
-            add(
+            addColumn(
                     GridColumn.right("forks"),
                     member -> Integer.toString(member.row().successfulForks().size()));
         }
         if (isFull) {
-            add(
+            addColumn(
                     GridColumn.left("valid"),
                     member -> footnotes.validity(
                             evaluation.validity(member).reasons(),
                             evaluation.validity(member).warnings()));
         }
-        if (headings.size() == 1) {
+        if (gridColumns.size() == 1) {
             // Grid would treat a single-cell row as a heading.
-            headings.add(GridColumn.left(""));
-            cells.add(member -> NumberFormats.NONE);
+            gridColumns.add(GridColumn.left(""));
+            cellFormatters.add(member -> NumberFormats.NONE);
         }
-        final Grid grid = new Grid(headings.toArray(GridColumn[]::new));
+        final Grid grid = new Grid(gridColumns.toArray(GridColumn[]::new));
         for (final Scenario scenario : scenarios) {
             final String heading = Document.joinNonEmpty("; ", scenario.title(), ratioHeading(scenario));
             if (!heading.isEmpty()) {
                 grid.addHeading(heading);
             }
             visibleRows(scenario)
-                    .forEach(member -> grid.add(
-                            cells.stream().map(cell -> cell.apply(member)).toList()));
+                    .forEach(member -> grid.add(cellFormatters.stream()
+                            .map(cell -> cell.apply(member))
+                            .toList()));
         }
         return grid;
     }
 
     private List<ScenarioMember> visibleRows(final Scenario scenario) {
-        return isFull ? scenario.members() : scenario.withoutHarnessBaseline();
+        return isFull ? scenario.members() : scenario.withoutNoiseFloor();
     }
 
     private String ratioHeading(final Scenario scenario) {
@@ -128,10 +129,10 @@ final class SuiteTable {
     }
 
     /** Adds a column unless all its cells are empty. */
-    private void add(final GridColumn heading, final Function<ScenarioMember, String> cell) {
+    private void addColumn(final GridColumn heading, final Function<ScenarioMember, String> cell) {
         if (members.stream().map(cell).anyMatch(text -> !text.isEmpty() && !text.equals(NumberFormats.NONE))) {
-            headings.add(heading);
-            cells.add(cell);
+            gridColumns.add(heading);
+            cellFormatters.add(cell);
         }
     }
 
@@ -142,7 +143,7 @@ final class SuiteTable {
                 .map(metric -> metric.id().equals(Metrics.CORRECTED_P99.id()) ? Metrics.P99 : metric)
                 .toList();
         final Set<String> keyMetricIds = keyMetrics.stream().map(Metric::id).collect(Collectors.toSet());
-        final List<SuiteColumn> declared = isFull
+        final List<SuiteColumn> declaredColumns = isFull
                 ? suite.columns()
                 : Stream.concat(
                                 suite.columns().stream()
@@ -151,36 +152,36 @@ final class SuiteTable {
                                                         column.metrics().get(0).id())),
                                 Stream.of(SuiteColumn.CPU))
                         .toList();
-        final Set<String> present = declared.stream()
+        final Set<String> presentMetricIds = declaredColumns.stream()
                 .flatMap(column -> column.metrics().stream())
                 .map(Metric::id)
                 .collect(Collectors.toSet());
         final List<SuiteColumn> columns = new ArrayList<>();
         for (final Metric metric : keyMetrics) {
-            if (present.add(metric.id())) {
+            if (presentMetricIds.add(metric.id())) {
                 columns.add(SuiteColumn.of(metric));
             }
         }
-        columns.addAll(declared);
+        columns.addAll(declaredColumns);
         return columns;
     }
 
     private void addMetrics(final SuiteColumn column) {
-        final Metric first = column.metrics().get(0);
+        final Metric firstMetric = column.metrics().get(0);
         final boolean hasCorrected =
                 members.stream().anyMatch(member -> !correctedP99(member).equals(NumberFormats.NONE));
         final boolean isTail = Stream.of(Metrics.P99, Metrics.P999, Metrics.MAX)
-                .anyMatch(tail -> tail.id().equals(first.id()));
-        add(
+                .anyMatch(tail -> tail.id().equals(firstMetric.id()));
+        addColumn(
                 GridColumn.right((hasCorrected && isTail ? "raw " : "") + column.heading()),
                 member -> text(member, column));
-        if (isFull && first.id().equals(firstMeasuredPrimary().id())) {
-            add(
+        if (isFull && firstMetric.id().equals(firstMeasuredPrimary().id())) {
+            addColumn(
                     GridColumn.leftJoined("range"),
-                    member -> evaluation.value(member, first).rangeText());
+                    member -> evaluation.value(member, firstMetric).rangeText());
         }
-        if (first.id().equals(Metrics.P99.id())) {
-            add(GridColumn.right(CORRECTED_P99_HEADING), this::correctedP99);
+        if (firstMetric.id().equals(Metrics.P99.id())) {
+            addColumn(GridColumn.right(CORRECTED_P99_HEADING), this::correctedP99);
         }
     }
 
@@ -205,7 +206,10 @@ final class SuiteTable {
                 + (isModel ? ' ' + MetricReaders.modelName(member.row()) : "");
     }
 
-    /** The abridged output omits it for closed loops, where it is not compared and rarely differs from the raw p99. */
+    /**
+     * Returns the cell with the corrected p99. The abridged output omits it for closed loops, where it is not compared
+     * and rarely differs from the raw p99.
+     */
     private String correctedP99(final ScenarioMember member) {
         final boolean isShown = isFull
                 || OpenLoopMetrics.isOpenLoop(member.row())
@@ -248,7 +252,10 @@ final class SuiteTable {
         return evaluation.comparison(member, evaluation.leadMetric(scenario(member)));
     }
 
-    /** Returns the verdict of the lead metric, followed by the other metrics that differ significantly in another way. */
+    /**
+     * Returns the verdict of the lead metric, followed by the other metrics that differ significantly and have a
+     * different verdict.
+     */
     static String verdict(final RunEvaluation evaluation, final ScenarioMember member) {
         final Scenario scenario = evaluation.scenario(member.key());
         if (!evaluation.validity(member).isValid()) {
@@ -256,7 +263,7 @@ final class SuiteTable {
                     + evaluation.validity(member).firstReason().orElseThrow().label();
         }
         if (member.baseline().isEmpty()) {
-            return scenario.baselines().contains(member) ? "baseline" : member.isHarnessOnly() ? "floor" : "";
+            return scenario.baselines().contains(member) ? "baseline" : member.isNoiseFloor() ? "floor" : "";
         }
         final Optional<MetricComparison> leadComparison =
                 evaluation.comparison(member, evaluation.leadMetric(scenario));

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The probes of a rate sweep for one transport in one variant and scenario.
+ * The probes of a rate sweep for one transport in one variant and scenario. A probe is one fork at one offered rate.
  *
- * @param key the parameters without the rate. Its benchmark is empty.
+ * @param key the parameters without the rate; the benchmark name is empty.
  * @param scenario the message size, the impairment and the other parameters that differ between curves.
- * @param brackets the result of the search in each part of the run; at least one.
- * @param points in ascending order of rate, with the forks of all parts.
- * @param setup the findings about the transport and the JVMs, which apply to all rates.
+ * @param brackets the result of the search in each Slurm part of the run; at least one.
+ * @param points the results in ascending order of rate, with the forks of all parts.
+ * @param setupValidity the findings about the transport and the JVMs, which apply to all rates.
  */
 public record SweepCurve(
         RowKey key,
@@ -25,11 +25,11 @@ public record SweepCurve(
         String waitStrategy,
         List<SweepBracket> brackets,
         List<SweepPoint> points,
-        Validity setup) {
+        Validity setupValidity) {
     /** The parameter that varies along a curve. */
     static final String RATE = "rate";
 
-    /** Returns the transport, after the variant if there is one. */
+    /** Returns the transport spec, prefixed with the variant name if there is one. */
     public String name() {
         return Document.joinNonEmpty(": ", key.variant(), key.transport());
     }
@@ -39,7 +39,10 @@ public record SweepCurve(
         return withoutRate(row).equals(key.params());
     }
 
-    /** Returns the result of the part that sustained the lowest rate. Unfinished parts count only if all are. */
+    /**
+     * Returns the result of the part that sustained the lowest rate. Unfinished parts are considered only if all parts
+     * are unfinished.
+     */
     public SweepBracket bracket() {
         return brackets.stream()
                 .min(Comparator.comparing(SweepBracket::isUnfinished)
@@ -47,14 +50,17 @@ public record SweepCurve(
                 .orElseThrow();
     }
 
-    /** Returns whether one part sustained a rate at or above one that failed in another part. */
+    /** Returns whether one part sustained a rate that is at least as high as a rate that failed in another part. */
     public boolean partsDisagree() {
         return brackets.stream()
-                .anyMatch(one ->
-                        brackets.stream().anyMatch(other -> one.sustainedPerSecond() >= other.failedPerSecond()));
+                .anyMatch(bracket ->
+                        brackets.stream().anyMatch(other -> bracket.sustainedPerSecond() >= other.failedPerSecond()));
     }
 
-    /** Returns the highest sustained rate, or the next lower valid one if its probes are invalid; 0 if there is none. */
+    /**
+     * Returns the highest sustained rate. If the probes at that rate are invalid, returns the next lower valid
+     * sustained rate, or 0 if there is none.
+     */
     public double maxSustainedPerSecond() {
         final double sustainedPerSecond = bracket().sustainedPerSecond();
         if (points.stream()

@@ -67,13 +67,13 @@ final class SweepDocument {
                 GridColumn.left("result"));
         for (final SweepPoint point : curve.points()) {
             grid.add(List.of(
-                    rate(point.ratePerSecond()),
+                    formatRate(point.ratePerSecond()),
                     NumberFormats.count(point.achievedPerSecond().median()),
                     NumberFormats.duration(point.p50Ns()),
                     NumberFormats.duration(point.p99Ns()),
                     NumberFormats.duration(point.p999Ns()),
                     NumberFormats.duration(point.scheduleLagP99Ns()),
-                    Integer.toString(point.forks()),
+                    Integer.toString(point.forkCount()),
                     verdict(point)));
         }
         return grid;
@@ -86,17 +86,19 @@ final class SweepDocument {
                     "parts",
                     "The " + curve.brackets().size() + " parts " + (curve.partsDisagree() ? "DISAGREE" : "agree")
                             + ", and the lowest result is reported: "
-                            + curve.brackets().stream().map(SweepDocument::part).collect(Collectors.joining("; "))
+                            + curve.brackets().stream()
+                                    .map(SweepDocument::describePart)
+                                    .collect(Collectors.joining("; "))
                             + '.'));
         }
         return lines;
     }
 
-    private static String part(final SweepBracket bracket) {
-        return "part " + bracket.part() + " sustained " + rate(bracket.sustainedPerSecond()) + "/s"
+    private static String describePart(final SweepBracket bracket) {
+        return "part " + bracket.part() + " sustained " + formatRate(bracket.sustainedPerSecond()) + "/s"
                 + (Double.isNaN(bracket.failedPerSecond())
                         ? ""
-                        : " and failed at " + rate(bracket.failedPerSecond()) + "/s")
+                        : " and failed at " + formatRate(bracket.failedPerSecond()) + "/s")
                 + (bracket.isUnfinished() ? " (unfinished)" : "");
     }
 
@@ -105,44 +107,44 @@ final class SweepDocument {
         final SweepBracket bracket = curve.bracket();
         final double maxPerSecond = curve.maxSustainedPerSecond();
         if (maxPerSecond < bracket.sustainedPerSecond()) {
-            return (maxPerSecond > 0 ? rate(maxPerSecond) + "/s is the highest valid rate; " : "no valid rate: ")
-                    + rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, but is INVALID"
+            return (maxPerSecond > 0 ? formatRate(maxPerSecond) + "/s is the highest valid rate; " : "no valid rate: ")
+                    + formatRate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, but is INVALID"
                     + (Double.isNaN(bracket.failedPerSecond())
                             ? ""
-                            : "; " + rate(bracket.failedPerSecond()) + "/s failed in all");
+                            : "; " + formatRate(bracket.failedPerSecond()) + "/s failed in all");
         }
         final String failureNote =
                 bracket.failureReason().isEmpty() ? "" : " (last fork: " + bracket.failureReason() + ')';
-        final String bracketText = rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, "
-                + rate(bracket.failedPerSecond()) + "/s failed in all" + failureNote;
+        final String bracketText = formatRate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, "
+                + formatRate(bracket.failedPerSecond()) + "/s failed in all" + failureNote;
         final String text = switch (bracket.state()) {
-            case "FOUND" -> rate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
+            case "FOUND" -> formatRate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
             case "INCONSISTENT" ->
-                rate(bracket.sustainedPerSecond()) + "/s: " + bracketText
+                formatRate(bracket.sustainedPerSecond()) + "/s: " + bracketText
                         + "; forks disagreed in between, so the uncertainty is " + bracketWidth(bracket);
             case "NONE_SUSTAINED" ->
                 "none: no rate was sustained by all forks"
                         + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
-                                : ", and all forks failed at " + rate(bracket.failedPerSecond()) + "/s and above"
+                                : ", and all forks failed at " + formatRate(bracket.failedPerSecond()) + "/s and above"
                                         + failureNote);
             case "NO_LIMIT" ->
-                "over " + rate(bracket.sustainedPerSecond()) + "/s, the highest rate that can be offered";
+                "over " + formatRate(bracket.sustainedPerSecond()) + "/s, the highest rate that can be offered";
             default ->
                 "not found yet: "
                         + (bracket.sustainedPerSecond() > 0
-                                ? rate(bracket.sustainedPerSecond()) + "/s sustained"
+                                ? formatRate(bracket.sustainedPerSecond()) + "/s sustained"
                                 : "no rate sustained")
                         + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
-                                : ", " + rate(bracket.failedPerSecond()) + "/s failed");
+                                : ", " + formatRate(bracket.failedPerSecond()) + "/s failed");
         };
         return text + (bracket.isGeneratorLimited() ? "; the load generator is the bottleneck" : "");
     }
 
     private String legend() {
         return "Raw latency from the intended send time, median over forks. lag: schedule lag of the load generator."
-                + " -: rate not reached. ~: too few samples, or schedule lag. A rate holds if 99.5 % of the scheduled"
+                + " -: rate not reached. ~: too few samples, or schedule lag. A rate is sustained if 99.5 % of the scheduled"
                 + " messages were accepted, the send rate was within 0.5 % and no guarantee was violated"
                 + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }
@@ -151,7 +153,7 @@ final class SweepDocument {
         return (point.validity().isValid() ? "" : "INVALID, ")
                 + point.outcome().label()
                 + (point.outcome() == RateOutcome.INCONSISTENT
-                        ? " (sustained in " + point.sustained() + " of " + point.forks() + ')'
+                        ? " (sustained in " + point.sustainedCount() + " of " + point.forkCount() + ')'
                         : "")
                 + (point.reasons().isEmpty() ? "" : ": " + point.reasons().get(0));
     }
@@ -161,8 +163,8 @@ final class SweepDocument {
                 Locale.ROOT, "%.0f %%", (bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1) * 100);
     }
 
-    /** Uses four digits, because the probed rates differ by only a few percent. */
-    static String rate(final double perSecond) {
+    /** Formats a rate with four significant digits, because the probed rates differ by only a few percent. */
+    static String formatRate(final double perSecond) {
         if (!Double.isFinite(perSecond)) {
             return NumberFormats.NONE;
         }
@@ -179,11 +181,11 @@ final class SweepDocument {
         final List<String> notes = new ArrayList<>();
         for (final SweepCurve curve : curves) {
             final String name = curve.name() + ", " + curve.scenario();
-            curve.setup().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
+            curve.setupValidity().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
             for (final SweepPoint point : curve.points()) {
                 point.validity().findings().stream()
                         .filter(finding -> finding.invalidates() || finding.kind() == FindingKind.WARM_UP_UNSETTLED)
-                        .forEach(finding -> notes.add(name + ", at " + rate(point.ratePerSecond()) + "/s: "
+                        .forEach(finding -> notes.add(name + ", at " + formatRate(point.ratePerSecond()) + "/s: "
                                 + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
             }
         }

@@ -5,11 +5,12 @@ import io.fizeau.results.validity.Validity;
 import java.util.List;
 
 /**
- * The results at one offered rate of a sweep. Summaries are over forks. A fork that did not reach the rate has no latency.
+ * The results at one offered rate of a sweep, summarized over the forks. A fork that did not reach the rate has no
+ * latency.
  *
- * @param sustained the number of forks that sustained the rate.
- * @param failed the number of forks that did not.
- * @param inconclusive the number of forks without a decision.
+ * @param sustainedCount the number of forks that sustained the rate.
+ * @param failedCount the number of forks that did not sustain the rate.
+ * @param inconclusiveCount the number of forks without a decision.
  * @param reasons the distinct explanations of the failed and inconclusive forks.
  */
 public record SweepPoint(
@@ -19,23 +20,23 @@ public record SweepPoint(
         Summary p99Ns,
         Summary p999Ns,
         Summary scheduleLagP99Ns,
-        int sustained,
-        int failed,
-        int inconclusive,
+        int sustainedCount,
+        int failedCount,
+        int inconclusiveCount,
         List<String> reasons,
         Validity validity) {
     /** Returns the combined outcome of the forks. */
     public RateOutcome outcome() {
-        if (sustained > 0) {
-            return failed + inconclusive == 0
+        if (sustainedCount > 0) {
+            return failedCount + inconclusiveCount == 0
                     ? RateOutcome.PASS
-                    : failed == 0 ? RateOutcome.INCONCLUSIVE : RateOutcome.INCONSISTENT;
+                    : failedCount == 0 ? RateOutcome.INCONCLUSIVE : RateOutcome.INCONSISTENT;
         }
-        return failed > 0 && inconclusive == 0 ? RateOutcome.FAIL : RateOutcome.INCONCLUSIVE;
+        return failedCount > 0 && inconclusiveCount == 0 ? RateOutcome.FAIL : RateOutcome.INCONCLUSIVE;
     }
 
-    /** Returns the number of forks that count. */
-    public int forks() {
-        return sustained + failed + inconclusive;
+    /** Returns the number of forks with an outcome: sustained, failed or inconclusive. */
+    public int forkCount() {
+        return sustainedCount + failedCount + inconclusiveCount;
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of a sweep: latency versus offered load, and the max sustainable rate.
+ * The result of a sweep: latency versus offered load, and the maximum sustainable rate.
  *
  * @param curves one per variant, transport and scenario.
  */
@@ -44,7 +44,8 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     /** Returns whether the sweep is complete and found a valid sustainable rate for each curve. */
     public boolean isValid() {
         return run.manifest().complete()
-                && curves.stream().allMatch(curve -> curve.setup().isValid() && curve.maxSustainedPerSecond() > 0);
+                && curves.stream()
+                        .allMatch(curve -> curve.setupValidity().isValid() && curve.maxSustainedPerSecond() > 0);
     }
 
     /** Returns the table of a run; throws {@link java.util.NoSuchElementException} if it is not a sweep. */
@@ -52,7 +53,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         final SweepResult sweep = run.manifest().sweep().orElseThrow();
         final Map<Map<String, String>, List<SweepBracket>> brackets = sweep.brackets().stream()
                 .collect(Collectors.groupingBy(SweepBracket::params, LinkedHashMap::new, Collectors.toList()));
-        final Set<String> varyingParams = RowNames.differing(List.copyOf(brackets.keySet()));
+        final Set<String> varyingParams = RowNames.differingParams(List.copyOf(brackets.keySet()));
         varyingParams.removeAll(ALWAYS_SHOWN_PARAMS);
         return new SweepTable(
                 run,
@@ -85,7 +86,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     private static Fields json(final SweepCurve curve) {
         return fields(curve)
                 .with("summary", SweepDocument.maxRateText(curve))
-                .with(curve.setup().fields())
+                .with(curve.setupValidity().fields())
                 .with(
                         "brackets",
                         curve.brackets().stream()
@@ -128,9 +129,9 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with("p99Ns", point.p99Ns())
                 .with("p999Ns", point.p999Ns())
                 .with("scheduleLagP99Ns", point.scheduleLagP99Ns())
-                .with("sustained", point.sustained())
-                .with("failed", point.failed())
-                .with("inconclusive", point.inconclusive())
+                .with("sustained", point.sustainedCount())
+                .with("failed", point.failedCount())
+                .with("inconclusive", point.inconclusiveCount())
                 .with("outcome", point.outcome().label())
                 .with("reason", point.reasons());
     }
@@ -145,12 +146,12 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     }
 
     private Fields record(final SweepCurve curve, final SweepPoint point) {
-        final Validity validity =
-                new Validity(Stream.concat(curve.setup().findings().stream(), point.validity().findings().stream())
+        final Validity validity = new Validity(
+                Stream.concat(curve.setupValidity().findings().stream(), point.validity().findings().stream())
                         .toList());
         return fields(curve)
                 .with(fields(point))
-                .columns()
+                .withCsvNames()
                 .with(validity.columns())
                 .with("label", run.manifest().label())
                 .with("complete", run.manifest().complete());
@@ -183,24 +184,24 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
 
     /** Uses the decisions that the search made and recorded in the notes of each fork. */
     private static SweepPoint point(final Run run, final Row row) {
-        final int sustained = count(row, RateOutcome.PASS);
-        final int inconclusive = count(row, RateOutcome.INCONCLUSIVE);
+        final int sustainedCount = count(row, RateOutcome.PASS);
+        final int inconclusiveCount = count(row, RateOutcome.INCONCLUSIVE);
         return new SweepPoint(
                 row.key().number(SweepCurve.RATE),
-                ForkMetrics.summarize(row, ForkMetrics::perSecond),
+                ForkMetrics.summarize(row, ForkMetrics::throughputPerSecond),
                 latency(row, "response", "p50"),
                 latency(row, "response", "p99"),
                 latency(row, "response", "p99.9"),
                 latency(row, "scheduleLag", "p99"),
-                sustained,
+                sustainedCount,
                 count(row, RateOutcome.FAIL),
-                inconclusive,
+                inconclusiveCount,
                 row.forks().stream()
                         .map(fork -> fork.note("sweepReason"))
                         .filter(reason -> !reason.isEmpty())
                         .distinct()
                         .toList(),
-                Validity.of(run, row).only(kind -> isRelevant(kind, sustained + inconclusive == 0)));
+                Validity.of(run, row).filter(kind -> isRelevant(kind, sustainedCount + inconclusiveCount == 0)));
     }
 
     /**
@@ -215,10 +216,10 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         };
     }
 
-    private static Summary latency(final Row row, final String latency, final String point) {
+    private static Summary latency(final Row row, final String latency, final String percentileName) {
         return ForkMetrics.summarize(
                 row,
-                new Percentile(latency, point)
+                new Percentile(latency, percentileName)
                         .where(fork -> !fork.note("sweepRateAchieved").equals("false")));
     }
 

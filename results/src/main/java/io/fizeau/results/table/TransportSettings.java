@@ -30,25 +30,25 @@ final class TransportSettings {
                         .filter(fork -> !fork.note("clientDriver").isEmpty())
                         .map(fork -> (row.key().variant().isEmpty()
                                         ? row.key().transport()
-                                        : row.key().variant()) + ": " + driver(fork)))
+                                        : row.key().variant()) + ": " + describeDriver(fork)))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining("; "));
         final List<LabeledText> lines = new ArrayList<>();
         if (!drivers.isEmpty()) {
-            lines.add(new LabeledText("driver", "Threading mode of " + drivers + '.'));
+            lines.add(new LabeledText("driver", "Threading mode of the Aeron media driver for " + drivers + '.'));
         }
         evaluation.scenarios().stream()
                 .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
-                .flatMap(scenario -> unequalBatches(evaluation, scenario).stream())
+                .flatMap(scenario -> batchSizeWarning(evaluation, scenario).stream())
                 .distinct()
                 .forEach(lines::add);
         return lines;
     }
 
-    private static Optional<LabeledText> unequalBatches(final RunEvaluation evaluation, final Scenario scenario) {
+    private static Optional<LabeledText> batchSizeWarning(final RunEvaluation evaluation, final Scenario scenario) {
         final Map<String, String> sizes = new LinkedHashMap<>();
-        for (final ScenarioMember member : scenario.withoutHarnessBaseline()) {
+        for (final ScenarioMember member : scenario.withoutNoiseFloor()) {
             final MetricValue size = evaluation.value(member, Metrics.BATCH_SIZE);
             if (size.isPresent()) {
                 sizes.put(member.name(), size.text());
@@ -80,7 +80,7 @@ final class TransportSettings {
                 .distinct();
     }
 
-    private static String driver(final ForkResult fork) {
+    private static String describeDriver(final ForkResult fork) {
         final String client = fork.note("clientDriver");
         final String server = fork.note("serverDriver");
         final boolean isPinned = SIDES.stream()

@@ -21,9 +21,9 @@ final class VariantSummary {
             Variant::transport,
             VariantSummary::build,
             variant -> variant.plugins().isEmpty() ? "no plug-in" : "plug-in " + String.join(" ", variant.plugins()),
-            variant -> reported(variant, "JDK", JAVA_VERSION),
-            variant -> reported(variant, "VM", "vmName"),
-            variant -> reported(
+            variant -> describeReported(variant, "JDK", JAVA_VERSION),
+            variant -> describeReported(variant, "VM", "vmName"),
+            variant -> describeReported(
                     "",
                     JvmDescription.of(variant.jvm()).collector(),
                     JvmDescription.of(variant.server()).collector()),
@@ -35,16 +35,16 @@ final class VariantSummary {
     /** Returns one line per variant with the properties that differ between the variants; none for an A/A run. */
     static List<String> differences(final Manifest manifest) {
         final List<Variant> variants = manifest.comparison().variants();
-        final List<Function<Variant, String>> differing = PROPERTIES.stream()
+        final List<Function<Variant, String>> differingProperties = PROPERTIES.stream()
                 .filter(property -> variants.stream().map(property).distinct().count() > 1)
                 .toList();
-        return differing.isEmpty()
+        return differingProperties.isEmpty()
                 ? List.of()
                 : variants.stream()
                         .map(variant -> variant.name() + ": "
                                 + Document.joinNonEmpty(
                                         ", ",
-                                        differing.stream()
+                                        differingProperties.stream()
                                                 .map(property -> property.apply(variant))
                                                 .toArray(String[]::new)))
                         .toList();
@@ -64,19 +64,19 @@ final class VariantSummary {
 
     private static void addWarning(
             final List<String> warnings,
-            final String where,
+            final String variantSuffix,
             final Map<String, String> client,
             final Map<String, String> server) {
         final String differences = Stream.of(JAVA_VERSION, "vmName", COLLECTOR)
                 .filter(name -> differ(RunHeader.valueOrEmpty(client, name), RunHeader.valueOrEmpty(server, name)))
-                .map(name -> displayed(client, name) + " and " + displayed(server, name))
+                .map(name -> displayValue(client, name) + " and " + displayValue(server, name))
                 .collect(Collectors.joining("; "));
         if (!differences.isEmpty()) {
-            warnings.add("Client and server use different JVMs" + where + ": " + differences + '.');
+            warnings.add("Client and server use different JVMs" + variantSuffix + ": " + differences + '.');
         }
     }
 
-    private static String displayed(final Map<String, String> jvm, final String name) {
+    private static String displayValue(final Map<String, String> jvm, final String name) {
         return name.equals(COLLECTOR) ? JvmDescription.of(jvm).collector() : RunHeader.valueOrEmpty(jvm, name);
     }
 
@@ -84,14 +84,14 @@ final class VariantSummary {
         return !client.isEmpty() && !server.isEmpty() && !client.equals(server);
     }
 
-    private static String reported(final Variant variant, final String label, final String name) {
-        return reported(
+    private static String describeReported(final Variant variant, final String label, final String name) {
+        return describeReported(
                 label + ' ',
                 RunHeader.valueOrEmpty(variant.jvm(), name),
                 RunHeader.valueOrEmpty(variant.server(), name));
     }
 
-    private static String reported(final String prefix, final String client, final String server) {
+    private static String describeReported(final String prefix, final String client, final String server) {
         if (differ(client, server)) {
             return prefix + client + " (client) and " + server + " (server)";
         }

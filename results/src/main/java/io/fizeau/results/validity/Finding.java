@@ -13,12 +13,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A warning about a row, or a reason why it is invalid. Programs use the kind and the values; the text is for people.
+ * A finding: a warning about a row, or a reason why the row is invalid. The kind and the values are machine-readable;
+ * the text is for display.
  *
- * @param values numbers and strings, named as in the template of the kind.
+ * @param values the numbers and strings for the placeholders in the template of the kind, by name.
  */
 public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Object> values) {
-    /** A problem in a larger fraction of the forks invalidates the row. A rarer one is attributed to the host. */
+    /**
+     * The maximum fraction of forks that a problem may affect without invalidating the row. A problem that rare is
+     * attributed to the host.
+     */
     static final double MAX_AFFECTED_FRACTION = 0.25;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)(?::([^}]+))?}");
@@ -42,7 +46,7 @@ public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Ob
         return of(kind, true, values);
     }
 
-    static Finding of(final FindingKind kind, final boolean invalidates, final Object... values) {
+    static Finding of(final FindingKind kind, final boolean isInvalidating, final Object... values) {
         final List<String> names = PLACEHOLDER
                 .matcher(kind.template())
                 .results()
@@ -51,11 +55,11 @@ public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Ob
         if (names.size() != values.length) {
             throw new IllegalArgumentException(kind + " takes " + names + ", not " + values.length + " values");
         }
-        final Map<String, Object> named = new LinkedHashMap<>();
+        final Map<String, Object> valuesByName = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) {
-            named.put(names.get(i), values[i]);
+            valuesByName.put(names.get(i), values[i]);
         }
-        return new Finding(kind, invalidates ? FindingSeverity.INVALID : FindingSeverity.WARNING, named);
+        return new Finding(kind, isInvalidating ? FindingSeverity.INVALID : FindingSeverity.WARNING, valuesByName);
     }
 
     /** Returns whether the row is invalid because of this finding. */

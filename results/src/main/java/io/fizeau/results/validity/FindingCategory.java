@@ -6,7 +6,7 @@ public enum FindingCategory {
     SETUP,
     /** Failed and missing forks. */
     FORKS,
-    /** The amount and the steadiness of the samples. */
+    /** The number of samples, and whether they come from a steady state. */
     SAMPLES,
     /** Impossible values, which indicate a fault in the harness or a damaged file. */
     INVARIANT,

@@ -50,17 +50,17 @@ public enum FindingKind {
             "not steady",
             "not steady: in {affected} of {forks:fork} the second half differs from the first by more than {limit:%}"),
 
-    /** A percentile exceeds a higher one. */
+    /** A percentile has a larger value than a higher percentile. */
     PERCENTILES_OUT_OF_ORDER(
             FindingCategory.INVARIANT,
             "percentiles out of order",
             "percentiles out of order: {metric} {valueNs:ns} > {limit} {limitNs:ns}"),
-    /** A duration exceeds one that contains it. */
+    /** A duration exceeds another duration that includes it. */
     PART_EXCEEDS_WHOLE(
             FindingCategory.INVARIANT,
             "inconsistent metrics",
             "inconsistent metrics: {metric} {valueNs:ns} > {limit} {limitNs:ns}"),
-    /** More messages were accepted than scheduled, or have an outcome than were accepted. */
+    /** More messages were accepted than scheduled, or more messages have an outcome than were accepted. */
     COUNTERS_INCONSISTENT(
             FindingCategory.INVARIANT,
             "counters inconsistent",
@@ -158,18 +158,18 @@ public enum FindingKind {
     DEPENDENT_STALLS(
             FindingCategory.TAIL,
             "dependent stalls",
-            "stalls were not independent of the messages in some forks, which therefore exclude nothing"),
-    /** The stalled fraction is consistently higher than that of the compared rows in the same rounds. */
+            "stalls were not independent of the messages in some forks, so the correction excludes no messages there"),
+    /** The row's stalled fraction is consistently higher than the fractions of the compared rows in the same rounds. */
     STALLS_FOLLOW_TRANSPORT(
             FindingCategory.TAIL,
             "may cause stalls",
             "stalled more than the other transports in the same rounds, so it may cause the stalls"),
-    /** Other threads of the client or the server used a significant amount of CPU time. */
-    OWN_THREADS(
+    /** Background threads of the client or the server used a significant amount of CPU time. */
+    BACKGROUND_THREADS(
             FindingCategory.TAIL,
             "background threads",
-            "JIT, GC or transport threads used more than 1% of a CPU; their delays are not corrected"),
-    /** The p99 is close to that of the in-process baseline with the same parameters. */
+            "JIT, GC or transport threads used more than 1% of a CPU; stall correction does not cover preemption by these threads"),
+    /** The row's p99 is close to the p99 of the in-process baseline with the same parameters. */
     NOISE_FLOOR(
             FindingCategory.TAIL,
             "noise floor",
@@ -178,7 +178,7 @@ public enum FindingKind {
     LEGACY_CORRECTION(
             FindingCategory.TAIL,
             "not raw",
-            "not raw: an earlier build removed host stalls from balancing, caching, failover and hit times");
+            "not raw: an earlier build removed host stalls from balancing, caching, failover and loss recovery times");
 
     private final FindingCategory category;
     private final String label;

@@ -40,7 +40,7 @@ final class HostRules {
 
     private HostRules() {}
 
-    /** Noise is only a warning, because it affects tail latency but hardly the median. */
+    /** Reports host noise. Noise is only a warning, because it affects tail latency but hardly the median. */
     static Stream<Finding> noise(final Run run, final Row row) {
         final boolean usesDatagrams = isOverDatagrams(run, row);
         final Map<NoiseSource, DoubleSummaryStatistics> sources = new LinkedHashMap<>();
@@ -57,12 +57,12 @@ final class HostRules {
         return sources.entrySet().stream().map(entry -> entry.getKey().finding(entry.getValue(), forks.size()));
     }
 
-    /** The process is empty for noise of the host. */
+    /** A source of noise. The process name is empty for host-wide noise. */
     private record NoiseSource(FindingKind kind, String process) {
-        Finding finding(final DoubleSummaryStatistics maxima, final int forks) {
+        Finding finding(final DoubleSummaryStatistics maxima, final int forkCount) {
             return process.isEmpty()
-                    ? Finding.warning(kind, maxima.getMax(), maxima.getCount(), forks)
-                    : Finding.warning(kind, maxima.getMax(), process, maxima.getCount(), forks);
+                    ? Finding.warning(kind, maxima.getMax(), maxima.getCount(), forkCount)
+                    : Finding.warning(kind, maxima.getMax(), process, maxima.getCount(), forkCount);
         }
     }
 
@@ -97,7 +97,10 @@ final class HostRules {
         }
     }
 
-    /** Uses the metadata of the transport, or the name of a hand-written baseline loop. */
+    /**
+     * Returns whether the row sends datagrams, according to the transport's metadata or the name of a hand-written
+     * baseline loop.
+     */
     private static boolean isOverDatagrams(final Run run, final Row row) {
         final String transport = row.key().transport().isEmpty()
                 ? row.key().param("loop")
@@ -111,8 +114,8 @@ final class HostRules {
     }
 
     /**
-     * Flow control lets a stream advance only while client and server both run, so its throughput follows the overlap
-     * of their CPU time.
+     * Warns about CPU contention in a throughput benchmark. Flow control lets a stream advance only while both client
+     * and server are running, so throughput depends on how much their CPU time overlaps.
      */
     static Stream<Finding> contention(final Run run, final Row row) {
         final double fraction =
@@ -122,7 +125,10 @@ final class HostRules {
                 : Stream.empty();
     }
 
-    /** Spinning threads that share a CPU wait for time slices of milliseconds, so the row measures the scheduler. */
+    /**
+     * Reports spinning threads that share a CPU. Such threads wait milliseconds for a scheduler time slice, so the row
+     * measures the scheduler.
+     */
     static Stream<Finding> spinningThreads(final Run run, final Row row) {
         return row.successfulForks().stream()
                 .map(ForkResult::entry)
@@ -132,54 +138,58 @@ final class HostRules {
 
     private static Stream<Finding> spinningThreads(final ForkEntry fork) {
         final Map<String, String> notes = fork.notes();
-        final Map<String, Integer> spinning = new LinkedHashMap<>();
+        final Map<String, Integer> spinningThreadsByRole = new LinkedHashMap<>();
         if (SPIN.equals(notes.get("clientWaits"))) {
-            final int threads = Math.max(1, number(notes.get("clientThreads")));
-            spinning.put("client", threads);
+            final int threads = Math.max(1, parseCount(notes.get("clientThreads")));
+            spinningThreadsByRole.put("client", threads);
         }
-        final int receivers = number(notes.get("clientReceivers"));
+        final int receivers = parseCount(notes.get("clientReceivers"));
         if (receivers > 0 && SPIN.equals(notes.get("clientReceiversWait"))) {
-            spinning.put("receiver", receivers);
+            spinningThreadsByRole.put("receiver", receivers);
         }
         if (SPIN.equals(notes.get("clientTransportWaits"))) {
-            spinning.put("client transport", 1);
+            spinningThreadsByRole.put("client transport", 1);
         }
         // An external server reports no notes and may be on another host.
         if (SPIN.equals(notes.get("serverWaits"))) {
-            spinning.put("internal".equals(notes.get("serverThreading")) ? "server transport" : "server", 1);
+            spinningThreadsByRole.put(
+                    "internal".equals(notes.get("serverThreading")) ? "server transport" : "server", 1);
         }
-        addDriver(spinning, "client", notes);
-        addDriver(spinning, "server", notes);
-        final int count = spinning.values().stream().mapToInt(Integer::intValue).sum();
-        final int cpus = cpuCount(notes.getOrDefault("allowedCpus", ""));
-        if (cpus > 0 && count > cpus) {
-            final List<String> roles = spinning.entrySet().stream()
+        addDriver(spinningThreadsByRole, "client", notes);
+        addDriver(spinningThreadsByRole, "server", notes);
+        final int count = spinningThreadsByRole.values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+        final int allowedCpuCount = cpuCount(notes.getOrDefault("allowedCpus", ""));
+        if (allowedCpuCount > 0 && count > allowedCpuCount) {
+            final List<String> roles = spinningThreadsByRole.entrySet().stream()
                     .map(role -> role.getValue() + " " + role.getKey())
                     .toList();
-            return Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, String.join(", ", roles), cpus));
+            return Stream.of(
+                    Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, String.join(", ", roles), allowedCpuCount));
         }
-        final Stream<Finding> uncounted =
+        final Stream<Finding> externalDriverWarning =
                 "external".equals(notes.get("clientDriver")) || "external".equals(notes.get("serverDriver"))
                         ? Stream.of(Finding.warning(FindingKind.EXTERNAL_DRIVER))
                         : Stream.empty();
-        final String client = notes.getOrDefault("clientCpu", "");
-        final boolean isShared = client.matches("\\d+") && client.equals(notes.get("serverCpu"));
+        final String clientCpu = notes.getOrDefault("clientCpu", "");
+        final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get("serverCpu"));
         return isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))
-                ? Stream.of(Finding.invalid(FindingKind.CPU_SHARED, client))
-                : uncounted;
+                ? Stream.of(Finding.invalid(FindingKind.CPU_SHARED, clientCpu))
+                : externalDriverWarning;
     }
 
     /** Adds the threads of an embedded media driver. */
     private static void addDriver(
-            final Map<String, Integer> spinning, final String side, final Map<String, String> notes) {
-        final int threads = number(notes.get(side + "DriverSpins"));
+            final Map<String, Integer> spinningThreadsByRole, final String side, final Map<String, String> notes) {
+        final int threads = parseCount(notes.get(side + "DriverSpins"));
         if (threads > 0) {
-            spinning.put(side + " media driver", threads);
+            spinningThreadsByRole.put(side + " media driver", threads);
         }
     }
 
     /** Parses a count; returns 0 if the note is absent or malformed. */
-    private static int number(final @Nullable String note) {
+    private static int parseCount(final @Nullable String note) {
         return note == null || !note.matches("\\d{1,5}") ? 0 : Integer.parseInt(note);
     }
 

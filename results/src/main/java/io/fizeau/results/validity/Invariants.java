@@ -30,8 +30,11 @@ final class Invariants {
 
     private static final String MAX = ":max";
 
-    /** With the other faults, the leader keeps responding while a node starts an election. */
-    private static final Set<String> OUTAGE_FAULTS = Set.of("leader-stops", "leader-partitioned");
+    /**
+     * The faults that interrupt responses. With the other faults, the leader keeps responding while a node starts an
+     * election.
+     */
+    private static final Set<String> LEADER_FAULTS = Set.of("leader-stops", "leader-partitioned");
 
     private static final Pattern RATE_SETTING = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
     private static final Map<String, Double> MBIT_PER_UNIT = Map.of("", 1e-6, "k", 1e-3, "m", 1.0, "g", 1e3);
@@ -46,10 +49,13 @@ final class Invariants {
                         forks.stream().flatMap(fork -> Stream.concat(durations(row, fork), counters(fork))),
                         forks.stream().flatMap(fork -> linkRate(run, row, fork)),
                         rounds(run, row))
-                .flatMap(found -> found.findFirst().stream());
+                .flatMap(violations -> violations.findFirst().stream());
     }
 
-    /** Returns whether the score counts delivered messages. That of an open loop includes those in buffers and lost ones. */
+    /**
+     * Returns whether the score counts delivered messages. The score of an open loop also includes buffered and lost
+     * messages.
+     */
     static boolean isThroughputRow(final Row row) {
         return row.suite()
                 .filter(suite -> suite.primaryMetrics().contains(Metrics.THROUGHPUT))
@@ -67,35 +73,41 @@ final class Invariants {
                         fork,
                         HISTOGRAM_TOLERANCE,
                         Metrics.PERCENTILES.stream()
-                                .map(point -> latency + ':' + point)
+                                .map(percentileName -> latency + ':' + percentileName)
                                 .toList()));
     }
 
-    /** Checks the medians, which can combine values from the JMH file with values from the histogram logs. */
+    /**
+     * Checks the displayed percentiles (medians over forks), which can combine values from the JMH file and the
+     * histogram logs.
+     */
     private static Stream<Finding> displayedPercentiles(final Row row) {
         return checkAscending(
                 FindingKind.PERCENTILES_OUT_OF_ORDER,
-                point -> ForkMetrics.summarize(row, Percentile.of(row, point)).median(),
+                percentileName -> ForkMetrics.summarize(row, Percentile.of(row, percentileName))
+                        .median(),
                 HISTOGRAM_TOLERANCE,
                 List.of("p50", "p99", "max"));
     }
 
     private static Stream<Finding> durations(final Row row, final ForkResult fork) {
-        final String raw = OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
+        final String rawLatencyName = OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
         final List<List<String>> chains = new ArrayList<>(List.of(
-                List.of(StallMetrics.CORRECTED + MAX, raw + MAX),
+                List.of(StallMetrics.CORRECTED + MAX, rawLatencyName + MAX),
                 List.of("copy:max", "service:max"),
                 List.of("failover:gap", "failover:maxGap")));
         // Missing messages have no service time, so they shift the ranks of the response times.
-        for (final String point : OpenLoopMetrics.missing(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {
-            chains.add(List.of("flight:" + point, "service:" + point, "response:" + point));
-            chains.add(List.of(StallMetrics.CORRECTED_LOW + ':' + point, raw + ':' + point));
+        for (final String percentileName :
+                OpenLoopMetrics.missingCount(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {
+            chains.add(List.of("flight:" + percentileName, "service:" + percentileName, "response:" + percentileName));
+            chains.add(
+                    List.of(StallMetrics.CORRECTED_LOW + ':' + percentileName, rawLatencyName + ':' + percentileName));
         }
         return Stream.concat(
                 chains.stream()
                         .flatMap(chain ->
                                 checkAscending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain)),
-                OUTAGE_FAULTS.contains(row.key().param("fault"))
+                LEADER_FAULTS.contains(row.key().param("fault"))
                         ? checkAscending(
                                 FindingKind.PART_EXCEEDS_WHOLE,
                                 fork,
@@ -126,7 +138,7 @@ final class Invariants {
         final double linkMbit =
                 Double.parseDouble(rate.group(1)) * MBIT_PER_UNIT.getOrDefault(rate.group(2), Double.NaN);
         final double goodputMbit = isThroughputOverLink(run, row, fork)
-                ? ForkMetrics.perSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
+                ? ForkMetrics.throughputPerSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
                 : ForkMetrics.secondary(fork, "goodput");
         return goodputMbit > BURST_TOLERANCE * linkMbit
                 ? Stream.of(Finding.invalid(FindingKind.LINK_RATE_EXCEEDED, goodputMbit, linkMbit))
@@ -142,14 +154,14 @@ final class Invariants {
     }
 
     private static Stream<Finding> rounds(final Run run, final Row row) {
-        final int planned = run.manifest().rounds().planned();
-        if (!run.hasManifest() || planned == 0 || run.manifest().sweep().isPresent()) {
+        final int plannedRounds = run.manifest().rounds().planned();
+        if (!run.hasManifest() || plannedRounds == 0 || run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
         final List<ForkResult> forks = row.successfulForks();
         final long rounds = forks.stream()
                 .mapToInt(fork -> fork.entry().round())
-                .filter(round -> round < planned)
+                .filter(round -> round < plannedRounds)
                 .distinct()
                 .count();
         return rounds == forks.size()
@@ -159,7 +171,7 @@ final class Invariants {
 
     private static Stream<Finding> checkAscending(
             final FindingKind kind, final ForkResult fork, final double tolerance, final List<String> labels) {
-        return checkAscending(kind, label -> ForkMetrics.merged(fork, label), tolerance, labels);
+        return checkAscending(kind, label -> ForkMetrics.mergedSecondary(fork, label), tolerance, labels);
     }
 
     private static Stream<Finding> checkAscending(
@@ -167,15 +179,15 @@ final class Invariants {
             final ToDoubleFunction<String> durationNs,
             final double tolerance,
             final List<String> metrics) {
-        String previous = "";
+        String previousMetric = "";
         double previousNs = Double.NaN;
         for (final String metric : metrics) {
             final double valueNs = durationNs.applyAsDouble(metric);
             if (previousNs > tolerance * valueNs) {
-                return Stream.of(Finding.invalid(kind, previous, previousNs, metric, valueNs));
+                return Stream.of(Finding.invalid(kind, previousMetric, previousNs, metric, valueNs));
             }
             if (!Double.isNaN(valueNs)) {
-                previous = metric;
+                previousMetric = metric;
                 previousNs = valueNs;
             }
         }

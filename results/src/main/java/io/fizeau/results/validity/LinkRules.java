@@ -24,13 +24,13 @@ final class LinkRules {
                 .filter(fork -> fork.entry().notes().containsKey("link"))
                 .toList();
         final String impairment = row.key().param("impair");
-        final long overruns = emulatedForks.stream()
+        final long overrunCount = emulatedForks.stream()
                 .filter(fork -> fork.note("link.receiverOverruns").matches("0*[1-9]\\d*"))
                 .count();
         final Stream.Builder<Finding> findings = Stream.builder();
         emulatedForks.stream().flatMap(fork -> fault(row, fork)).distinct().forEach(findings);
-        if (overruns > 0) {
-            findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overruns, emulatedForks.size()));
+        if (overrunCount > 0) {
+            findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overrunCount, emulatedForks.size()));
         }
         if (emulatedForks.stream().anyMatch(fork -> hasDefaultWindow(fork) && measuresRate(row, fork))) {
             findings.add(Finding.warning(FindingKind.WINDOW_LIMITED));

@@ -21,20 +21,20 @@ final class OpenLoopRules {
     }
 
     private static Stream<Finding> rate(final Row row) {
-        final DoubleSummaryStatistics accepted = row.successfulForks().stream()
-                .filter(fork -> !OpenLoopMetrics.isRateReached(fork))
+        final DoubleSummaryStatistics acceptedFractions = row.successfulForks().stream()
+                .filter(fork -> !OpenLoopMetrics.isRateSustained(fork))
                 .mapToDouble(OpenLoopMetrics::acceptedInTimeFraction)
                 .summaryStatistics();
-        final int forks = row.successfulForks().size();
-        return accepted.getCount() == 0
+        final int forkCount = row.successfulForks().size();
+        return acceptedFractions.getCount() == 0
                 ? Stream.empty()
                 : Stream.of(Finding.of(
                         FindingKind.RATE_NOT_REACHED,
-                        accepted.getCount() > Finding.MAX_AFFECTED_FRACTION * forks,
-                        accepted.getCount(),
-                        forks,
+                        acceptedFractions.getCount() > Finding.MAX_AFFECTED_FRACTION * forkCount,
+                        acceptedFractions.getCount(),
+                        forkCount,
                         100 * OpenLoopMetrics.MIN_ACCEPTED_FRACTION,
-                        100 * accepted.getMin()));
+                        100 * acceptedFractions.getMin()));
     }
 
     private static Stream<Finding> scheduleLag(final Row row) {
@@ -45,11 +45,11 @@ final class OpenLoopRules {
         if (lags.isEmpty() || StallMetrics.isRecorded(row)) {
             return Stream.empty();
         }
-        final ScheduleLag worst = lags.stream().reduce(lags.get(0), (a, b) -> a.ns() >= b.ns() ? a : b);
+        final ScheduleLag maxLag = lags.stream().reduce(lags.get(0), (a, b) -> a.lagNs() >= b.lagNs() ? a : b);
         return Stream.of(Finding.warning(
                 FindingKind.SCHEDULE_LAG,
-                worst.ns(),
-                worst.isMax() ? "max" : "p99",
+                maxLag.lagNs(),
+                maxLag.isMax() ? "max" : "p99",
                 lags.size(),
                 row.successfulForks().size(),
                 OpenLoopMetrics.MAX_SCHEDULE_LAG_FRACTION));

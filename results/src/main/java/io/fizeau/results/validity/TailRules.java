@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /** Warns if tail latency may be attributed to the wrong cause, host or transport. */
 final class TailRules {
-    private static final double MAX_OWN_THREADS_CPU_FRACTION = 0.01;
-    private static final double MAX_FLOOR_RATIO = 1.5;
+    private static final double MAX_BACKGROUND_CPU_FRACTION = 0.01;
+    private static final double MAX_NOISE_FLOOR_RATIO = 1.5;
     private static final double MAX_STALL_RATIO = 1.5;
     private static final double MAX_STALL_EXCESS = 0.02;
     private static final int MIN_ROUNDS = 3;
@@ -36,14 +36,15 @@ final class TailRules {
         if (isStalledMoreThanPeers(run, row)) {
             kinds.add(FindingKind.STALLS_FOLLOW_TRANSPORT);
         }
-        if (ForkMetrics.summarize(row, fork -> ForkMetrics.merged(fork, StallMetrics.OWN_THREADS))
+        if (ForkMetrics.summarize(row, fork -> ForkMetrics.mergedSecondary(fork, StallMetrics.BACKGROUND_THREADS))
                         .median()
-                > MAX_OWN_THREADS_CPU_FRACTION) {
-            kinds.add(FindingKind.OWN_THREADS);
+                > MAX_BACKGROUND_CPU_FRACTION) {
+            kinds.add(FindingKind.BACKGROUND_THREADS);
         }
         if (!isBaseline(run, row)
                 && run.rows().stream()
-                        .anyMatch(other -> isBaseline(run, other) && isPeer(row, other) && isAtFloor(row, other))) {
+                        .anyMatch(
+                                other -> isBaseline(run, other) && isPeer(row, other) && isAtNoiseFloor(row, other))) {
             kinds.add(FindingKind.NOISE_FLOOR);
         }
         if (row.successfulForks().stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
@@ -60,24 +61,26 @@ final class TailRules {
                 .filter(other -> isPeer(row, other))
                 .flatMap(other -> other.successfulForks().stream())
                 .toList();
-        int higherRounds = 0;
+        int higherRoundCount = 0;
         for (final ForkResult fork : row.successfulForks()) {
-            final List<ForkResult> sameRound = peers.stream()
+            final List<ForkResult> sameRoundPeers = peers.stream()
                     .filter(peer -> peer.entry().round() == fork.entry().round())
                     .toList();
-            final double peerMedian =
-                    ForkMetrics.summarize(sameRound, StallMetrics::fraction).median();
+            final double peerMedian = ForkMetrics.summarize(sameRoundPeers, StallMetrics::fraction)
+                    .median();
             if (StallMetrics.fraction(fork) > Math.max(MAX_STALL_RATIO * peerMedian, peerMedian + MAX_STALL_EXCESS)) {
-                higherRounds++;
+                higherRoundCount++;
             }
         }
-        return higherRounds >= MIN_FRACTION_OF_ROUNDS * row.successfulForks().size();
+        return higherRoundCount
+                >= MIN_FRACTION_OF_ROUNDS * row.successfulForks().size();
     }
 
-    private static boolean isAtFloor(final Row row, final Row baseline) {
+    private static boolean isAtNoiseFloor(final Row row, final Row baseline) {
         final Optional<CorrectedLatency> corrected = CorrectedLatency.of(row, P99);
         final Optional<CorrectedLatency> floor = CorrectedLatency.of(baseline, P99);
-        if (corrected.isPresent() && floor.filter(CorrectedLatency::isPoint).isPresent()) {
+        if (corrected.isPresent()
+                && floor.filter(CorrectedLatency::isPointEstimate).isPresent()) {
             return isSimilar(corrected.get().highNs(), floor.orElseThrow().highNs());
         }
         final Percentile raw = Percentile.of(row, P99);
@@ -86,9 +89,12 @@ final class TailRules {
                 ForkMetrics.summarize(baseline, raw).median());
     }
 
-    /** A row that is much faster than the baseline shows that the baseline is not the floor. */
+    /**
+     * Returns whether two values are similar in either direction. If a row is much faster than the baseline, the
+     * baseline is not the noise floor.
+     */
     private static boolean isSimilar(final double p99Ns, final double baselineNs) {
-        return Math.abs(Math.log(p99Ns / baselineNs)) <= Math.log(MAX_FLOOR_RATIO);
+        return Math.abs(Math.log(p99Ns / baselineNs)) <= Math.log(MAX_NOISE_FLOOR_RATIO);
     }
 
     private static boolean isBaseline(final Run run, final Row row) {

@@ -40,7 +40,7 @@ public record Validity(List<Finding> findings) {
     }
 
     /** Returns the validity that results from the findings of the selected kinds alone. */
-    public Validity only(final Predicate<FindingKind> isIncluded) {
+    public Validity filter(final Predicate<FindingKind> isIncluded) {
         return new Validity(findings.stream()
                 .filter(finding -> isIncluded.test(finding.kind()))
                 .toList());

@@ -25,30 +25,30 @@ import java.util.stream.Stream;
 
 /** The rules that produce the findings about a row. Stateless. */
 final class ValidityRules {
-    /** The halves of a fork are compared only if it has this many iterations. */
-    private static final int STEADY_MIN_ITERATIONS = 6;
+    /** The minimum number of iterations that a fork needs for the steady-state check, which compares its two halves. */
+    private static final int MIN_STEADY_STATE_ITERATIONS = 6;
     /** The halves of a steady fork differ by less than this factor. */
-    private static final double STEADY_FACTOR = 1.20;
+    private static final double MAX_DRIFT_RATIO = 1.20;
 
     private static final List<BiFunction<Run, Row, Stream<Finding>>> RULES = List.of(
-            ValidityRules::availability,
-            ValidityRules::conformance,
-            ValidityRules::jvms,
-            ValidityRules::failedForks,
-            ValidityRules::missingForks,
-            ValidityRules::emptyForks,
+            ValidityRules::checkAvailability,
+            ValidityRules::checkConformance,
+            ValidityRules::checkSameJvm,
+            ValidityRules::checkFailedForks,
+            ValidityRules::checkMissingForks,
+            ValidityRules::checkEmptyForks,
             Invariants::findings,
-            ValidityRules::iterations,
-            ValidityRules::losses,
+            ValidityRules::checkEmptyIterations,
+            ValidityRules::checkMessageLoss,
             LinkRules::findings,
             OpenLoopRules::findings,
             HostRules::spinningThreads,
             HostRules::contention,
             HostRules::noise,
             TailRules::findings,
-            ValidityRules::slicing,
-            ValidityRules::warmUp,
-            ValidityRules::steadiness);
+            ValidityRules::checkTimeSlicing,
+            ValidityRules::checkWarmUp,
+            ValidityRules::checkSteadyState);
 
     private ValidityRules() {}
 
@@ -57,13 +57,13 @@ final class ValidityRules {
         return RULES.stream().flatMap(rule -> rule.apply(run, row)).toList();
     }
 
-    private static Stream<Finding> availability(final Run run, final Row row) {
+    private static Stream<Finding> checkAvailability(final Run run, final Row row) {
         return run.transport(row.key()).stream()
                 .filter(transport -> !transport.available())
                 .map(transport -> Finding.invalid(FindingKind.TRANSPORT_UNAVAILABLE, orUnknown(transport.reason())));
     }
 
-    private static Stream<Finding> conformance(final Run run, final Row row) {
+    private static Stream<Finding> checkConformance(final Run run, final Row row) {
         if (row.key().transport().isEmpty() || !run.hasManifest()) {
             return Stream.empty();
         }
@@ -80,8 +80,10 @@ final class ValidityRules {
         };
     }
 
-    /** Only a server that the run started itself reports {@code serverJvm}. */
-    private static Stream<Finding> jvms(final Run run, final Row row) {
+    /**
+     * Checks that client and server used the same JVM. Only a server that the run started reports {@code serverJvm}.
+     */
+    private static Stream<Finding> checkSameJvm(final Run run, final Row row) {
         return row.successfulForks().stream()
                 .filter(fork -> !fork.note("clientJvm").isEmpty()
                         && !fork.note("serverJvm").isEmpty())
@@ -94,28 +96,31 @@ final class ValidityRules {
         return reason.isEmpty() ? "no reason given" : reason;
     }
 
-    private static Stream<Finding> failedForks(final Run run, final Row row) {
-        final List<ForkEntry> failed =
+    private static Stream<Finding> checkFailedForks(final Run run, final Row row) {
+        final List<ForkEntry> failedEntries =
                 row.forks().stream().map(ForkResult::entry).filter(f -> !f.ok()).toList();
-        if (failed.isEmpty()) {
+        if (failedEntries.isEmpty()) {
             return Stream.empty();
         }
-        final String reasons =
-                failed.stream().map(f -> orUnknown(f.reason())).distinct().collect(Collectors.joining("; "));
-        final int forks = row.forks().size();
+        final String reasons = failedEntries.stream()
+                .map(f -> orUnknown(f.reason()))
+                .distinct()
+                .collect(Collectors.joining("; "));
+        final int forkCount = row.forks().size();
         return Stream.of(Finding.of(
                 FindingKind.FORKS_FAILED,
-                failed.size() > Finding.MAX_AFFECTED_FRACTION * forks,
-                failed.size(),
-                forks,
+                failedEntries.size() > Finding.MAX_AFFECTED_FRACTION * forkCount,
+                failedEntries.size(),
+                forkCount,
                 reasons));
     }
 
     /**
-     * Invalidates all rows of a run that stopped early, because optional stopping biases confidence intervals. A sweep has
-     * no rounds, and the in-process baseline runs in fewer of them.
+     * Checks for missing forks. Invalidates all rows of a run that stopped early, because optional stopping biases
+     * confidence intervals. Sweeps are exempt because they have no rounds, and the noise floor row may run in fewer
+     * rounds than the other rows.
      */
-    private static Stream<Finding> missingForks(final Run run, final Row row) {
+    private static Stream<Finding> checkMissingForks(final Run run, final Row row) {
         if (!run.hasManifest() || run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
@@ -123,50 +128,52 @@ final class ValidityRules {
         if (!run.manifest().complete() && rounds.finished() < rounds.planned()) {
             return Stream.of(Finding.invalid(FindingKind.RUN_INCOMPLETE, rounds.finished(), rounds.planned()));
         }
-        if (!run.transport(row.key()).map(ManifestTransport::isRanked).orElse(true)) {
+        final boolean isNoiseFloor =
+                !run.transport(row.key()).map(ManifestTransport::isRanked).orElse(true);
+        if (isNoiseFloor) {
             return Stream.empty();
         }
-        final Set<Integer> missing = run.rows().stream()
+        final Set<Integer> missingRounds = run.rows().stream()
                 .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
                 .flatMap(other -> rounds(other).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        missing.removeAll(rounds(row));
+        missingRounds.removeAll(rounds(row));
         if (run.manifest().stopping().isPresent()
                 && row.forks().get(row.forks().size() - 1).entry().ok()) {
-            // Each scenario of a sequential run stops by itself.
-            missing.removeIf(round -> round > Collections.max(rounds(row)));
+            // In a sequential run, each scenario stops independently.
+            missingRounds.removeIf(round -> round > Collections.max(rounds(row)));
         }
-        return missing.isEmpty()
+        return missingRounds.isEmpty()
                 ? Stream.empty()
                 : Stream.of(Finding.invalid(
                         FindingKind.FORKS_MISSING,
-                        missing.size(),
-                        missing.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
+                        missingRounds.size(),
+                        missingRounds.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
     }
 
     private static Set<Integer> rounds(final Row row) {
         return row.forks().stream().map(f -> f.entry().round()).collect(Collectors.toSet());
     }
 
-    private static Stream<Finding> emptyForks(final Run run, final Row row) {
-        final long empty =
+    private static Stream<Finding> checkEmptyForks(final Run run, final Row row) {
+        final long emptyCount =
                 row.successfulForks().stream().filter(f -> !hasSamples(f)).count();
-        return empty == 0
+        return emptyCount == 0
                 ? Stream.empty()
                 : Stream.of(Finding.invalid(
-                        FindingKind.NO_SAMPLES, empty, row.forks().size()));
+                        FindingKind.NO_SAMPLES, emptyCount, row.forks().size()));
     }
 
-    private static Stream<Finding> iterations(final Run run, final Row row) {
-        final List<Double> all = row.successfulForks().stream()
+    private static Stream<Finding> checkEmptyIterations(final Run run, final Row row) {
+        final List<Double> scores = row.successfulForks().stream()
                 .flatMap(fork -> fork.primary().stream())
                 .flatMap(data -> data.iterations().stream())
                 .toList();
-        final long missing =
-                all.stream().filter(value -> !Double.isFinite(value)).count();
-        return missing == 0
+        final long missingCount =
+                scores.stream().filter(value -> !Double.isFinite(value)).count();
+        return missingCount == 0
                 ? Stream.empty()
-                : Stream.of(Finding.warning(FindingKind.EMPTY_ITERATIONS, missing, all.size()));
+                : Stream.of(Finding.warning(FindingKind.EMPTY_ITERATIONS, missingCount, scores.size()));
     }
 
     private static boolean hasSamples(final ForkResult fork) {
@@ -176,20 +183,20 @@ final class ValidityRules {
                 : data.samples().stream().mapToLong(Samples::count).sum() > 0;
     }
 
-    private static Stream<Finding> losses(final Run run, final Row row) {
-        final long lost = Math.round(row.successfulForks().stream()
+    private static Stream<Finding> checkMessageLoss(final Run run, final Row row) {
+        final long lostCount = Math.round(row.successfulForks().stream()
                 .mapToDouble(fork -> ForkMetrics.count(fork, ForkMetrics.LOST))
                 .sum());
-        if (lost == 0) {
+        if (lostCount == 0) {
             return Stream.empty();
         }
-        final boolean reliable = run.transport(row.key())
+        final boolean isReliable = run.transport(row.key())
                 .filter(t -> t.guarantees().contains("reliable"))
                 .isPresent();
-        return Stream.of(Finding.of(FindingKind.MESSAGES_LOST, reliable, lost));
+        return Stream.of(Finding.of(FindingKind.MESSAGES_LOST, isReliable, lostCount));
     }
 
-    private static Stream<Finding> slicing(final Run run, final Row row) {
+    private static Stream<Finding> checkTimeSlicing(final Run run, final Row row) {
         final List<String> reasons = row.successfulForks().stream()
                 .map(fork -> fork.note(Slices.UNSLICED_NOTE))
                 .filter(reason -> !reason.isEmpty())
@@ -203,38 +210,42 @@ final class ValidityRules {
                         reason));
     }
 
-    /** Skips SingleShotTime, which measures the approach to the steady state, and slices, in which the host's drift dominates. */
-    private static Stream<Finding> steadiness(final Run run, final Row row) {
+    /**
+     * Warns if the two halves of a fork differ. Skips SingleShotTime, which measures the approach to the steady state,
+     * and time-sliced forks, in which the host's drift dominates.
+     */
+    private static Stream<Finding> checkSteadyState(final Run run, final Row row) {
         if (row.mode().equals("ss")) {
             return Stream.empty();
         }
-        final double[] drifts = row.successfulForks().stream()
+        final double[] driftRatios = row.successfulForks().stream()
                 .filter(fork -> !Slices.isSliced(fork))
                 .flatMap(
                         f -> f
                                 .secondary(OpenLoopMetrics.isOpenLoop(row) ? "response:p50" : "service:p50")
                                 .or(f::primary)
                                 .stream())
-                .filter(data -> data.iterations().size() >= STEADY_MIN_ITERATIONS)
+                .filter(data -> data.iterations().size() >= MIN_STEADY_STATE_ITERATIONS)
                 .mapToDouble(ForkData::driftRatio)
                 .filter(Double::isFinite)
                 .toArray();
-        final long drifting = Arrays.stream(drifts)
-                .filter(d -> d > STEADY_FACTOR || d < 1 / STEADY_FACTOR)
+        final long driftingCount = Arrays.stream(driftRatios)
+                .filter(d -> d > MAX_DRIFT_RATIO || d < 1 / MAX_DRIFT_RATIO)
                 .count();
-        if (drifting == 0) {
+        if (driftingCount == 0) {
             return Stream.empty();
         }
-        return Stream.of(Finding.warning(FindingKind.NOT_STEADY, drifting, drifts.length, STEADY_FACTOR - 1));
+        return Stream.of(
+                Finding.warning(FindingKind.NOT_STEADY, driftingCount, driftRatios.length, MAX_DRIFT_RATIO - 1));
     }
 
-    private static Stream<Finding> warmUp(final Run run, final Row row) {
-        final long unsettled = WarmUpMetrics.unsettledForks(row);
-        return unsettled == 0
+    private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
+        final long unsettledCount = WarmUpMetrics.unsettledForkCount(row);
+        return unsettledCount == 0
                 ? Stream.empty()
                 : Stream.of(Finding.warning(
                         FindingKind.WARM_UP_UNSETTLED,
-                        unsettled,
+                        unsettledCount,
                         row.successfulForks().size()));
     }
 }

@@ -80,7 +80,7 @@ class NextRunPlannerTest {
         final ManifestTransport transport = new ManifestTransport(
                 spec, spec, List.of(), "spinning", true, false, true, "", new TckOutcome("PASSED", ""), 0, "");
         return new TransportCandidate(
-                new CandidateSubject(transport, Optional.empty(), List.of(plugins), List.of()),
+                new TransportVariant(transport, Optional.empty(), List.of(plugins), List.of()),
                 "",
                 new CandidateAssessment(AssessmentReason.NOT_MEASURED, ""),
                 Optional.empty(),

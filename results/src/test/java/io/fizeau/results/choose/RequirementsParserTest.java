@@ -24,7 +24,7 @@ class RequirementsParserTest {
         assertThat(requirements.ratePerSecond()).hasValue(100_000);
         assertThat(requirements.sizeBytes()).isEqualTo(256);
         assertThat(requirements.rttNs()).isEqualTo(2e6);
-        assertThat(requirements.loss()).isEqualTo(0.01);
+        assertThat(requirements.lossFraction()).isEqualTo(0.01);
         assertThat(requirements.limits())
                 .containsExactly(new MetricLimit(Metrics.P99, 5e6), new MetricLimit(Metrics.MAX, 5e8));
         assertThat(requirements.guarantees()).containsExactly("encrypted", "ordered", "cross-host");

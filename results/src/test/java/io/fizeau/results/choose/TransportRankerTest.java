@@ -43,7 +43,7 @@ class TransportRankerTest {
                         tuple("slow", AssessmentReason.LIMIT_EXCEEDED),
                         tuple("udp", AssessmentReason.MISSING_GUARANTEE));
         assertThat(ranking.candidates().get(0).margin()).isCloseTo(0.68, within(1e-9));
-        assertThat(ranking.nextRuns()).isEmpty();
+        assertThat(ranking.nextRunCommands()).isEmpty();
         assertThat(ranking.isMet()).isTrue();
     }
 
@@ -57,7 +57,7 @@ class TransportRankerTest {
         assertThat(onlyCandidate(higher).assessment())
                 .isEqualTo(
                         new CandidateAssessment(AssessmentReason.NOT_MEASURED, "highest measured load: 50.0k/s, 32 B"));
-        assertThat(higher.nextRuns())
+        assertThat(higher.nextRunCommands())
                 .containsExactly("./fizeau run --transports a --sizes 32 --suites openloop --rates 60000 --rounds 6");
         assertThat(higher.isMet()).isFalse();
     }
@@ -108,7 +108,7 @@ class TransportRankerTest {
                 .openLoop(2, "a", "10k", 10_000, 10_000, 0, 20_000, 101_000);
         final TransportRanking ranking = choose(requirements("10k", "32", "p99=100us"), run);
         assertThat(reason(onlyCandidate(ranking))).isEqualTo(AssessmentReason.FORKS_DISAGREE);
-        assertThat(ranking.nextRuns().get(0)).endsWith("--rounds 12");
+        assertThat(ranking.nextRunCommands().get(0)).endsWith("--rounds 12");
     }
 
     @Test
@@ -134,7 +134,7 @@ class TransportRankerTest {
         assertThat(reason(requirements("10k", "32", "p99.9=25us"), run)).isEqualTo(AssessmentReason.LIMIT_EXCEEDED);
         final TransportRanking between = choose(requirements("10k", "32", "p99.9=50us"), run);
         assertThat(reason(onlyCandidate(between))).isEqualTo(AssessmentReason.UNCERTAIN);
-        assertThat(between.nextRuns().get(0)).endsWith(" --rounds 6 -- -r 8s");
+        assertThat(between.nextRunCommands().get(0)).endsWith(" --rounds 6 -- -r 8s");
     }
 
     @Test
@@ -201,7 +201,7 @@ class TransportRankerTest {
                         tuple("c", AssessmentReason.NOT_MEASURED),
                         tuple("b", AssessmentReason.LIMIT_EXCEEDED),
                         tuple("ipc", AssessmentReason.MISSING_GUARANTEE));
-        assertThat(ranking.nextRuns())
+        assertThat(ranking.nextRunCommands())
                 .containsExactly(
                         "./fizeau run --transports c --sizes 32 --suites LossRecoveryBenchmark.offered --rates 500"
                                 + " --impair loss=1%:delay=1ms --rounds 6 -- -r 4s");
@@ -249,7 +249,7 @@ class TransportRankerTest {
                 open(withTransport("remote"), "a", "10k", 300_000).hosts("x", "y");
         final RunFolderBuilder local = open(withTransport("local"), "a", "10k", 30_000);
         assertThat(reason(requirements("10k", "32", "p99=1ms"), remote)).isEqualTo(AssessmentReason.MET);
-        assertThat(choose(requirements("20k", "32", "p99=1ms"), remote).nextRuns())
+        assertThat(choose(requirements("20k", "32", "p99=1ms"), remote).nextRunCommands())
                 .containsExactly("./fizeau run --transports a --sizes 32 --suites openloop --rates 20000"
                         + " --hosts x=192.0.2.1,y=192.0.2.2 --rounds 6");
 
@@ -274,7 +274,7 @@ class TransportRankerTest {
                 .extracting(TransportCandidate::name, TransportRankerTest::reason)
                 .containsExactly(
                         tuple("zgc: a", AssessmentReason.MET), tuple("g1: a", AssessmentReason.LIMIT_EXCEEDED));
-        assertThat(choose(requirements("20k", "32", "p99=1ms"), run).nextRuns())
+        assertThat(choose(requirements("20k", "32", "p99=1ms"), run).nextRunCommands())
                 .hasSize(2)
                 .contains("printf %s '{\"variants\":{\"g1\":{\"jvmArgs\":[\"-XX:+UseG1GC\"]}}}' > fizeau-next.yaml"
                         + " && ./fizeau run fizeau-next.yaml --transports a --sizes 32 --suites openloop --rates 20000"

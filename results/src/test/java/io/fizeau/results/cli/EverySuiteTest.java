@@ -206,7 +206,7 @@ class EverySuiteTest {
                 List<String> headings =
                         each.grid().columns().stream().map(GridColumn::heading).toList();
                 if (headings.contains("ratio") && !headings.contains("candidate")) {
-                    checked += checkRatios(table, headings, each.grid().lines());
+                    checked += checkRatios(table, headings, each.grid().rows());
                 }
             }
         }
@@ -224,7 +224,7 @@ class EverySuiteTest {
                 Matcher heading = Pattern.compile(".*ratio of (.*?)(?: to (.*))?")
                         .matcher(lines.get(start).get(0));
                 assertThat(heading.matches()).isTrue();
-                String name = heading.group(2) == null ? line.get(headings.indexOf("to")) : heading.group(2);
+                String name = heading.group(2) == null ? line.get(headings.indexOf("baseline")) : heading.group(2);
                 List<String> baseline = lines.stream()
                         .skip(start)
                         .filter(other -> other.get(0).equals(name))

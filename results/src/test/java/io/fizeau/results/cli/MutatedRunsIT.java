@@ -81,7 +81,7 @@ class MutatedRunsIT {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void shouldNeverCrashOrDropTheGoodRun(int seed) throws IOException {
-        List<Path> references = RunResolver.all(Path.of("reference"));
+        List<Path> references = RunResolver.listAll(Path.of("reference"));
         String reference =
                 references.get(seed % references.size()).getFileName().toString();
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);

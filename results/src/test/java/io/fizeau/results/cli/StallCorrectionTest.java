@@ -126,12 +126,14 @@ class StallCorrectionTest {
 
     @Test
     void shouldWarnAboutTheCauseOfStalls() {
-        row("tcp-nio", round -> Map.of(StallMetrics.FRACTION, round < 2 ? 0.3 : 0.02, StallMetrics.OWN_THREADS, 0.001));
+        row(
+                "tcp-nio",
+                round -> Map.of(StallMetrics.FRACTION, round < 2 ? 0.3 : 0.02, StallMetrics.BACKGROUND_THREADS, 0.001));
         row("udp", round -> Map.of(StallMetrics.FRACTION, 0.3, StallMetrics.DEPENDENT, 0.0));
-        row("shm", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.OWN_THREADS, 0.2));
+        row("shm", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.BACKGROUND_THREADS, 0.2));
         row("uds", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.DEPENDENT, round == 0 ? 1.0 : 0.0));
         assertWarned(FindingKind.STALLS_FOLLOW_TRANSPORT, "udp");
-        assertWarned(FindingKind.OWN_THREADS, "shm");
+        assertWarned(FindingKind.BACKGROUND_THREADS, "shm");
         assertWarned(FindingKind.DEPENDENT_STALLS, "uds");
     }
 
@@ -157,7 +159,7 @@ class StallCorrectionTest {
         row("udp", round -> Map.of("corrected:max", 2e7, "corrected.low:p99", 100.0, "corrected.low:max", 200.0));
         final Row row = RunReader.read(builder.write()).rows().get(0);
         assertThat(RowMetrics.of(row))
-                .filteredOn(measure -> measure.name().equals("corrected:p99"))
+                .filteredOn(measure -> measure.id().equals("corrected:p99"))
                 .singleElement()
                 .matches(measure -> measure.forkMetric().isUncertain(row.forks().get(0)));
     }
@@ -168,7 +170,7 @@ class StallCorrectionTest {
         final Row row = RunReader.read(builder.write()).rows().get(0);
         assertThat(RowMetrics.find(row, Metrics.CORRECTED_P99_ID)
                         .orElseThrow()
-                        .of(row.forks().get(0)))
+                        .valueIn(row.forks().get(0)))
                 .isEqualTo(CorrectedLatency.of(row, "p99").orElseThrow().highNs())
                 .isEqualTo(105);
     }

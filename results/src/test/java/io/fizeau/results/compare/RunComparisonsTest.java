@@ -94,7 +94,7 @@ class RunComparisonsTest {
         assertThat(p50.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
         assertThat(p50.ratio().ratio()).isCloseTo(2, within(0.1));
         assertThat(p50.ratio().low()).isLessThan(2);
-        assertThat(p50.holmP()).isNaN();
+        assertThat(p50.holmPValue()).isNaN();
     }
 
     @Test
@@ -158,7 +158,7 @@ class RunComparisonsTest {
         final MetricComparison time = findComparison(comparison, "time");
         assertThat(time.ratio().ratio()).isCloseTo(1.5, within(0.01));
         assertThat(time.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
-        assertThat(comparison.problems()).isEmpty();
+        assertThat(comparison.errors()).isEmpty();
     }
 
     @Test
@@ -167,7 +167,7 @@ class RunComparisonsTest {
                 side(plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000)),
                 side(plainJmhFile("b.json", "parse", "thrpt", "ops/s", 3)),
                 DEFAULT_OPTIONS);
-        assertThat(comparison.problems())
+        assertThat(comparison.errors())
                 .containsExactly(
                         "Parser.parse size=10: the baseline has time in ns, the candidate has throughput in 1/s: it was"
                                 + " measured in another mode; not compared");
@@ -352,8 +352,8 @@ class RunComparisonsTest {
     void shouldReportUnknownMetric() {
         final List<Path> pair = small(7).writePair(temp);
         final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50", "p77"));
-        assertThat(comparison.problems()).hasSize(1);
-        assertThat(comparison.problems().get(0)).startsWith("metric p77: no compared row has it; known metrics: p50, ");
+        assertThat(comparison.errors()).hasSize(1);
+        assertThat(comparison.errors().get(0)).startsWith("metric p77: no compared row has it; known metrics: p50, ");
         assertThat(comparison.comparisons())
                 .extracting(line -> line.metric().id())
                 .containsOnly("p50");

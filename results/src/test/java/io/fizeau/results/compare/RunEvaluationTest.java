@@ -163,7 +163,7 @@ class RunEvaluationTest {
 
         MetricComparison p50 = evaluate("").comparisons().get(0);
 
-        assertThat(p50.ratio().sdLog()).isCloseTo(0, within(1e-9));
+        assertThat(p50.ratio().logRatioStdDev()).isCloseTo(0, within(1e-9));
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
     }
 

@@ -59,11 +59,11 @@ class SequentialStoppingRuleTest {
     private Verdict simulate(DoubleSupplier logRatios) {
         double[] candidate = new double[30];
         Arrays.setAll(candidate, round -> Math.exp(logRatios.getAsDouble()));
-        for (int rounds = rule.nextLook(0); rounds > 0; rounds = rule.nextLook(rounds)) {
+        for (int rounds = rule.roundsAtNextLook(0); rounds > 0; rounds = rule.roundsAtNextLook(rounds)) {
             double[] baseline = new double[rounds];
             Arrays.fill(baseline, 1);
             RatioEstimate ratio = RatioEstimate.paired(baseline, Arrays.copyOf(candidate, rounds))
-                    .atConfidence(ComparisonDesign.SEQUENTIAL.confidence());
+                    .withConfidence(ComparisonDesign.SEQUENTIAL.confidence());
             Verdict verdict = Verdict.of(
                     ratio,
                     ratio.pValue() < ComparisonDesign.SEQUENTIAL.significance(),

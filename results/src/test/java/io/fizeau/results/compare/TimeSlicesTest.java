@@ -60,7 +60,7 @@ class TimeSlicesTest {
                 .halfWidth();
         run.rounds(8, 6).incomplete("running").manifest().putObject("stopping").put("precision", 0);
 
-        RunEvaluation interim = RunResults.interim(run.write(), ComparisonOptions.DEFAULT);
+        RunEvaluation interim = RunResults.evaluateInterim(run.write(), ComparisonOptions.DEFAULT);
 
         // t(0.995, 5) / t(0.975, 5)
         assertThat(interim.comparisons().get(0).ratio().halfWidth() / fixed).isCloseTo(1.569, withinPercentage(1));
@@ -74,7 +74,7 @@ class TimeSlicesTest {
     void shouldGiveNoVerdictOnAPercentileBeyondP99() {
         ComparisonOptions options = new ComparisonOptions(List.of("p99", "p99.9"), OptionalDouble.empty());
 
-        assertThat(RunResults.interim(roundTrips(1, 1).write(), options).comparisons())
+        assertThat(RunResults.evaluateInterim(roundTrips(1, 1).write(), options).comparisons())
                 .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.EQUIVALENT, Verdict.UNCERTAIN);
     }
@@ -91,7 +91,7 @@ class TimeSlicesTest {
                 result("ops/s", cycle -> cycle == 7 ? 25 : 1000),
                 "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> cycle == 7 ? 800e6 : 20e6) + '}');
 
-        double rate = ForkMetrics.perSecond(
+        double rate = ForkMetrics.throughputPerSecond(
                 RunReader.read(run.write()).rows().get(0).successfulForks().get(0));
 
         assertThat(rate).isCloseTo(800 / 1.58, withinPercentage(0.01));

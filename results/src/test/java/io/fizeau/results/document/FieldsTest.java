@@ -39,11 +39,11 @@ class FieldsTest {
                 .with("ratio", 0.1 + 0.2)
                 .with("unknown", Double.POSITIVE_INFINITY)
                 .with("reasons", List.of("one", "two"));
-        assertThat(fields.text("rate")).isEqualTo("88000000");
-        assertThat(fields.text("ratio")).isEqualTo("0.30000000000000004");
-        assertThat(fields.text("unknown")).isEmpty();
-        assertThat(fields.text("reasons")).isEqualTo("one; two");
-        assertThat(fields.text("absent")).isEmpty();
+        assertThat(fields.csvValue("rate")).isEqualTo("88000000");
+        assertThat(fields.csvValue("ratio")).isEqualTo("0.30000000000000004");
+        assertThat(fields.csvValue("unknown")).isEmpty();
+        assertThat(fields.csvValue("reasons")).isEqualTo("one; two");
+        assertThat(fields.csvValue("absent")).isEmpty();
     }
 
     @Test

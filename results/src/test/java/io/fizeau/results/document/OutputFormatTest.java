@@ -40,7 +40,7 @@ class OutputFormatTest {
 
     @Test
     void shouldWrapTextAndKeepCommandsOnOneLine() {
-        assertThat(OutputFormat.TEXT.write(RESULT, true)).isEqualTo("""
+        assertThat(OutputFormat.TEXT.render(RESULT, true)).isEqualTo("""
                         A title
                         machine   two processors and a rather
                                   long description
@@ -58,7 +58,7 @@ class OutputFormatTest {
 
     @Test
     void shouldWriteCompleteMarkdownAndEscapeSpecialCharacters() {
-        assertThat(OutputFormat.MARKDOWN.write(RESULT, true))
+        assertThat(OutputFormat.MARKDOWN.render(RESULT, true))
                 .contains("| name | time |\n| :-- | --: |\n| a\\|b | 8.30 us |\n| more")
                 .contains("- machine: two processors and a rather long description\n")
                 .doesNotContain("\u001b");
@@ -66,12 +66,12 @@ class OutputFormatTest {
 
     @Test
     void shouldWriteCsvInTheOrderOfTheHeader() {
-        assertThat(OutputFormat.CSV.write(RESULT, true)).isEqualTo("name,time_ns,note\r\n\"a,b\",8300,\r\n");
+        assertThat(OutputFormat.CSV.render(RESULT, true)).isEqualTo("name,time_ns,note\r\n\"a,b\",8300,\r\n");
     }
 
     @Test
     void shouldWriteJsonThatEndsInALineBreak() {
-        assertThat(OutputFormat.JSON.write(RESULT, true))
+        assertThat(OutputFormat.JSON.render(RESULT, true))
                 .isEqualToIgnoringWhitespace("{\"name\": \"a|b\", \"timeNs\": 8300}")
                 .endsWith("}\n");
     }

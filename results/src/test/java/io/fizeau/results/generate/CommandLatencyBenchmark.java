@@ -25,7 +25,7 @@ public final class CommandLatencyBenchmark {
      * @param args the number of rows per run and of forks per row.
      */
     public static void main(final String[] args) throws Exception {
-        final Path directory = ScratchDirectory.create("fizeau-answer-benchmark");
+        final Path directory = ScratchDirectory.create("fizeau-response-benchmark");
         try {
             new RunGenerator(1)
                     .rows(Integer.parseInt(args[0]))

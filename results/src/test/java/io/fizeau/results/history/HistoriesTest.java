@@ -57,12 +57,12 @@ class HistoriesTest {
             runs.add(run(day, (day <= 12 ? 8_000 : 9_000) + day % 3 * 10));
         }
         final ChangePoint change = only(histories(runs, P50)).changes().get(0);
-        assertThat(change.point()).isEqualTo(12);
-        assertThat(change.before()).isCloseTo(8_010, within(1e-6));
-        assertThat(change.after()).isCloseTo(9_010, within(1e-6));
+        assertThat(change.pointIndex()).isEqualTo(12);
+        assertThat(change.medianBefore()).isCloseTo(8_010, within(1e-6));
+        assertThat(change.medianAfter()).isCloseTo(9_010, within(1e-6));
         assertThat(change.ratio()).isCloseTo(9_010.0 / 8_010, within(1e-6));
         assertThat(change.pValue()).isLessThanOrEqualTo(0.05);
-        assertThat(change.machineChanges()).isEmpty();
+        assertThat(change.hostChanges()).isEmpty();
     }
 
     @Test
@@ -80,8 +80,8 @@ class HistoriesTest {
         assertThat(history.points().get(7).validity().reasons())
                 .containsExactly("conformance tests failed: it lost one");
         assertThat(history.points().get(7).isUsable()).isFalse();
-        assertThat(history.changes()).extracting(ChangePoint::point).containsExactly(8);
-        assertThat(history.changes().get(0).before()).isCloseTo(8_010, within(1e-6));
+        assertThat(history.changes()).extracting(ChangePoint::pointIndex).containsExactly(8);
+        assertThat(history.changes().get(0).medianBefore()).isCloseTo(8_010, within(1e-6));
     }
 
     @Test
@@ -95,10 +95,10 @@ class HistoriesTest {
             runs.add(RunReader.read(builder.write()));
         }
         final History history = only(histories(runs, P50));
-        assertThat(history.points().get(10).machineChanges()).containsExactly("kernel: 6.1.0 to 6.2.0");
-        assertThat(history.points().get(11).machineChanges()).isEmpty();
+        assertThat(history.points().get(10).hostChanges()).containsExactly("kernel: 6.1.0 to 6.2.0");
+        assertThat(history.points().get(11).hostChanges()).isEmpty();
         assertThat(history.changes()).hasSize(1);
-        assertThat(history.changes().get(0).machineChanges()).containsExactly("kernel: 6.1.0 to 6.2.0");
+        assertThat(history.changes().get(0).hostChanges()).containsExactly("kernel: 6.1.0 to 6.2.0");
     }
 
     @Test
@@ -113,7 +113,7 @@ class HistoriesTest {
                     .put("unixSocketRttNsAfter", baselineRttNs);
             runs.add(RunReader.read(builder.write()));
         }
-        assertThat(only(histories(runs, P50)).changes().get(0).machineChanges())
+        assertThat(only(histories(runs, P50)).changes().get(0).hostChanges())
                 .containsExactly("Unix socket RTT: 3.50 us to 4.00 us");
     }
 
@@ -126,9 +126,9 @@ class HistoriesTest {
             runs.add(RunReader.read(builder.write()));
         }
         final History history = only(histories(runs, P50));
-        assertThat(history.points().get(4).machineChanges()).containsExactly("jdk: 17.0.14 to 17.0.15");
+        assertThat(history.points().get(4).hostChanges()).containsExactly("jdk: 17.0.14 to 17.0.15");
         assertThat(history.changes()).hasSize(1);
-        assertThat(history.changes().get(0).machineChanges()).isEmpty();
+        assertThat(history.changes().get(0).hostChanges()).isEmpty();
     }
 
     @Test
@@ -322,7 +322,7 @@ class HistoriesTest {
     void shouldFollowThePrimaryMetricsOfTheSuite(final String name, final String metrics) {
         final Run run = RunReader.read(Path.of("reference", name + ".zip"));
         assertThat(histories(List.of(run), HistoryOptions.of("")).rows().stream()
-                        .map(history -> history.rowMetric().name())
+                        .map(history -> history.rowMetric().id())
                         .distinct())
                 .containsExactly(metrics.split(" ", -1));
     }

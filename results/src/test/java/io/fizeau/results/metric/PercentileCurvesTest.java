@@ -32,7 +32,7 @@ class PercentileCurvesTest {
 
         final ForkCurve curve = curves().get(0);
 
-        assertThat(curve.latency()).isEqualTo("service");
+        assertThat(curve.latencyName()).isEqualTo("service");
         assertThat(curve.count()).isEqualTo(2_000);
         assertThat(curve.points()).hasSize(PercentileCurves.PERCENTILES.size() + 1);
         assertThat(curve.points().stream().filter(point -> !point.isUncertain()))
@@ -57,7 +57,7 @@ class PercentileCurvesTest {
 
         final ForkCurve curve = curves().get(0);
 
-        assertThat(curve.latency()).isEqualTo(PercentileCurves.SAMPLED);
+        assertThat(curve.latencyName()).isEqualTo(PercentileCurves.SAMPLED);
         assertThat(curve.count()).isEqualTo(2_040);
         assertThat(value(curve, 50)).isEqualTo(1_000);
         assertThat(value(curve, 99)).isEqualTo(3_000);
@@ -71,11 +71,11 @@ class PercentileCurvesTest {
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
         HistogramLogFixture.write(folder, 0, "response", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
 
-        assertThat(curves()).extracting(ForkCurve::latency).startsWith("response", "service", "affected.traced");
+        assertThat(curves()).extracting(ForkCurve::latencyName).startsWith("response", "service", "affected.traced");
         final Run run = RunReader.read(folder);
         assertThat(PercentileCurves.read(run, run.rows().get(0), "service"::equals)
                         .curves())
-                .extracting(ForkCurve::latency)
+                .extracting(ForkCurve::latencyName)
                 .containsExactly("service");
     }
 

@@ -25,10 +25,10 @@ final class RowMetricsTest {
                 .orElseThrow();
 
         final List<String> names =
-                RowMetrics.of(row).stream().map(RowMetric::name).toList();
+                RowMetrics.of(row).stream().map(RowMetric::id).toList();
 
         assertThat(names).startsWith("p50").contains("max").noneMatch(name -> name.matches("p\\d\\.\\d+"));
-        assertThat(RowMetrics.headline(row)).map(RowMetric::direction).contains(MetricDirection.LOWER);
+        assertThat(RowMetrics.firstPrimary(row)).map(RowMetric::direction).contains(MetricDirection.LOWER);
     }
 
     @Test
@@ -50,17 +50,17 @@ final class RowMetricsTest {
         assertThat(allocated.unit()).isEqualTo("B/op");
         assertThat(allocated.direction()).isEqualTo(MetricDirection.LOWER);
         final RowMetric counter = RowMetrics.find(rows.get(0), "seen").orElseThrow();
-        assertThat(counter.of(rows.get(0).forks().get(0))).isEqualTo(14.0);
+        assertThat(counter.valueIn(rows.get(0).forks().get(0))).isEqualTo(14.0);
         assertThat(counter.direction()).isEqualTo(MetricDirection.NEITHER);
     }
 
     private static void assertHeadline(
             final Row row, final String name, final String unit, final MetricDirection direction, final double value) {
-        final RowMetric headline = RowMetrics.headline(row).orElseThrow();
-        assertThat(headline.name()).isEqualTo(name);
+        final RowMetric headline = RowMetrics.firstPrimary(row).orElseThrow();
+        assertThat(headline.id()).isEqualTo(name);
         assertThat(headline.unit()).isEqualTo(unit);
         assertThat(headline.direction()).isEqualTo(direction);
-        assertThat(headline.of(row.forks().get(0))).isCloseTo(value, within(1e-9));
+        assertThat(headline.valueIn(row.forks().get(0))).isCloseTo(value, within(1e-9));
     }
 
     private static String result(final String benchmark, final String mode, final String unit, final double score) {

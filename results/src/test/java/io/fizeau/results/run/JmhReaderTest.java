@@ -39,7 +39,7 @@ class JmhReaderTest {
                 .isEqualTo("B/op");
 
         final JmhResult closed = results.get(1);
-        final Samples samples = closed.primary().forks().get(0).merged();
+        final Samples samples = closed.primary().forks().get(0).mergedSamples();
         assertThat(closed.primary().forks().get(0).iterations()).hasSize(2);
         // JMH's own percentiles, in the same file.
         final JsonNode own = new ObjectMapper().readTree(file.toFile()).get(1).at("/primaryMetric/scorePercentiles");

@@ -67,7 +67,7 @@ class RunPartsTest {
 
         assertThat(parts.startedCount()).isEqualTo(2);
         assertThat(RunReader.read(run).manifest().incompleteReason()).isEqualTo("1 of 3 parts are complete");
-        assertThat(parts.jobs()).containsExactly("7", "8");
+        assertThat(parts.jobIds()).containsExactly("7", "8");
     }
 
     @Test

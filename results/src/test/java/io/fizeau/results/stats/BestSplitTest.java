@@ -3,7 +3,7 @@ package io.fizeau.results.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.fizeau.results.stats.EDivisive.BestSplit;
+import io.fizeau.results.stats.EDivisive.SplitFinder;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ class BestSplitTest {
     @Test
     void shouldMatchHandComputedStatistic() {
         // Between 3+7+2+6 = 18, so 2*18/4 = 9; within 2*1/2 = 1 and 2*4/2 = 4; E = 4, and Q = 2*2/4 E.
-        final BestSplit best = split(2, 1, 2, 4, 8);
+        final SplitFinder best = split(2, 1, 2, 4, 8);
         assertThat(best.split()).isEqualTo(2);
         assertThat(best.statistic()).isCloseTo(4, within(1e-12));
     }
@@ -19,7 +19,7 @@ class BestSplitTest {
     @Test
     void shouldEndSecondPartBeforeReversal() {
         // With the end of the series as the end, Q would be at most 4.4; ending at the reversal gives 20.
-        final BestSplit best = split(2, 0, 0, 10, 10, 0, 0);
+        final SplitFinder best = split(2, 0, 0, 10, 10, 0, 0);
         assertThat(best.split()).isEqualTo(2);
         assertThat(best.statistic()).isCloseTo(20, within(1e-12));
     }
@@ -39,8 +39,8 @@ class BestSplitTest {
         assertThat(split(2, 1, 2, 4).split()).isEqualTo(-1);
     }
 
-    private static BestSplit split(final int minSegment, final double... series) {
-        final BestSplit best = new BestSplit(series.length);
+    private static SplitFinder split(final int minSegment, final double... series) {
+        final SplitFinder best = new SplitFinder(series.length);
         best.find(series, 0, series.length, minSegment);
         return best;
     }

@@ -27,7 +27,7 @@ class PairedRatioTest {
         assertThat(Math.log(ratio.low())).isCloseTo(0.7001142, within(1e-6));
         assertThat(Math.log(ratio.high())).isCloseTo(2.4598858, within(1e-6));
         assertThat(ratio.pValue()).isCloseTo(0.002833, within(1e-6));
-        assertThat(ratio.sdLog()).isCloseTo(1.229995, within(1e-6));
+        assertThat(ratio.logRatioStdDev()).isCloseTo(1.229995, within(1e-6));
     }
 
     @Test

@@ -124,7 +124,7 @@ class AbridgedOutputTest {
     /** Returns the abridged output with wrapped lines rejoined. */
     private static String abridgedText(final RunFolderBuilder run) {
         return OutputFormat.TEXT
-                .write(RunTable.of(RunReader.read(run.write())), true)
+                .render(RunTable.of(RunReader.read(run.write())), true)
                 .replaceAll("\n {10}", " ");
     }
 }

@@ -22,7 +22,7 @@ class RunTableTest {
 
     @Test
     void shouldShowAWholeRunOnOneScreen() throws Exception {
-        final String text = OutputFormat.TEXT.write(
+        final String text = OutputFormat.TEXT.render(
                 RunTable.of(RunReader.read(fiveTransports(6).write())), true);
         assertThat(text.lines().count()).isLessThanOrEqualTo(30);
         assertThat(text.lines()).allMatch(line -> line.length() <= 100);
@@ -109,7 +109,7 @@ class RunTableTest {
         final Path folder =
                 new RunFolderBuilder(temp).closed(0, "tcp-nio", 8310).write();
         Files.delete(folder.resolve("manifest.json"));
-        final String text = OutputFormat.TEXT.write(RunTable.of(RunReader.read(folder)), false);
+        final String text = OutputFormat.TEXT.render(RunTable.of(RunReader.read(folder)), false);
         assertThat(text).contains("INCOMPLETE: manifest.json is missing").containsPattern("tcp-nio +8.31 us");
     }
 
@@ -127,7 +127,7 @@ class RunTableTest {
                         part.set(field, json.readTree(replacement));
                         Files.writeString(folder.resolve("manifest.json"), part.toString());
                         for (final OutputFormat format : OutputFormat.values()) {
-                            assertThat(format.write(RunTable.of(RunReader.read(folder)), false))
+                            assertThat(format.render(RunTable.of(RunReader.read(folder)), false))
                                     .as(field + " = " + replacement)
                                     .contains("tcp-nio");
                         }
@@ -244,6 +244,7 @@ class RunTableTest {
     }
 
     private String render(final RunFolderBuilder builder, final OutputFormat format) {
-        return format.write(RunTable.of(RunReader.read(builder.write())), false).replace(temp.toString(), "RUN");
+        return format.render(RunTable.of(RunReader.read(builder.write())), false)
+                .replace(temp.toString(), "RUN");
     }
 }

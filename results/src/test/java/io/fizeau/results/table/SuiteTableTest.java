@@ -114,7 +114,7 @@ class SuiteTableTest {
 
     private String text() {
         return OutputFormat.TEXT
-                .write(RunTable.of(RunReader.read(builder.write())), false)
+                .render(RunTable.of(RunReader.read(builder.write())), false)
                 .replaceAll("\\s+", " ");
     }
 

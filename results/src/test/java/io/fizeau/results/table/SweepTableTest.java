@@ -41,7 +41,7 @@ class SweepTableTest {
         fork(4, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate", false);
         sweep("INCONSISTENT", 8_000, 16_000.0, "p99 400.0 us, limit p99=100us");
 
-        final String text = OutputFormat.TEXT.write(table(), true);
+        final String text = OutputFormat.TEXT.render(table(), true);
 
         assertThat(text).startsWith("test: LOOPBACK, latency vs. load, limit p99=100us\n");
         assertThat(text).contains("tcp-nio, 32 B, spinning\n");
@@ -49,7 +49,8 @@ class SweepTableTest {
                 .hasSize(4)
                 .satisfiesExactly(
                         line -> assertThat(line).contains("20.0 us", "60.0 us", " 1  pass"),
-                        line -> assertThat(line).contains("22.0 us", "inconsistent (sustained in 1 of 2): p99 120.0 us"),
+                        line -> assertThat(line)
+                                .contains("22.0 us", "inconsistent (sustained in 1 of 2): p99 120.0 us"),
                         line -> assertThat(line).contains("fail: p99 400.0 us, limit p99=100us"),
                         line -> assertThat(line)
                                 .contains("  -  ", "fail: sent 61.0 %")
@@ -66,20 +67,20 @@ class SweepTableTest {
         sweep("FOUND", 8_000, 8_400.0, "the generator was late: p99 20.0 us");
 
         assertThat(table().isValid()).isTrue();
-        assertThat(OutputFormat.TEXT.write(table(), true)).contains("load generator is the");
+        assertThat(OutputFormat.TEXT.render(table(), true)).contains("load generator is the");
     }
 
     @Test
     void shouldReportNoSustainedRateAndInterruptedSweep() {
         fork(0, "1000", 20_000, 60_000, "fail", "p99 60.0 us, limit p99=10us", true);
         sweep("NONE_SUSTAINED", 0, 1_000.0, "p99 60.0 us, limit p99=10us");
-        assertThat(OutputFormat.TEXT.write(table(), true).replaceAll("\\s+", " "))
+        assertThat(OutputFormat.TEXT.render(table(), true).replaceAll("\\s+", " "))
                 .contains(
                         "max rate none: no rate was sustained by all forks, and all forks failed at 1000/s and above (last fork: p99 60.0 us");
 
         builder.incomplete("interrupted after 1 forks");
         sweep("UNFINISHED", 0, null, "");
-        assertThat(OutputFormat.TEXT.write(table(), true))
+        assertThat(OutputFormat.TEXT.render(table(), true))
                 .startsWith("*** INCOMPLETE: interrupted after 1 forks ***")
                 .contains("not found yet: no rate sustained");
     }
@@ -93,7 +94,7 @@ class SweepTableTest {
         sweep("FOUND", 16_000, 32_000.0, "sent 61.0 % of the rate");
 
         assertThat(table().isValid()).isTrue();
-        final String text = OutputFormat.TEXT.write(table(), true);
+        final String text = OutputFormat.TEXT.render(table(), true);
         assertThat(text.lines().filter(line -> line.matches(" *(8000|16k|32k) .*")))
                 .satisfiesExactly(
                         line -> assertThat(line).endsWith(" 1  pass"),
@@ -104,14 +105,14 @@ class SweepTableTest {
                         + " INVALID; 32k/s failed in all")
                 .contains("tcp-nio, 32 B, at 16k/s: INVALID: 2 spinning threads (1 client, 1 server) on 1 CPU");
         assertThat(OutputFormat.CSV
-                        .write(table(), true)
+                        .render(table(), true)
                         .lines()
                         .skip(2)
                         .findFirst()
                         .orElseThrow())
                 .contains(",pass,,8000,32000,FOUND,1,false,false,CPUS_OVERSUBSCRIBED,");
         final JsonNode curve = new ObjectMapper()
-                .readTree(OutputFormat.JSON.write(table(), true))
+                .readTree(OutputFormat.JSON.render(table(), true))
                 .path("curves")
                 .path(0);
         assertThat(curve.path("maxSustainedPerSecond").asDouble()).isEqualTo(8_000);
@@ -128,7 +129,7 @@ class SweepTableTest {
         sweep("NO_LIMIT", 8_000, null, "");
 
         assertThat(table().isValid()).isFalse();
-        assertThat(OutputFormat.TEXT.write(table(), true).replaceAll("\\s+", " "))
+        assertThat(OutputFormat.TEXT.render(table(), true).replaceAll("\\s+", " "))
                 .contains("max rate no valid rate: 8000/s was sustained by all forks, but is INVALID")
                 .contains("2 spinning threads (1 client, 1 server) on 1 CPU");
     }
@@ -142,7 +143,7 @@ class SweepTableTest {
                 .note("sweepRateAchieved", "false");
         sweep("FOUND", 8_000, 16_000.0, "sent 61.0 % of the rate");
         assertThat(table().isValid()).isTrue();
-        assertThat(OutputFormat.TEXT.write(table(), true))
+        assertThat(OutputFormat.TEXT.render(table(), true))
                 .contains("8000/s: 8000/s was sustained")
                 .doesNotContain("at 16k/s: INVALID");
     }
@@ -154,9 +155,9 @@ class SweepTableTest {
         sweep("NO_LIMIT", 1_000, null, "");
 
         assertThat(table().isValid()).isFalse();
-        assertThat(OutputFormat.TEXT.write(table(), true))
+        assertThat(OutputFormat.TEXT.render(table(), true))
                 .contains("tcp-nio, 32 B: INVALID: conformance tests failed: loses messages");
-        assertThat(OutputFormat.MARKDOWN.write(table(), true)).contains("| offered/s |", "- max rate: over 1000/s");
+        assertThat(OutputFormat.MARKDOWN.render(table(), true)).contains("| offered/s |", "- max rate: over 1000/s");
     }
 
     @Test
@@ -165,7 +166,7 @@ class SweepTableTest {
         fork(1, "16k", 40_000, 400_000, "fail", "sent 61.0 % of the rate", false);
         sweep("FOUND", 8_000, 8_300.0, "sent 61.0 % of the rate");
 
-        assertThat(OutputFormat.CSV.write(table(), true).lines())
+        assertThat(OutputFormat.CSV.render(table(), true).lines())
                 .satisfiesExactly(
                         header -> assertThat(header).startsWith("label,complete,variant,transport"),
                         line -> assertThat(line)
@@ -174,7 +175,7 @@ class SweepTableTest {
                         line -> assertThat(line)
                                 .contains(",16000,", ",0,1,0,fail,sent 61.0 % of the rate,8000,8300,FOUND"));
         final JsonNode curve = new ObjectMapper()
-                .readTree(OutputFormat.JSON.write(table(), true))
+                .readTree(OutputFormat.JSON.render(table(), true))
                 .path("curves")
                 .path(0);
         assertThat(curve.path("maxSustainedPerSecond").asDouble()).isEqualTo(8_000);
@@ -199,7 +200,7 @@ class SweepTableTest {
             assertThat(curve.maxSustainedPerSecond()).isEqualTo(sustained);
             assertThat(curve.points()).hasSize(2);
         });
-        assertThat(OutputFormat.TEXT.write(table, true))
+        assertThat(OutputFormat.TEXT.render(table, true))
                 .containsIgnoringWhitespaces(
                         "The 2 parts " + agreement, "part 0 sustained 8000/s and failed at 8300/s");
     }
@@ -228,7 +229,7 @@ class SweepTableTest {
 
         assertThat(table().curves())
                 .allMatch(curve ->
-                        curve.points().size() == 1 && curve.points().get(0).forks() == 1)
+                        curve.points().size() == 1 && curve.points().get(0).forkCount() == 1)
                 .extracting(curve -> curve.name() + ", " + curve.scenario())
                 .containsExactly(
                         "g1: tcp-nio, 32 B, delay=1ms",

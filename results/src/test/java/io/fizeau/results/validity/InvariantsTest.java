@@ -47,7 +47,7 @@ class InvariantsTest {
         final Row row = run.rows().get(0);
         assertThat(Invariants.findings(run, row)).extracting(Finding::kind).containsExactly(kind);
         assertThat(Validity.of(run, row).isValid()).isFalse();
-        assertThat(ForkMetrics.merged(row.forks().get(0), metric)).isEqualTo(11);
+        assertThat(ForkMetrics.mergedSecondary(row.forks().get(0), metric)).isEqualTo(11);
     }
 
     @Test

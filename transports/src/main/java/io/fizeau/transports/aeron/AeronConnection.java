@@ -6,7 +6,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.connection.BaseConnection;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudgetExceededException;
@@ -21,62 +21,67 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection that consists of a publication to the peer and the image of the peer's publication.
  *
- * <p>The polling thread opens the connection and delivers its messages. Any thread may close it; the next poll then
- * releases the Aeron resources, because the Aeron client is not thread-safe.
+ * <p>The polling thread opens the connection and delivers its messages. Any thread may close it. The next poll then
+ * invokes {@code onClosed} and releases the Aeron resources, because the Aeron client is not thread-safe.
+ *
+ * @implNote The whole open period is one delivery batch of the lifecycle, so a message costs no CAS. One batch per poll
+ *     raised the p50 of {@code aeron-ipc} in {@code RoundTripBenchmark} by 5%.
  */
 final class AeronConnection extends BaseConnection implements ControlledFragmentHandler {
-    /** An estimate for the publication and the image, in the client and in an embedded driver. */
-    private static final int STATE_BYTES = 8 << 10;
+    /** The estimated heap size of the publication and the image, in the Aeron client and in an embedded driver. */
+    private static final int ESTIMATED_STATE_BYTES = 8 << 10;
 
-    private final MemoryAccount memory = new MemoryAccount();
+    private final MemoryAccount memoryAccount = new MemoryAccount();
     private final AeronNode node;
-    final @Nullable DriverClient link;
+    final @Nullable DriverClient driverClient;
     private final ConnectionHandler handler;
     private final @Nullable AeronListener listener; // null on the client side
 
     // Written by the polling thread.
     private @Nullable Image image;
-    private @Nullable MessageAssembler reassembly;
-    private int partialFragments;
+    private @Nullable MessageAssembler messageAssembler;
+    private int partialFragmentCount;
     private int fullFragmentBytes;
     private boolean isAssembling;
     private long unconnectedSinceNs;
     private boolean isDelivering;
     private boolean isUnreachable;
 
-    private volatile @Nullable AeronSender outbound; // written by the polling thread
+    private volatile @Nullable AeronSender sender; // written by the polling thread
 
     private volatile boolean isOutputShutdown; // written by the sending thread
 
     AeronConnection(
             final AeronNode node,
-            final @Nullable DriverClient link,
+            final @Nullable DriverClient driverClient,
             final ConnectionHandler handler,
-            final Address remote,
+            final Address remoteAddress,
             final @Nullable AeronListener listener) {
         super(
-                remote,
+                remoteAddress,
                 node.threadingMode(),
                 node.config.driver().maxMessageBytes(),
                 handler,
-                node.errors(),
+                node.errorHandler(),
                 listener != null);
         this.node = node;
-        this.link = link;
+        this.driverClient = driverClient;
         this.handler = handler;
         this.listener = listener;
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        final AeronSender out = outbound;
-        return out == null || !lifecycle.isOpen() ? lifecycle.notOpenStatus() : out.send(buffer, offset, length);
+        final AeronSender currentSender = sender;
+        return currentSender == null || !lifecycle.isOpen()
+                ? lifecycle.notOpenStatus()
+                : currentSender.send(buffer, offset, length);
     }
 
     @Override
     public SendStatus flush() {
-        final AeronSender out = outbound;
-        return out == null || !lifecycle.isOpen() ? lifecycle.notOpenStatus() : out.flush();
+        final AeronSender currentSender = sender;
+        return currentSender == null || !lifecycle.isOpen() ? lifecycle.notOpenStatus() : currentSender.flush();
     }
 
     /**
@@ -84,14 +89,14 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
      */
     @Override
     public SendStatus shutdownOutput() {
-        final AeronSender out = outbound;
-        if (out == null || !lifecycle.isOpen()) {
+        final AeronSender currentSender = sender;
+        if (currentSender == null || !lifecycle.isOpen()) {
             return closeReason() == CloseReason.PEER_CLOSED && isOutputShutdown
                     ? SendStatus.ACCEPTED
                     : lifecycle.notOpenStatus();
         }
-        isOutputShutdown = out.shutdown();
-        out.flush();
+        isOutputShutdown = currentSender.shutdown();
+        currentSender.flush();
         return SendStatus.BACK_PRESSURED;
     }
 
@@ -102,7 +107,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     @Override
     protected void release() {
-        memory.close();
+        memoryAccount.close();
         node.requestHousekeeping();
     }
 
@@ -113,23 +118,23 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     /** Returns the send side, or null if the handshake has not completed. */
     @Nullable
-    AeronSender outbound() {
-        return outbound;
+    AeronSender sender() {
+        return sender;
     }
 
     /** Opens the connection. Called by the polling thread. */
-    void open(final AeronSender out, final Image in) {
-        image = in;
-        fullFragmentBytes = in.mtuLength() - DriverConfig.FRAME_HEADER_BYTES;
+    void open(final AeronSender newSender, final Image newImage) {
+        image = newImage;
+        fullFragmentBytes = newImage.mtuLength() - DriverConfig.FRAME_HEADER_BYTES;
         if (listener != null) {
             try {
-                memory.admit(STATE_BYTES, 0);
+                memoryAccount.admit(ESTIMATED_STATE_BYTES, 0);
             } catch (final MemoryBudgetExceededException e) {
                 reject(e);
             }
         }
-        outbound = out;
-        lifecycle.open();
+        sender = newSender;
+        isDelivering = lifecycle.open() && lifecycle.beginDelivery();
     }
 
     /** Closes the connection. Thread-safe and idempotent. */
@@ -143,26 +148,23 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         node.requestHousekeeping();
     }
 
-    /** Discards the reassembly buffer of a closed connection. Called by the polling thread. */
-    void discardReassembly() {
-        reassembly = null;
+    /** Invokes {@code onClosed}, unless the closing thread did. Called by the polling thread after the close. */
+    void completeClose() {
+        messageAssembler = null;
+        if (isDelivering) {
+            isDelivering = false;
+            lifecycle.endDelivery();
+        }
     }
 
     /** Delivers up to {@code limit} messages and returns the number consumed. Called by the polling thread. */
     int deliver(final int limit) {
-        final Image in = image;
-        if (in == null) {
+        final Image currentImage = image;
+        if (currentImage == null) {
             return 0;
         }
-        try {
-            final int fragments = in.controlledPoll(this, limit);
-            return partialFragments == 0 ? fragments : deliverFragmented(in, fragments, limit);
-        } finally {
-            if (isDelivering) {
-                isDelivering = false;
-                lifecycle.endDelivery();
-            }
-        }
+        final int fragmentCount = currentImage.controlledPoll(this, limit);
+        return partialFragmentCount == 0 ? fragmentCount : deliverFragmented(currentImage, fragmentCount, limit);
     }
 
     @Override
@@ -175,33 +177,34 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     }
 
     /** Closes the connection if the peer is lost. Called by the polling thread. */
-    void checkLiveness(final long nowNs, final long graceNs) {
-        final Image in = image;
-        final AeronSender out = outbound;
+    void checkLiveness(final long nowNs, final long gracePeriodNs) {
+        final Image currentImage = image;
+        final AeronSender currentSender = sender;
         if (isUnreachable) {
             close(CloseReason.UNREACHABLE);
         }
-        if (in == null || out == null) {
+        if (currentImage == null || currentSender == null) {
             return;
         }
-        if (in.isClosed() || in.isEndOfStream() || link == null || link.isClosed()) {
+        if (currentImage.isClosed()
+                || currentImage.isEndOfStream()
+                || driverClient == null
+                || driverClient.isClosed()) {
             close(CloseReason.PEER_LOST);
-        } else if (out.publication.isConnected()) {
+        } else if (currentSender.publication.isConnected()) {
             unconnectedSinceNs = 0;
         } else if (unconnectedSinceNs == 0) {
             // Allow time to read the peer's last messages, which may include a CLOSE marker.
             unconnectedSinceNs = nowNs;
-        } else if (nowNs - unconnectedSinceNs > graceNs) {
+        } else if (nowNs - unconnectedSinceNs > gracePeriodNs) {
             close(CloseReason.PEER_LOST);
         }
     }
 
     private Action onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        // The batch begins at its first message, so an empty poll does not write to the lifecycle.
-        if (isDelivering ? !lifecycle.isOpen() : !lifecycle.beginDelivery()) {
+        if (!lifecycle.isOpen()) {
             return Action.ABORT;
         }
-        isDelivering = true;
         try {
             return handler.onMessage(this, buffer, offset, length) == Delivery.CONSUMED
                     ? Action.CONTINUE
@@ -224,22 +227,22 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         if (AeronHandshakeCodec.isMarker(AeronHandshakeCodec.END_MARKER, length, header)) {
             return onPeerEndMarker();
         }
-        MessageAssembler assembler = reassembly;
+        MessageAssembler assembler = messageAssembler;
         if (assembler == null) {
-            assembler = new MessageAssembler(maxMessageBytes(), memory);
-            reassembly = assembler;
+            assembler = new MessageAssembler(maxMessageBytes(), memoryAccount);
+            messageAssembler = assembler;
         }
-        final MessageAssembler.AssemblyResult step;
+        final MessageAssembler.AssemblyResult result;
         try {
-            step = assembler.add(buffer, offset, length, header.flags());
+            result = assembler.add(buffer, offset, length, header.flags());
         } catch (final MemoryBudgetExceededException e) {
             reject(e);
             return Action.ABORT;
         }
-        switch (step) {
+        switch (result) {
             case PARTIAL -> {
                 isAssembling = true;
-                partialFragments++;
+                partialFragmentCount++;
                 return Action.CONTINUE;
             }
             case COMPLETE -> {
@@ -258,34 +261,34 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     }
 
     /**
-     * Handles the peer's END marker. Acknowledges it by closing, or with only a CLOSE marker if the local END is still
-     * unacknowledged.
+     * Handles the peer's END marker. The marker is normally acknowledged by closing the connection. If this side has
+     * also sent an END marker that is still unacknowledged, only a CLOSE marker is sent and the connection stays open.
      */
     private Action onPeerEndMarker() {
-        final AeronSender out = outbound;
-        if (out == null || !lifecycle.isOpen() || !out.isShutdown()) {
+        final AeronSender currentSender = sender;
+        if (currentSender == null || !lifecycle.isOpen() || !currentSender.isShutdown()) {
             close(CloseReason.PEER_CLOSED);
             return Action.BREAK;
         }
-        if (!AeronHandshakeCodec.sendMarker(out.publication, AeronHandshakeCodec.CLOSE_MARKER)) {
+        if (!AeronHandshakeCodec.sendMarker(currentSender.publication, AeronHandshakeCodec.CLOSE_MARKER)) {
             return Action.ABORT;
         }
-        partialFragments++; // a marker does not count as a message
+        partialFragmentCount++; // a marker does not count as a message
         return Action.CONTINUE;
     }
 
-    private int deliverFragmented(final Image in, final int firstFragments, final int limit) {
-        int fragments = firstFragments;
-        int messages = 0;
+    private int deliverFragmented(final Image currentImage, final int initialFragmentCount, final int limit) {
+        int fragmentCount = initialFragmentCount;
+        int messageCount = 0;
         while (true) {
-            messages += fragments - partialFragments;
-            final boolean isInProgress = fragments > 0 && partialFragments > 0;
-            partialFragments = 0;
-            if (!isInProgress || messages >= limit) {
-                return messages;
+            messageCount += fragmentCount - partialFragmentCount;
+            final boolean isInProgress = fragmentCount > 0 && partialFragmentCount > 0;
+            partialFragmentCount = 0;
+            if (!isInProgress || messageCount >= limit) {
+                return messageCount;
             }
-            // Fragments count against Aeron's limit, messages against the caller's.
-            fragments = in.controlledPoll(this, limit - messages);
+            // Aeron's limit counts fragments, whereas the caller's limit counts messages.
+            fragmentCount = currentImage.controlledPoll(this, limit - messageCount);
         }
     }
 
@@ -297,14 +300,14 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             listener.onRejected();
         }
         // Report first, because the close may invoke onClosed at once.
-        node.errors()
+        node.errorHandler()
                 .onError(new TransportException(
-                        listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
+                        listener == null ? RecoveryAction.FAIL_BENCHMARK : RecoveryAction.CONTINUE,
                         "aeron rejected " + remoteAddress().text() + ": " + cause.getMessage()));
         close(CloseReason.PROTOCOL_ERROR);
     }
 
-    /** Reassembles fragmented messages. The buffer grows on demand, up to the max message length. Not thread-safe. */
+    /** Reassembles fragmented messages. The buffer grows on demand, up to the maximum message length. Not thread-safe. */
     private static final class MessageAssembler {
         /** The result of adding a fragment. */
         enum AssemblyResult {
@@ -319,14 +322,14 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         private static final int MIN_CAPACITY = 4096;
 
         private final int maxMessageBytes;
-        private final MemoryAccount memory;
+        private final MemoryAccount memoryAccount;
         private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]);
         private int length;
-        private int lengthBeforeLast;
+        private int lengthBeforeLastFragment;
         private boolean isInProgress;
 
-        MessageAssembler(final int maxMessageBytes, final MemoryAccount memory) {
-            this.memory = memory;
+        MessageAssembler(final int maxMessageBytes, final MemoryAccount memoryAccount) {
+            this.memoryAccount = memoryAccount;
             this.maxMessageBytes = maxMessageBytes;
         }
 
@@ -341,7 +344,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             }
             ensureCapacity(length + fragmentLength);
             message.putBytes(length, fragment, offset, fragmentLength);
-            lengthBeforeLast = length;
+            lengthBeforeLastFragment = length;
             length += fragmentLength;
             if ((flags & FrameDescriptor.END_FRAG_FLAG) == 0) {
                 return AssemblyResult.PARTIAL;
@@ -352,17 +355,17 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
         /** Removes the last fragment, which Aeron will redeliver. */
         void rollBackLastFragment() {
-            length = lengthBeforeLast;
+            length = lengthBeforeLastFragment;
             isInProgress = true;
         }
 
         private void ensureCapacity(final int requiredBytes) {
             if (requiredBytes > message.capacity()) {
-                final long doubled = Math.max(MIN_CAPACITY, 2L * message.capacity());
-                final byte[] larger = memory.replace(
-                        message.byteArray(), (int) Math.min(maxMessageBytes, Math.max(requiredBytes, doubled)));
-                message.getBytes(0, larger, 0, length);
-                message.wrap(larger);
+                final long doubledCapacity = Math.max(MIN_CAPACITY, 2L * message.capacity());
+                final byte[] largerArray = memoryAccount.replace(
+                        message.byteArray(), (int) Math.min(maxMessageBytes, Math.max(requiredBytes, doubledCapacity)));
+                message.getBytes(0, largerArray, 0, length);
+                message.wrap(largerArray);
             }
         }
     }

@@ -3,7 +3,7 @@ package io.fizeau.transports.aeron;
 import io.aeron.Aeron;
 import io.aeron.Counter;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -21,10 +21,10 @@ final class AeronEndpoints {
     static Counter claim(final Aeron aeron, final String channel, final int streamId, final Address address) {
         final String label = label(channel, streamId);
         final Counter claim = aeron.addCounter(CLAIM_TYPE_ID, label);
-        if (firstClaim(aeron.countersReader(), label) != claim.registrationId()) {
+        if (firstClaimRegistrationId(aeron.countersReader(), label) != claim.registrationId()) {
             claim.close();
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "address " + address.text() + " is taken: another listener of the same media driver has it");
         }
         return claim;
@@ -32,20 +32,20 @@ final class AeronEndpoints {
 
     /** Returns whether a listener has claimed an address on this driver. */
     static boolean isClaimed(final Aeron aeron, final String channel, final int streamId) {
-        return firstClaim(aeron.countersReader(), label(channel, streamId)) != Long.MAX_VALUE;
+        return firstClaimRegistrationId(aeron.countersReader(), label(channel, streamId)) != Long.MAX_VALUE;
     }
 
     private static String label(final String channel, final int streamId) {
         return "fizeau listener " + channel + '#' + streamId;
     }
 
-    private static long firstClaim(final CountersReader counters, final String label) {
-        final long[] first = {Long.MAX_VALUE};
+    private static long firstClaimRegistrationId(final CountersReader counters, final String label) {
+        final long[] minRegistrationId = {Long.MAX_VALUE};
         counters.forEach((counterId, typeId, key, counterLabel) -> {
             if (typeId == CLAIM_TYPE_ID && counterLabel.equals(label)) {
-                first[0] = Math.min(first[0], counters.getCounterRegistrationId(counterId));
+                minRegistrationId[0] = Math.min(minRegistrationId[0], counters.getCounterRegistrationId(counterId));
             }
         });
-        return first[0];
+        return minRegistrationId[0];
     }
 }

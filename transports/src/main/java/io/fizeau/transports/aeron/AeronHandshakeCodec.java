@@ -52,15 +52,15 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
     private static final int TYPE_OFFSET = 8;
     private static final int TOKEN_OFFSET = 12;
     private static final int PORT_OFFSET = 20;
-    private static final int STREAM_OFFSET = 24;
-    private static final int LENGTH = 32;
+    private static final int STREAM_ID_OFFSET = 24;
+    private static final int MESSAGE_BYTES = 32;
     private static final int MAX_PORT = 65_535;
     static final long CLOSE_MARKER = 0x4559_4244_4f4f_47L; // "GOODBYE"
     static final long END_MARKER = 0x444e_45L; // "END"
     private static final byte NO_FLAGS = 0;
-    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+    private static final DirectBuffer EMPTY_BUFFER = new UnsafeBuffer(new byte[0]);
 
-    private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
+    private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
     private AeronHandshakeType type = AeronHandshakeType.NONE;
     private long token;
     private int port;
@@ -104,7 +104,7 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
      * use of the publication.
      */
     static boolean sendMarker(final ExclusivePublication publication, final long marker) {
-        return publication.offer(EMPTY, 0, 0, (termBuffer, termOffset, length) -> {
+        return publication.offer(EMPTY_BUFFER, 0, 0, (termBuffer, termOffset, length) -> {
                     // This supplier runs before the frame is committed, so the flags can still be changed.
                     ((MutableDirectBuffer) termBuffer)
                             .putByte(termOffset + DataHeaderFlyweight.FLAGS_FIELD_OFFSET, NO_FLAGS);
@@ -121,12 +121,12 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
     @Override
     public Action onFragment(final DirectBuffer fragment, final int offset, final int length, final Header header) {
         type = AeronHandshakeType.INVALID;
-        if (length == LENGTH
+        if (length == MESSAGE_BYTES
                 && header.flags() == FrameDescriptor.UNFRAGMENTED
                 && fragment.getLong(offset, ByteOrder.LITTLE_ENDIAN) == MAGIC) {
             token = fragment.getLong(offset + TOKEN_OFFSET, ByteOrder.LITTLE_ENDIAN);
             port = fragment.getInt(offset + PORT_OFFSET, ByteOrder.LITTLE_ENDIAN);
-            streamId = fragment.getInt(offset + STREAM_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            streamId = fragment.getInt(offset + STREAM_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final int code = fragment.getInt(offset + TYPE_OFFSET, ByteOrder.LITTLE_ENDIAN);
             if (code == AeronHandshakeType.CONNECT.code && port >= 0 && port <= MAX_PORT) {
                 type = AeronHandshakeType.CONNECT;
@@ -140,14 +140,14 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
     private boolean send(
             final ExclusivePublication publication,
             final AeronHandshakeType messageType,
-            final long sentToken,
-            final int sentPort,
-            final int sentStreamId) {
+            final long messageToken,
+            final int responsePort,
+            final int responseStreamId) {
         buffer.putLong(0, MAGIC, ByteOrder.LITTLE_ENDIAN);
         buffer.putInt(TYPE_OFFSET, messageType.code, ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(TOKEN_OFFSET, sentToken, ByteOrder.LITTLE_ENDIAN);
-        buffer.putInt(PORT_OFFSET, sentPort, ByteOrder.LITTLE_ENDIAN);
-        buffer.putInt(STREAM_OFFSET, sentStreamId, ByteOrder.LITTLE_ENDIAN);
-        return publication.offer(buffer, 0, LENGTH) > 0;
+        buffer.putLong(TOKEN_OFFSET, messageToken, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(PORT_OFFSET, responsePort, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(STREAM_ID_OFFSET, responseStreamId, ByteOrder.LITTLE_ENDIAN);
+        return publication.offer(buffer, 0, MESSAGE_BYTES) > 0;
     }
 }

@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pending handshakes of a node. Used by the polling thread only.
  *
- * <p>A client adds a publication, sends CONNECT, and opens when an image on its response subscription starts with an
- * ACCEPT that has its token. A server reads the first message of each new image. If it is CONNECT, the server adds a
- * publication to the response channel that it names, and opens once that has accepted the ACCEPT message.
+ * <p>A client adds a publication and sends CONNECT. Its connection opens when an image on its response subscription
+ * starts with an ACCEPT message that carries the client's token.
+ *
+ * <p>A server reads the first message of each new image. If that message is CONNECT, the server adds a publication to
+ * the response channel that the message names. The server's connection opens once the ACCEPT message has been offered
+ * successfully to that publication.
  */
 final class AeronHandshakes {
     private final AeronNode node;
@@ -23,7 +26,7 @@ final class AeronHandshakes {
     private final AeronNodeConfig config;
     private final DeferredCloseQueue closeQueue;
     private final AeronHandshakeCodec codec = new AeronHandshakeCodec();
-    private final SplittableRandom tokens = new SplittableRandom();
+    private final SplittableRandom tokenGenerator = new SplittableRandom();
     private final List<NewImage> newImages = new ArrayList<>();
     private final List<ClientHandshake> clientHandshakes = new ArrayList<>();
     private final List<ServerHandshake> serverHandshakes = new ArrayList<>();
@@ -45,20 +48,20 @@ final class AeronHandshakes {
 
     /** Starts the handshake of a client connection. */
     void start(final AeronConnection connection, final AeronTarget target) {
-        final DriverClient client = connection.link;
+        final DriverClient driverClient = connection.driverClient;
         final String channel = medium.channel(target);
-        if (client == null
+        if (driverClient == null
                 || (medium.sharesServerDriver()
-                        && !AeronEndpoints.isClaimed(client.aeron, channel, target.streamId()))) {
+                        && !AeronEndpoints.isClaimed(driverClient.aeron, channel, target.streamId()))) {
             connection.markUnreachable();
             return;
         }
-        clientHandshakes.add(new ClientHandshake(connection, client, target, channel));
+        clientHandshakes.add(new ClientHandshake(connection, driverClient, target, channel));
     }
 
     /** Registers a new image of a listener or of a response subscription. */
-    void onImage(final Image image, final Supplier<@Nullable AeronListener> listener) {
-        newImages.add(new NewImage(image, listener, deadlineNs()));
+    void onImage(final Image image, final Supplier<@Nullable AeronListener> listenerSupplier) {
+        newImages.add(new NewImage(image, listenerSupplier, newDeadlineNs()));
     }
 
     /** Advances all handshakes, and returns the number of steps that completed or failed. */
@@ -66,17 +69,17 @@ final class AeronHandshakes {
         if (isEmpty()) {
             return 0;
         }
-        int completed = 0;
+        int completedCount = 0;
         for (int i = newImages.size() - 1; i >= 0; i--) {
-            completed += tryComplete(newImages.get(i), nowNs) ? removeAt(newImages, i) : 0;
+            completedCount += tryComplete(newImages.get(i), nowNs) ? removeAt(newImages, i) : 0;
         }
         for (int i = serverHandshakes.size() - 1; i >= 0; i--) {
-            completed += tryComplete(serverHandshakes.get(i), nowNs) ? removeAt(serverHandshakes, i) : 0;
+            completedCount += tryComplete(serverHandshakes.get(i), nowNs) ? removeAt(serverHandshakes, i) : 0;
         }
         for (int i = clientHandshakes.size() - 1; i >= 0; i--) {
-            completed += tryComplete(clientHandshakes.get(i), nowNs) ? removeAt(clientHandshakes, i) : 0;
+            completedCount += tryComplete(clientHandshakes.get(i), nowNs) ? removeAt(clientHandshakes, i) : 0;
         }
-        return completed;
+        return completedCount;
     }
 
     /** Aborts all handshakes. */
@@ -93,7 +96,7 @@ final class AeronHandshakes {
         if (image.isClosed()) {
             return true;
         }
-        final AeronListener listener = newImage.listener.get();
+        final AeronListener listener = newImage.listenerSupplier.get();
         switch (codec.read(image)) {
             case NONE -> {
                 if (nowNs - newImage.deadlineNs < 0) {
@@ -122,20 +125,20 @@ final class AeronHandshakes {
     }
 
     private boolean tryComplete(final ServerHandshake handshake, final long nowNs) {
-        final DriverClient client = handshake.listener.link();
-        if (handshake.image.isClosed() || client.isClosed() || nowNs - handshake.deadlineNs >= 0) {
-            if (handshake.publication == null && !client.isClosed()) {
-                client.aeron.asyncRemovePublication(handshake.registrationId);
+        final DriverClient driverClient = handshake.listener.driverClient();
+        if (handshake.image.isClosed() || driverClient.isClosed() || nowNs - handshake.deadlineNs >= 0) {
+            if (handshake.publication == null && !driverClient.isClosed()) {
+                driverClient.aeron.asyncRemovePublication(handshake.registrationId);
             }
             closeQueue.add(handshake.publication, handshake.image);
             return true;
         }
         if (handshake.publication == null) {
             try {
-                handshake.publication = client.aeron.getExclusivePublication(handshake.registrationId);
+                handshake.publication = driverClient.aeron.getExclusivePublication(handshake.registrationId);
             } catch (final RuntimeException e) {
-                node.errors()
-                        .onError(client.translateError(
+                node.errorHandler()
+                        .onError(driverClient.translateError(
                                 "cannot accept "
                                         + handshake.connection.remoteAddress().text(),
                                 e));
@@ -149,14 +152,14 @@ final class AeronHandshakes {
         }
         handshake.listener.onAccepted();
         node.add(handshake.connection);
-        handshake.connection.open(newOutbound(publication, client), handshake.image);
+        handshake.connection.open(newSender(publication, driverClient), handshake.image);
         return true;
     }
 
     private boolean tryComplete(final ClientHandshake handshake, final long nowNs) {
         final AeronConnection connection = handshake.connection;
         if (connection.state() == ConnectionState.CONNECTING
-                && (handshake.client.isClosed() || nowNs - handshake.deadlineNs >= 0)) {
+                && (handshake.driverClient.isClosed() || nowNs - handshake.deadlineNs >= 0)) {
             connection.close(CloseReason.UNREACHABLE);
         }
         if (connection.state() == ConnectionState.CLOSED) {
@@ -174,16 +177,16 @@ final class AeronHandshakes {
         if (image == null) {
             return false;
         }
-        connection.open(newOutbound(handshake.publication, handshake.client), image);
+        connection.open(newSender(handshake.publication, handshake.driverClient), image);
         return true;
     }
 
-    private AeronSender newOutbound(final ExclusivePublication publication, final DriverClient client) {
+    private AeronSender newSender(final ExclusivePublication publication, final DriverClient driverClient) {
         return new AeronSender(
                 publication,
                 config,
-                config.invokesDriverOnSend() ? client.driverInvoker : null,
-                client.aeron.countersReader());
+                config.invokesDriverOnSend() ? driverClient.driverInvoker : null,
+                driverClient.aeron.countersReader());
     }
 
     private @Nullable ClientHandshake findAwaitingAccept(final long token) {
@@ -202,11 +205,11 @@ final class AeronHandshakes {
         try {
             image.reject("the stream does not start with a valid Fizeau handshake");
         } catch (final RuntimeException e) {
-            node.errors().onError(e);
+            node.errorHandler().onError(e);
         }
     }
 
-    private long deadlineNs() {
+    private long newDeadlineNs() {
         return System.nanoTime() + config.connectTimeoutNs();
     }
 
@@ -216,7 +219,7 @@ final class AeronHandshakes {
     }
 
     /** An image whose first message has not been read yet. */
-    private record NewImage(Image image, Supplier<@Nullable AeronListener> listener, long deadlineNs) {}
+    private record NewImage(Image image, Supplier<@Nullable AeronListener> listenerSupplier, long deadlineNs) {}
 
     /** The server side of a pending handshake. */
     private final class ServerHandshake {
@@ -225,46 +228,47 @@ final class AeronHandshakes {
         private final AeronConnection connection;
         private final long registrationId;
         private final long token = codec.token();
-        private final long deadlineNs = deadlineNs();
+        private final long deadlineNs = newDeadlineNs();
         private @Nullable ExclusivePublication publication;
 
         /** Creates the handshake for the CONNECT message that {@link #codec} has just decoded. */
         ServerHandshake(final Image image, final AeronListener listener) {
-            final DriverClient client = listener.link();
-            final String source = image.sourceIdentity();
+            final DriverClient driverClient = listener.driverClient();
+            final String sourceIdentity = image.sourceIdentity();
             final int streamId = codec.streamId();
             this.listener = listener;
             this.image = image;
             this.connection = new AeronConnection(
-                    node, client, listener.handler(), medium.peerAddress(source, streamId), listener);
-            this.registrationId = client.aeron.asyncAddExclusivePublication(
-                    client.publicationChannel(medium.responsePublicationChannel(source, codec.port())), streamId);
+                    node, driverClient, listener.handler(), medium.peerAddress(sourceIdentity, streamId), listener);
+            this.registrationId = driverClient.aeron.asyncAddExclusivePublication(
+                    driverClient.publicationChannel(medium.responsePublicationChannel(sourceIdentity, codec.port())),
+                    streamId);
         }
     }
 
     /** The client side of a pending handshake. */
     private final class ClientHandshake {
         private final AeronConnection connection;
-        private final DriverClient client;
+        private final DriverClient driverClient;
         private final ResponseSubscription responseSubscription;
         private final ExclusivePublication publication;
-        private final long token = tokens.nextLong();
+        private final long token = tokenGenerator.nextLong();
         private final long deadlineNs;
         private boolean isConnectSent;
         private @Nullable Image image;
 
         ClientHandshake(
                 final AeronConnection connection,
-                final DriverClient client,
+                final DriverClient driverClient,
                 final AeronTarget target,
                 final String channel) {
             this.connection = connection;
-            this.client = client;
-            this.responseSubscription = client.responseSubscription(
+            this.driverClient = driverClient;
+            this.responseSubscription = driverClient.responseSubscription(
                     medium, target, responseImage -> onImage(responseImage, () -> null), node::requestHousekeeping);
-            this.publication =
-                    client.aeron.addExclusivePublication(client.publicationChannel(channel), target.streamId());
-            this.deadlineNs = deadlineNs(); // set last, because binding the response subscription can block
+            this.publication = driverClient.aeron.addExclusivePublication(
+                    driverClient.publicationChannel(channel), target.streamId());
+            this.deadlineNs = newDeadlineNs(); // set last, because binding the response subscription can block
         }
     }
 }

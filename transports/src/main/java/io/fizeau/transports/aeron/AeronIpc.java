@@ -34,7 +34,7 @@ public final class AeronIpc extends AeronTransport {
                 DRIVER_THREADING,
                 DRIVER_IDLE,
                 MTU,
-                TERM,
+                TERM_LENGTH,
                 ChannelParameters.OPTION,
                 LIVENESS,
                 StandardOptions.CONNECT_TIMEOUT);
@@ -46,11 +46,14 @@ public final class AeronIpc extends AeronTransport {
     }
 
     @Override
-    Settings resolve(final Settings given) {
+    Settings resolve(final Settings requestedSettings) {
         final Settings settings = ChannelParameters.resolve(
-                given, Map.of("mtu", MTU, "term-length", TERM), Set.of("alias", "linger", "pub-wnd", "sparse"));
+                requestedSettings,
+                Map.of("mtu", MTU, "term-length", TERM_LENGTH),
+                Set.of("alias", "linger", "pub-wnd", "sparse"));
         return resolveDriver(settings, ThreadingMode.SHARED)
-                .withDefault(MTU, Math.min(MAX_MTU_BYTES, settings.get(TERM) / DriverConfig.TERM_TO_MESSAGE_RATIO));
+                .withDefault(
+                        MTU, Math.min(MAX_MTU_BYTES, settings.get(TERM_LENGTH) / DriverConfig.TERM_TO_MESSAGE_RATIO));
     }
 
     @Override
@@ -59,6 +62,7 @@ public final class AeronIpc extends AeronTransport {
                 settings,
                 ThreadingMode.SHARED,
                 settings.get(MTU),
+                PLACEHOLDER_BUFFER_BYTES,
                 PLACEHOLDER_BUFFER_BYTES,
                 PLACEHOLDER_BUFFER_BYTES,
                 "");

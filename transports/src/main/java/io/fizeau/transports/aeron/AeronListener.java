@@ -12,28 +12,30 @@ import io.fizeau.transports.loop.BaseListener;
  */
 final class AeronListener extends BaseListener {
     private final AeronNode node;
-    private DriverClient link; // polling thread only, as are the next two fields; replaced after a driver restart
+    private DriverClient
+            driverClient; // polling thread only, as are the next two fields; replaced after a driver restart
     private Subscription subscription;
     private Counter addressClaim;
     private volatile boolean isClosed; // written by the closing thread
 
     AeronListener(
             final AeronNode node,
-            final DriverClient link,
+            final DriverClient driverClient,
             final Address address,
             final ConnectionHandler handler,
             final Subscription subscription,
             final Counter addressClaim) {
         super(address, node.threadingMode(), handler);
         this.node = node;
-        this.link = link;
+        this.driverClient = driverClient;
         this.subscription = subscription;
         this.addressClaim = addressClaim;
     }
 
     /** Moves the listener to a new media driver, at the same address. Called by the polling thread. */
-    AeronListener rebind(final DriverClient newLink, final Subscription newSubscription, final Counter newClaim) {
-        link = newLink;
+    AeronListener rebind(
+            final DriverClient newDriverClient, final Subscription newSubscription, final Counter newClaim) {
+        driverClient = newDriverClient;
         subscription = newSubscription;
         addressClaim = newClaim;
         return this;
@@ -49,8 +51,8 @@ final class AeronListener extends BaseListener {
         return isClosed;
     }
 
-    DriverClient link() {
-        return link;
+    DriverClient driverClient() {
+        return driverClient;
     }
 
     /**

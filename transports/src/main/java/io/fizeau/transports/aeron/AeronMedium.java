@@ -16,7 +16,7 @@ interface AeronMedium {
     boolean sharesServerDriver();
 
     /**
-     * Converts an address to Aeron's terms.
+     * Parses an address into an Aeron directory, endpoint and stream ID.
      *
      * @throws TransportException if this medium does not support the form of the address.
      */
@@ -59,11 +59,12 @@ interface AeronMedium {
     /**
      * Returns the exception for an address that a medium does not support.
      *
-     * @param forms the transport's name and its supported address forms.
+     * @param supportedForms the transport's name and its supported address forms.
      * @param cause the parse failure, or null.
      */
     static TransportException unsupportedAddress(
-            final Address address, final String forms, final @Nullable Exception cause) {
-        return TransportException.badRequest("address '" + address.text() + "' is not supported by " + forms, cause);
+            final Address address, final String supportedForms, final @Nullable Exception cause) {
+        return TransportException.badRequest(
+                "address '" + address.text() + "' is not supported by " + supportedForms, cause);
     }
 }

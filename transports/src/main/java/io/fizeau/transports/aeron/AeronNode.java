@@ -3,7 +3,7 @@ package io.fizeau.transports.aeron;
 import io.aeron.Counter;
 import io.aeron.Subscription;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A caller-driven Aeron node.
  *
- * <p>Each poll invokes the embedded media driver, if it has no threads, and polls each image. About once per
- * millisecond, or on each poll during a handshake, it also runs the client conductor, advances handshakes and checks
- * for closed connections.
+ * <p>Each poll invokes the embedded media driver, if the driver has no threads, and polls each image. About once per
+ * millisecond, or on each poll during a handshake, the node also does housekeeping: it runs the client conductor,
+ * advances handshakes and checks for closed connections.
  */
 final class AeronNode implements Node {
     private static final AeronConnection[] NO_CONNECTIONS = {};
-    private static final long LOST_GRACE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LOSS_GRACE_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(30);
-    private static final int IDLE_CYCLES = 3;
+    private static final int LINGER_IDLE_CYCLES = 3;
     private static final long RESTART_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final AeronMedium medium;
@@ -40,16 +40,16 @@ final class AeronNode implements Node {
     private final NodeContext context;
     private final PollCloseGuard closeGuard = new PollCloseGuard();
     private final HousekeepingTimer housekeepingTimer = new HousekeepingTimer();
-    private final DriverClients links;
+    private final DriverClients driverClients;
     private final AeronHandshakes handshakes;
     private final DeferredCloseQueue closeQueue = new DeferredCloseQueue();
     private final List<AeronListener> listeners = new ArrayList<>();
     private final Object closeLock = new Object();
 
     private AeronConnection[] connections = NO_CONNECTIONS; // polling thread only
-    private int nextConnection; // polling thread only
+    private int nextConnectionIndex; // polling thread only
     private boolean isRestarting; // polling thread only, as is the next field
-    private long restartNs;
+    private long nextRestartNs;
     private volatile boolean needsHousekeeping; // set by any thread, cleared by the polling thread
     private boolean isClosed; // guarded by closeLock
 
@@ -57,7 +57,7 @@ final class AeronNode implements Node {
         this.medium = medium;
         this.config = config;
         this.context = context;
-        this.links = new DriverClients(medium, config, context);
+        this.driverClients = new DriverClients(medium, config, context);
         this.handshakes = new AeronHandshakes(this, medium, config, closeQueue);
     }
 
@@ -68,14 +68,14 @@ final class AeronNode implements Node {
      */
     static AeronNode open(final AeronMedium medium, final AeronNodeConfig config, final NodeContext context) {
         final AeronNode node = new AeronNode(medium, config, context);
-        node.links.openPrimary();
+        node.driverClients.openPrimary();
         return node;
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
         final AeronTarget target = medium.parseAddress(address);
-        enter();
+        enterCloseGuard();
         try {
             return listen(target, handler, null);
         } finally {
@@ -86,20 +86,21 @@ final class AeronNode implements Node {
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final AeronTarget target = medium.parseAddress(address);
-        // A callback may connect. Its poll must stay inside the guard, or a concurrent close would unmap its buffers.
+        // A callback may call connect. The enclosing poll must then stay inside the guard, or a concurrent close would
+        // unmap the buffers that the poll uses.
         final boolean isInCallback = closeGuard.isInside();
         if (!isInCallback) {
-            enter();
+            enterCloseGuard();
         }
         try {
-            final DriverClient link = links.forClient(target);
-            final AeronConnection connection = new AeronConnection(this, link, handler, address, null);
+            final DriverClient driverClient = driverClients.forClient(target);
+            final AeronConnection connection = new AeronConnection(this, driverClient, handler, address, null);
             add(connection);
             try {
                 handshakes.start(connection, target);
             } catch (final RuntimeException e) {
                 remove(connection);
-                throw link == null ? e : link.translateError("cannot connect to " + address.text(), e);
+                throw driverClient == null ? e : driverClient.translateError("cannot connect to " + address.text(), e);
             }
             return connection;
         } finally {
@@ -115,8 +116,8 @@ final class AeronNode implements Node {
             return 0;
         }
         try {
-            final AgentInvoker driver = links.driverInvoker();
-            int workCount = driver == null ? 0 : driver.invoke();
+            final AgentInvoker driverInvoker = driverClients.driverInvoker();
+            int workCount = driverInvoker == null ? 0 : driverInvoker.invoke();
             workCount += deliver(limit);
             if (needsHousekeeping || housekeepingTimer.isDue() || !handshakes.isEmpty()) {
                 workCount += doHousekeeping();
@@ -135,20 +136,20 @@ final class AeronNode implements Node {
             }
             closeGuard.close();
             isClosed = true;
-            final AeronConnection[] remaining = connections;
-            for (final AeronConnection connection : remaining) {
+            final AeronConnection[] remainingConnections = connections;
+            for (final AeronConnection connection : remainingConnections) {
                 connection.close(CloseReason.LOCAL);
-                closeQueue.addConnection(connection.outbound(), connection.image());
+                closeQueue.addConnection(connection.sender(), connection.image());
             }
-            for (final AeronConnection connection : remaining) {
-                connection.discardReassembly();
+            for (final AeronConnection connection : remainingConnections) {
+                connection.completeClose();
             }
             handshakes.clear();
             closeQueue.releaseAll();
             connections = NO_CONNECTIONS;
-            linger(remaining.length > 0);
+            linger(remainingConnections.length > 0);
             listeners.forEach(AeronListener::release);
-            links.close();
+            driverClients.close();
         }
     }
 
@@ -158,16 +159,16 @@ final class AeronNode implements Node {
             return 0;
         }
         try {
-            final AgentInvoker driver = links.driverInvoker();
-            if (driver != null) {
-                driver.invoke();
+            final AgentInvoker driverInvoker = driverClients.driverInvoker();
+            if (driverInvoker != null) {
+                driverInvoker.invoke();
             }
-            final int messages = connection.deliver(limit);
+            final int messageCount = connection.deliver(limit);
             // Aeron's client conductor must keep running even if the caller polls only the connection.
-            if (needsHousekeeping || (messages == 0 && housekeepingTimer.isDue())) {
+            if (needsHousekeeping || (messageCount == 0 && housekeepingTimer.isDue())) {
                 doHousekeeping();
             }
-            return messages;
+            return messageCount;
         } finally {
             closeGuard.exit();
         }
@@ -177,7 +178,7 @@ final class AeronNode implements Node {
         return config.threadingMode();
     }
 
-    ErrorHandler errors() {
+    ErrorHandler errorHandler() {
         return context.errors();
     }
 
@@ -195,7 +196,7 @@ final class AeronNode implements Node {
         connections = ArrayUtil.remove(connections, connection);
     }
 
-    private void enter() {
+    private void enterCloseGuard() {
         if (!closeGuard.enter()) {
             throw TransportException.badRequest("node " + context.name() + " is closed: open a new one");
         }
@@ -204,31 +205,31 @@ final class AeronNode implements Node {
 
     private int deliver(final int limit) {
         final AeronConnection[] snapshot = connections;
-        int remaining = limit;
+        int remainingLimit = limit;
         // Rotate the starting connection so that a busy one cannot starve the others.
-        int index = nextConnection < snapshot.length ? nextConnection : 0;
-        nextConnection = index + 1;
-        for (int i = 0; i < snapshot.length && remaining > 0; i++) {
-            remaining -= snapshot[index].deliver(remaining);
+        int index = nextConnectionIndex < snapshot.length ? nextConnectionIndex : 0;
+        nextConnectionIndex = index + 1;
+        for (int i = 0; i < snapshot.length && remainingLimit > 0; i++) {
+            remainingLimit -= snapshot[index].deliver(remainingLimit);
             index = index + 1 < snapshot.length ? index + 1 : 0;
         }
-        return limit - remaining;
+        return limit - remainingLimit;
     }
 
     private int doHousekeeping() {
         closeGuard.recordOwner();
         needsHousekeeping = false;
         final long nowNs = System.nanoTime();
-        int workCount = links.invokeConductors();
+        int workCount = driverClients.invokeConductors();
         workCount += handshakes.advance(nowNs);
         for (final AeronConnection connection : connections) {
-            connection.checkLiveness(nowNs, LOST_GRACE_NS);
+            connection.checkLiveness(nowNs, LOSS_GRACE_PERIOD_NS);
         }
         for (final AeronConnection connection : connections) {
             if (connection.state() == ConnectionState.CLOSED) {
                 remove(connection);
-                closeQueue.addConnection(connection.outbound(), connection.image());
-                connection.discardReassembly();
+                closeQueue.addConnection(connection.sender(), connection.image());
+                connection.completeClose();
                 workCount++;
             }
         }
@@ -236,46 +237,50 @@ final class AeronNode implements Node {
         if (listeners.removeIf(listener -> listener.isClosed() && listener.release())) {
             workCount++;
         }
-        links.removeClosed();
-        if (isRestarting || links.isPrimaryLost()) {
+        driverClients.removeClosed();
+        if (isRestarting || driverClients.isPrimaryLost()) {
             restart(nowNs);
         }
         return workCount;
     }
 
     /**
-     * Recovers from the loss of the media driver, as after a process pause or host suspend. Replaces the driver and
-     * rebinds the listeners, and retries until that succeeds. Connections are not recovered, because their peers have
-     * timed them out.
+     * Recovers from the loss of the media driver, for example after a process pause or a host suspend. Replaces the
+     * driver and rebinds the listeners, and retries until both succeed. Connections are not recovered, because their
+     * peers have timed them out.
      */
     private void restart(final long nowNs) {
         if (!isRestarting) {
             isRestarting = true;
-            restartNs = nowNs + LOST_GRACE_NS; // lets sends in progress return
+            nextRestartNs = nowNs + LOSS_GRACE_PERIOD_NS; // lets sends in progress return
         }
-        if (nowNs - restartNs < 0 || hasConnectionOnLostDriver()) {
+        if (nowNs - nextRestartNs < 0 || hasConnectionOnLostDriver()) {
             return;
         }
-        restartNs = nowNs + RESTART_INTERVAL_NS;
+        nextRestartNs = nowNs + RESTART_INTERVAL_NS;
         try {
-            links.replacePrimary();
+            driverClients.replacePrimary();
             for (final AeronListener listener : listeners) {
-                if (!listener.isClosed() && listener.link().isClosed()) {
+                if (!listener.isClosed() && listener.driverClient().isClosed()) {
                     listen(medium.parseAddress(listener.address()), listener.handler(), listener);
                 }
             }
             isRestarting = false;
-            errors().onError(driverLostException("it continues with a new driver", null));
+            errorHandler().onError(driverLostException("it continues with a new driver", null));
         } catch (final RuntimeException e) {
-            errors().onError(driverLostException("no new driver is available yet, retrying: " + e.getMessage(), e));
+            errorHandler()
+                    .onError(driverLostException("no new driver is available yet, retrying: " + e.getMessage(), e));
         }
     }
 
-    /** Returns whether connections on the lost driver remain. Their close must be reported before the restart. */
+    /**
+     * Returns whether any connection on the lost driver remains. Such connections must be reported as closed before the
+     * restart.
+     */
     private boolean hasConnectionOnLostDriver() {
         for (final AeronConnection connection : connections) {
-            final DriverClient link = connection.link;
-            if (link == null || link.isClosed()) {
+            final DriverClient driverClient = connection.driverClient;
+            if (driverClient == null || driverClient.isClosed()) {
                 return true;
             }
         }
@@ -287,42 +292,44 @@ final class AeronNode implements Node {
                 + " lost its media driver and its connections: the node or the driver did not run for "
                 + TimeUnit.NANOSECONDS.toMillis(config.driver().inactivityTimeoutNs())
                 + " ms, as when the process is paused or the host is suspended; " + outcome;
-        return new TransportException(NextStep.FAIL_RUN, message, cause);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, message, cause);
     }
 
     /** Binds a new listener, or rebinds an existing one. */
     private Listener listen(
-            final AeronTarget target, final ConnectionHandler handler, final @Nullable AeronListener existing) {
-        final DriverClient link = links.forServer(target);
+            final AeronTarget target, final ConnectionHandler handler, final @Nullable AeronListener existingListener) {
+        final DriverClient driverClient = driverClients.forServer(target);
         final int streamId = target.streamId() != 0 || !target.endpoint().isEmpty()
                 ? target.streamId()
-                : (int) link.aeron.nextCorrelationId() & Integer.MAX_VALUE;
+                : (int) driverClient.aeron.nextCorrelationId() & Integer.MAX_VALUE;
         final String channel = medium.channel(target);
         @Nullable Subscription subscription = null;
-        final @Nullable AeronListener[] listener = new AeronListener[1];
+        final @Nullable AeronListener[] listenerHolder = new AeronListener[1];
         try {
-            subscription = link.subscribe(
+            subscription = driverClient.subscribe(
                     channel,
                     streamId,
-                    image -> handshakes.onImage(image, () -> listener[0]),
+                    image -> handshakes.onImage(image, () -> listenerHolder[0]),
                     () -> needsHousekeeping = true);
-            final String endpoint = target.endpoint().isEmpty() ? "" : link.awaitBound(subscription);
-            final Address bound = medium.listenerAddress(target, endpoint, link.directory, streamId);
+            final String endpoint = target.endpoint().isEmpty() ? "" : driverClient.awaitBound(subscription);
+            final Address boundAddress = medium.listenerAddress(target, endpoint, driverClient.directory, streamId);
             final Counter claim = AeronEndpoints.claim(
-                    link.aeron, medium.channel(medium.parseAddress(bound)), streamId, target.address());
-            if (existing != null) {
-                listener[0] = existing.rebind(link, subscription, claim);
-                return existing;
+                    driverClient.aeron, medium.channel(medium.parseAddress(boundAddress)), streamId, target.address());
+            if (existingListener != null) {
+                listenerHolder[0] = existingListener.rebind(driverClient, subscription, claim);
+                return existingListener;
             }
-            final AeronListener created = new AeronListener(this, link, bound, handler, subscription, claim);
-            listener[0] = created;
-            listeners.add(created);
-            return created;
+            final AeronListener newListener =
+                    new AeronListener(this, driverClient, boundAddress, handler, subscription, claim);
+            listenerHolder[0] = newListener;
+            listeners.add(newListener);
+            return newListener;
         } catch (final RuntimeException e) {
             if (subscription != null) {
                 subscription.close();
             }
-            throw link.translateError("cannot listen at " + target.address().text(), e);
+            throw driverClient.translateError(
+                    "cannot listen at " + target.address().text(), e);
         }
     }
 
@@ -330,8 +337,8 @@ final class AeronNode implements Node {
     private void linger(final boolean hasSentClose) {
         final long startNs = System.nanoTime();
         int idleCycles = 0;
-        while (hasSentClose && idleCycles < IDLE_CYCLES && System.nanoTime() - startNs < LINGER_NS) {
-            idleCycles = links.flushDriver() == 0 ? idleCycles + 1 : 0;
+        while (hasSentClose && idleCycles < LINGER_IDLE_CYCLES && System.nanoTime() - startNs < LINGER_NS) {
+            idleCycles = driverClients.flushDriver() == 0 ? idleCycles + 1 : 0;
         }
     }
 
@@ -343,20 +350,20 @@ final class AeronNode implements Node {
         private static final int POLLS_PER_CLOCK_READ = 16;
         private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-        private int polls;
-        private long lastNs = System.nanoTime() - INTERVAL_NS;
+        private int pollCount;
+        private long lastFireNs = System.nanoTime() - INTERVAL_NS;
 
         boolean isDue() {
-            return ++polls >= POLLS_PER_CLOCK_READ && checkClock();
+            return ++pollCount >= POLLS_PER_CLOCK_READ && checkClock();
         }
 
         private boolean checkClock() {
-            polls = 0;
+            pollCount = 0;
             final long nowNs = System.nanoTime();
-            if (nowNs - lastNs < INTERVAL_NS) {
+            if (nowNs - lastFireNs < INTERVAL_NS) {
                 return false;
             }
-            lastNs = nowNs;
+            lastFireNs = nowNs;
             return true;
         }
     }

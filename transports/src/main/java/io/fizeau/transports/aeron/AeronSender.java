@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The send side of an open connection, which is separate from the receive side because another thread may use it. One
  * thread sends and flushes; the closing thread reads {@link #isSending()}.
  *
- * @implNote The in-progress flag is stored without a fence. {@link PollCloseGuard} explains why, and the grace period that
- *     compensates for it.
+ * @implNote The {@code isSending} flag is set without a StoreLoad fence, to keep the fence off the send path. The
+ *     closing thread waits for a grace period instead; see {@link PollCloseGuard}.
  */
 final class AeronSender {
     private static final VarHandle SENDING;
@@ -32,40 +32,40 @@ final class AeronSender {
 
     final ExclusivePublication publication;
     private final int maxMessageBytes;
-    private final int datagramBytes;
+    private final int mtuBytes;
     private final int batchBytes;
-    private final @Nullable AgentInvoker driver;
+    private final @Nullable AgentInvoker driverInvoker;
     private final CountersReader counters;
     private final int senderPositionCounterId; // NULL_COUNTER_ID for IPC
 
     @SuppressWarnings("unused") // accessed through SENDING; written by the sending thread
     private boolean isSending;
 
-    private long invokedPosition; // sending thread only
+    private long lastInvokedPosition; // sending thread only
     private volatile boolean isShutdown; // written by the sending thread
 
     /**
      * Creates the send side.
      *
      * @param publication a connected publication, which the caller remains responsible for closing.
-     * @param driver the invoker to run after a send, or null if another thread runs the driver.
+     * @param driverInvoker the invoker to run after a send, or null if another thread runs the driver.
      * @param counters the driver's counters.
      */
     AeronSender(
             final ExclusivePublication publication,
             final AeronNodeConfig config,
-            final @Nullable AgentInvoker driver,
+            final @Nullable AgentInvoker driverInvoker,
             final CountersReader counters) {
         this.publication = publication;
         this.maxMessageBytes = config.driver().maxMessageBytes();
-        this.datagramBytes = config.driver().mtuBytes();
+        this.mtuBytes = config.driver().mtuBytes();
         // A duty cycle sends one datagram per stream, so a batch larger than the MTU would only add delay.
-        this.batchBytes = config.sendMode() == SendMode.BATCHED ? datagramBytes : 1;
-        this.driver = driver;
+        this.batchBytes = config.sendMode() == SendMode.BATCHED ? mtuBytes : 1;
+        this.driverInvoker = driverInvoker;
         this.counters = counters;
         this.senderPositionCounterId = counters.findByTypeIdAndRegistrationId(
                 AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID, publication.registrationId());
-        this.invokedPosition = publication.position();
+        this.lastInvokedPosition = publication.position();
     }
 
     boolean isSending() {
@@ -85,8 +85,8 @@ final class AeronSender {
             if (position < 0) {
                 return onOfferFailed(position, buffer, offset, length);
             }
-            if (driver != null && position - invokedPosition >= batchBytes) {
-                invokeDriver(driver, position);
+            if (driverInvoker != null && position - lastInvokedPosition >= batchBytes) {
+                invokeDriver(driverInvoker, position);
             }
             return SendStatus.ACCEPTED;
         } finally {
@@ -101,8 +101,8 @@ final class AeronSender {
             if (position < 0) {
                 return SendStatus.CLOSED;
             }
-            if (driver != null && position > invokedPosition) {
-                invokeDriver(driver, position);
+            if (driverInvoker != null && position > lastInvokedPosition) {
+                invokeDriver(driverInvoker, position);
             }
             return hasUnsentData(position) ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
         } finally {
@@ -112,7 +112,7 @@ final class AeronSender {
 
     /** Returns whether a driver in invoker mode has unsent data, because the receiver window is full. */
     private boolean hasUnsentData(final long position) {
-        return driver != null
+        return driverInvoker != null
                 && senderPositionCounterId != CountersReader.NULL_COUNTER_ID
                 && counters.getCounterValue(senderPositionCounterId) < position;
     }
@@ -136,18 +136,18 @@ final class AeronSender {
     }
 
     private void invokeDriver(final AgentInvoker invoker, final long position) {
-        for (long remainingBytes = position - invokedPosition; remainingBytes > 0; remainingBytes -= datagramBytes) {
+        for (long remainingBytes = position - lastInvokedPosition; remainingBytes > 0; remainingBytes -= mtuBytes) {
             invoker.invoke();
         }
-        invokedPosition = position;
+        lastInvokedPosition = position;
     }
 
     private SendStatus onOfferFailed(
             final long firstResult, final DirectBuffer buffer, final int offset, final int length) {
         long result = firstResult;
         if (result == Publication.ADMIN_ACTION || result == Publication.BACK_PRESSURED) {
-            if (driver != null) {
-                driver.invoke();
+            if (driverInvoker != null) {
+                driverInvoker.invoke();
             }
             // An admin action is a term rotation, which has already completed.
             result = publication.offer(buffer, offset, length, null);

@@ -36,7 +36,7 @@ abstract class AeronTransport extends BaseTransport {
             DriverIdleChoice.class,
             DriverIdleChoice.AUTO,
             "idle strategy of the embedded media driver's threads");
-    static final Option<Integer> TERM = Option.bytes(
+    static final Option<Integer> TERM_LENGTH = Option.bytes(
             "termLength",
             1 << 20,
             1 << 16,
@@ -60,14 +60,16 @@ abstract class AeronTransport extends BaseTransport {
     /** Returns the node configuration for settings from {@link #resolve}. */
     abstract AeronNodeConfig config(Settings settings);
 
-    /** Resolves the driver's threading mode and idle strategy. An external driver has its own. */
+    /**
+     * Resolves the threading mode and idle strategy of an embedded driver. An external driver is configured separately.
+     */
     static Settings resolveDriver(final Settings settings, final ThreadingMode defaultThreading) {
         if (externalDirectory(settings) != null) {
             return settings;
         }
-        final ThreadingMode threading = threading(settings, defaultThreading);
+        final ThreadingMode threading = resolveThreadingMode(settings, defaultThreading);
         return settings.with(DRIVER_THREADING, toOptionValue(threading))
-                .with(DRIVER_IDLE, toOptionValue(idle(settings.get(DRIVER_IDLE), threading)));
+                .with(DRIVER_IDLE, toOptionValue(resolveIdleMode(settings.get(DRIVER_IDLE), threading)));
     }
 
     static String toOptionValue(final Enum<?> value) {
@@ -79,16 +81,18 @@ abstract class AeronTransport extends BaseTransport {
             final ThreadingMode defaultThreading,
             final int mtuBytes,
             final int windowBytes,
-            final int socketBufferBytes,
+            final int receiveBufferBytes,
+            final int sendBufferBytes,
             final String congestionControl) {
-        final ThreadingMode threading = threading(settings, defaultThreading);
+        final ThreadingMode threading = resolveThreadingMode(settings, defaultThreading);
         final DriverConfig driver = new DriverConfig(
                 threading,
-                idle(settings.get(DRIVER_IDLE), threading),
+                resolveIdleMode(settings.get(DRIVER_IDLE), threading),
                 mtuBytes,
-                settings.get(TERM),
+                settings.get(TERM_LENGTH),
                 windowBytes,
-                socketBufferBytes,
+                receiveBufferBytes,
+                sendBufferBytes,
                 settings.get(LIVENESS).toNanos(),
                 congestionControl,
                 settings.get(ChannelParameters.OPTION));
@@ -103,9 +107,9 @@ abstract class AeronTransport extends BaseTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         final AeronNodeConfig config = config(resolve(settings));
-        final Guarantees guarantees = reliable(
+        final Guarantees guarantees = reliableGuarantees(
                 config.driver().maxMessageBytes(),
-                config.driver().livenessNs(),
+                config.driver().livenessTimeoutNs(),
                 Guarantee.DUPLEX,
                 Guarantee.CROSSES_PROCESSES);
         return config.invokesDriverOnSend() ? guarantees : guarantees.with(Guarantee.CONCURRENT_SEND);
@@ -113,14 +117,14 @@ abstract class AeronTransport extends BaseTransport {
 
     @Override
     public final EffectiveSettings effectiveSettings(final Settings settings) {
-        final Settings resolved = resolve(settings);
-        final AeronNodeConfig config = config(resolved);
-        final boolean batches = sendsDatagrams() && config.sendMode() == SendMode.BATCHED;
+        final Settings resolvedSettings = resolve(settings);
+        final AeronNodeConfig config = config(resolvedSettings);
+        final boolean isBatching = sendsDatagrams() && config.sendMode() == SendMode.BATCHED;
         return new EffectiveSettings(
-                resolved,
-                batches ? config.driver().mtuBytes() : 0,
+                resolvedSettings,
+                isBatching ? config.driver().mtuBytes() : 0,
                 config.externalDirectory() == null
-                        ? toOptionValue(config.driver().threading())
+                        ? toOptionValue(config.driver().threadingMode())
                         : EffectiveSettings.EXTERNAL_DRIVER);
     }
 
@@ -135,21 +139,22 @@ abstract class AeronTransport extends BaseTransport {
             return Availability.unavailable(
                     "Agrona needs the JVM option --add-opens java.base/" + OPENED_PACKAGE + "=ALL-UNNAMED");
         }
-        final Path external = externalDirectory(settings);
-        if (external == null) {
+        final Path externalPath = externalDirectory(settings);
+        if (externalPath == null) {
             return DriverDirectories.availability();
         }
-        return Files.isDirectory(external)
+        return Files.isDirectory(externalPath)
                 ? Availability.available()
-                : Availability.unavailable("option dir=" + external + ": the media driver's directory does not exist");
+                : Availability.unavailable(
+                        "option dir=" + externalPath + ": the media driver's directory does not exist");
     }
 
-    private static ThreadingMode threading(final Settings settings, final ThreadingMode defaultThreading) {
+    private static ThreadingMode resolveThreadingMode(final Settings settings, final ThreadingMode defaultThreading) {
         final DriverThreadingChoice choice = settings.get(DRIVER_THREADING);
         return choice == DriverThreadingChoice.AUTO ? defaultThreading : ThreadingMode.valueOf(choice.name());
     }
 
-    private static IdleMode idle(final DriverIdleChoice choice, final ThreadingMode threading) {
+    private static IdleMode resolveIdleMode(final DriverIdleChoice choice, final ThreadingMode threading) {
         if (choice == DriverIdleChoice.AUTO) {
             return threading == ThreadingMode.DEDICATED ? IdleMode.SPIN : IdleMode.BACKOFF;
         }

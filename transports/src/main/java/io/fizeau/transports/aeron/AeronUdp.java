@@ -6,7 +6,7 @@ import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
@@ -17,6 +17,8 @@ import io.fizeau.core.transport.Guarantees;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.SocketOption;
+import java.net.StandardSocketOptions;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -28,16 +30,19 @@ import org.agrona.BitUtil;
  * otherwise in invoker mode.
  */
 public final class AeronUdp extends AeronTransport {
-    /** Two dedicated drivers spin on four threads, and client and server on two more. */
+    /** In dedicated mode, the two drivers busy-spin on four threads, and the client and the server on two more. */
     private static final int MIN_CPUS_FOR_DEDICATED = 8;
 
-    /** Chosen once, because the JVM's CPU count follows the affinity of the calling thread, which may be pinned later. */
+    /**
+     * The default threading mode of the driver. It is chosen once, because the JVM's CPU count follows the affinity of
+     * the calling thread, which may be pinned later.
+     */
     private static final ThreadingMode DEFAULT_THREADING =
             Runtime.getRuntime().availableProcessors() >= MIN_CPUS_FOR_DEDICATED
                     ? ThreadingMode.DEDICATED
                     : ThreadingMode.INVOKER;
 
-    /** Bounds the logs, which take at least six times the window. */
+    /** The limit on a derived window. It bounds the log buffers, whose size is at least six times the window. */
     private static final int MAX_DERIVED_WINDOW_BYTES = 8 << 20;
 
     private static final int MAX_MTU_BYTES = 65_504;
@@ -48,13 +53,10 @@ public final class AeronUdp extends AeronTransport {
             128 << 10,
             1 << 10,
             MAX_BUFFER_BYTES,
-            "receiver window, at most socketBuffer; unless given, it follows pathBytes");
-    private static final Option<Integer> SOCKET_BUFFER = Option.bytes(
-            "socketBuffer",
-            200 << 10,
-            1 << 12,
-            MAX_BUFFER_BYTES,
-            "socket buffers; the kernel's limit is net.core.rmem_max");
+            "receiver window, at most receiveBuffer; unless set explicitly, it is derived from pathBytes");
+    private static final int DEFAULT_BUFFER_BYTES = 200 << 10;
+    private static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(DEFAULT_BUFFER_BYTES);
+    private static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(DEFAULT_BUFFER_BYTES);
 
     private static final Option<AeronCongestionControl> CONGESTION_CONTROL = Option.choice(
             "cc",
@@ -72,9 +74,10 @@ public final class AeronUdp extends AeronTransport {
                 DRIVER_THREADING,
                 DRIVER_IDLE,
                 MTU,
-                TERM,
+                TERM_LENGTH,
                 WINDOW,
-                SOCKET_BUFFER,
+                RECEIVE_BUFFER,
+                SEND_BUFFER,
                 CONGESTION_CONTROL,
                 ChannelParameters.OPTION,
                 LIVENESS,
@@ -92,9 +95,9 @@ public final class AeronUdp extends AeronTransport {
     }
 
     @Override
-    Settings resolve(final Settings given) {
+    Settings resolve(final Settings requestedSettings) {
         final Settings settings = ChannelParameters.resolve(
-                given,
+                requestedSettings,
                 Map.of(
                         "cc",
                         CONGESTION_CONTROL,
@@ -103,32 +106,53 @@ public final class AeronUdp extends AeronTransport {
                         "rcv-wnd",
                         WINDOW,
                         "so-rcvbuf",
-                        SOCKET_BUFFER,
+                        RECEIVE_BUFFER,
+                        "so-sndbuf",
+                        SEND_BUFFER,
                         "term-length",
-                        TERM),
+                        TERM_LENGTH),
                 Set.of("alias", "linger", "max-resend", "nak-delay", "pub-wnd", "sparse"));
         return resolveMtu(resolveWindow(resolveDriver(settings, DEFAULT_THREADING)));
     }
 
-    /** Sizes the window for the path, and raises the socket buffers and terms to what the window needs. */
+    /**
+     * Derives the window from {@code pathBytes}, and enlarges the socket buffers and the term length to fit the window.
+     */
     private static Settings resolveWindow(final Settings settings) {
         final int pathBytes = settings.get(CommonOptions.PATH_BYTES);
-        final int targetBytes = settings.isGiven(WINDOW) || pathBytes == 0
+        final int targetBytes = settings.isExplicit(WINDOW) || pathBytes == 0
                 ? settings.get(WINDOW)
                 : Math.max(
                         2 * Math.max(settings.get(MTU), MTU.defaultValue()),
                         Math.min(pathBytes, MAX_DERIVED_WINDOW_BYTES));
-        Settings sized = settings;
+        Settings sizedSettings = settings;
         if (targetBytes > WINDOW.defaultValue()) {
-            sized = sized.withDefault(
-                    SOCKET_BUFFER,
-                    EmbeddedDriver.grantedSocketBufferBytes(Math.min(2 * targetBytes, MAX_BUFFER_BYTES)));
+            sizedSettings = sizedSettings.withDefault(
+                    RECEIVE_BUFFER,
+                    EmbeddedDriver.grantedBufferBytes(
+                            StandardSocketOptions.SO_RCVBUF, Math.min(2 * targetBytes, MAX_BUFFER_BYTES)));
         }
-        sized = sized.withDefault(WINDOW, Math.min(targetBytes, sized.get(SOCKET_BUFFER)));
-        sized = sized.withDefault(
-                TERM, Math.max(TERM.defaultValue(), BitUtil.findNextPositivePowerOfTwo(2 * sized.get(WINDOW))));
+        sizedSettings = resolveBuffer(sizedSettings, RECEIVE_BUFFER, StandardSocketOptions.SO_RCVBUF);
+        sizedSettings = sizedSettings.withDefault(
+                SEND_BUFFER,
+                EmbeddedDriver.grantedBufferBytes(StandardSocketOptions.SO_SNDBUF, sizedSettings.get(RECEIVE_BUFFER)));
+        sizedSettings = resolveBuffer(sizedSettings, SEND_BUFFER, StandardSocketOptions.SO_SNDBUF);
+        sizedSettings = sizedSettings.withDefault(WINDOW, Math.min(targetBytes, sizedSettings.get(RECEIVE_BUFFER)));
+        sizedSettings = sizedSettings.withDefault(
+                TERM_LENGTH,
+                Math.max(
+                        TERM_LENGTH.defaultValue(), BitUtil.findNextPositivePowerOfTwo(2 * sizedSettings.get(WINDOW))));
         // Aeron limits the window to half a term.
-        return sized.with(WINDOW, Integer.toString(Math.min(sized.get(WINDOW), sized.get(TERM) / 2)));
+        return sizedSettings.with(
+                WINDOW, Integer.toString(Math.min(sizedSettings.get(WINDOW), sizedSettings.get(TERM_LENGTH) / 2)));
+    }
+
+    /** Replaces a buffer size of 0 with the system default, because the window is validated against it. */
+    private static Settings resolveBuffer(
+            final Settings settings, final Option<Integer> option, final SocketOption<Integer> socketOption) {
+        return settings.get(option) == 0
+                ? settings.with(option, Integer.toString(EmbeddedDriver.grantedBufferBytes(socketOption, 0)))
+                : settings;
     }
 
     /** Derives the MTU from a requested batch size: Aeron's sender batches up to one datagram. */
@@ -139,7 +163,7 @@ public final class AeronUdp extends AeronTransport {
         }
         final int maxBytes = Math.min(
                 MAX_MTU_BYTES,
-                Math.min(settings.get(WINDOW) / 2, settings.get(TERM) / DriverConfig.TERM_TO_MESSAGE_RATIO));
+                Math.min(settings.get(WINDOW) / 2, settings.get(TERM_LENGTH) / DriverConfig.TERM_TO_MESSAGE_RATIO));
         final int mtuBytes = Math.min(batchBytes.getAsInt(), maxBytes);
         return settings.withDefault(MTU, mtuBytes - mtuBytes % DriverConfig.FRAME_HEADER_BYTES);
     }
@@ -151,7 +175,8 @@ public final class AeronUdp extends AeronTransport {
                 DEFAULT_THREADING,
                 settings.get(MTU),
                 settings.get(WINDOW),
-                settings.get(SOCKET_BUFFER),
+                settings.get(RECEIVE_BUFFER),
+                settings.get(SEND_BUFFER),
                 toOptionValue(settings.get(CONGESTION_CONTROL)));
     }
 
@@ -164,7 +189,7 @@ public final class AeronUdp extends AeronTransport {
     /** The unicast UDP medium. Addresses are {@code host:port} or {@code aeron:udp?endpoint=host:port#stream}. */
     private static final class UdpMedium implements AeronMedium {
         private static final String ADDRESS_FORMS = "aeron-udp: write host:port or aeron:udp?endpoint=host:port#stream";
-        private static final String PREFIX = "aeron:udp?endpoint=";
+        private static final String CHANNEL_PREFIX = "aeron:udp?endpoint=";
         private static final int DEFAULT_STREAM_ID = 1001;
 
         @Override
@@ -185,27 +210,28 @@ public final class AeronUdp extends AeronTransport {
 
         @Override
         public String channel(final AeronTarget target) {
-            return PREFIX + target.endpoint();
+            return CHANNEL_PREFIX + target.endpoint();
         }
 
         @Override
         public Address listenerAddress(
                 final AeronTarget target, final String resolvedEndpoint, final Path directory, final int streamId) {
             return target.address() instanceof Channel
-                    ? new Channel(PREFIX + resolvedEndpoint, streamId)
+                    ? new Channel(CHANNEL_PREFIX + resolvedEndpoint, streamId)
                     : HostPort.parse(resolvedEndpoint);
         }
 
         @Override
         public String responseSubscriptionChannel(final AeronTarget target) {
-            final InetSocketAddress remote = HostPort.parse(target.endpoint()).resolve();
+            final InetSocketAddress remoteAddress =
+                    HostPort.parse(target.endpoint()).resolve();
             // Connecting a datagram socket sends nothing, but selects the local address that routes to the peer.
             try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(remote);
-                return PREFIX + new HostPort(socket.getLocalAddress().getHostAddress(), 0).text();
+                socket.connect(remoteAddress);
+                return CHANNEL_PREFIX + new HostPort(socket.getLocalAddress().getHostAddress(), 0).text();
             } catch (final IOException | RuntimeException e) {
                 throw new TransportException(
-                        NextStep.RETRY,
+                        RecoveryAction.RETRY,
                         "address " + target.address().text() + ": no route from this host (" + e.getMessage() + ")",
                         e);
             }
@@ -213,7 +239,7 @@ public final class AeronUdp extends AeronTransport {
 
         @Override
         public String responsePublicationChannel(final String sourceIdentity, final int port) {
-            return PREFIX + new HostPort(HostPort.parse(sourceIdentity).host(), port).text();
+            return CHANNEL_PREFIX + new HostPort(HostPort.parse(sourceIdentity).host(), port).text();
         }
 
         @Override

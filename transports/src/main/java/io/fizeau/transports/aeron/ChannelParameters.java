@@ -18,45 +18,48 @@ final class ChannelParameters {
     private ChannelParameters() {}
 
     /**
-     * Validates the parameters, and moves those that have an equivalent option into that option. Aeron itself ignores
-     * unknown parameters, so a misspelt one would silently measure the default.
+     * Validates the parameters, and replaces each parameter that has an equivalent transport option with that option.
+     * Aeron itself ignores unknown parameters, so with a misspelt parameter the benchmark would silently measure the
+     * default.
      *
-     * @param equivalents the options by URI parameter name.
-     * @param forwarded the parameters that are passed to Aeron unchanged.
+     * @param equivalentOptions the equivalent options by URI parameter name.
+     * @param forwardedNames the names of the parameters that are passed to Aeron unchanged.
      * @throws TransportException if a parameter is unsupported, malformed, or set twice.
      */
     static Settings resolve(
-            final Settings settings, final Map<String, Option<?>> equivalents, final Set<String> forwarded) {
+            final Settings settings, final Map<String, Option<?>> equivalentOptions, final Set<String> forwardedNames) {
         if (settings.get(OPTION).isEmpty()) {
             return settings;
         }
-        Settings resolved = settings;
-        final Map<String, String> remaining = new LinkedHashMap<>();
+        Settings resolvedSettings = settings;
+        final Map<String, String> remainingParameters = new LinkedHashMap<>();
         for (final String parameter : settings.get(OPTION).split("\\|", -1)) {
-            final String[] pair = parameter.split("=", 2);
-            final Option<?> option = equivalents.get(pair[0]);
-            if (pair.length < 2 || (option == null && !forwarded.contains(pair[0]))) {
-                final Set<String> supported = new TreeSet<>(forwarded);
-                supported.addAll(equivalents.keySet());
+            final String[] nameAndValue = parameter.split("=", 2);
+            final Option<?> option = equivalentOptions.get(nameAndValue[0]);
+            if (nameAndValue.length < 2 || (option == null && !forwardedNames.contains(nameAndValue[0]))) {
+                final Set<String> supportedNames = new TreeSet<>(forwardedNames);
+                supportedNames.addAll(equivalentOptions.keySet());
                 throw TransportException.badRequest("channel parameter '" + parameter
-                        + (pair.length < 2 ? "' is not name=value" : "' is not supported")
+                        + (nameAndValue.length < 2 ? "' is not name=value" : "' is not supported")
                         + ": join parameters with '|'. These keep the transport's guarantees: "
-                        + String.join(", ", supported));
+                        + String.join(", ", supportedNames));
             }
-            if (option == null ? remaining.containsKey(pair[0]) : resolved.isGiven(option)) {
+            if (option == null
+                    ? remainingParameters.containsKey(nameAndValue[0])
+                    : resolvedSettings.isExplicit(option)) {
                 throw TransportException.badRequest(
                         "channel parameter '" + parameter + "' sets a value that the spec already sets");
             }
             if (option == null) {
-                remaining.put(pair[0], validated(parameter));
+                remainingParameters.put(nameAndValue[0], requireValid(parameter));
             } else {
-                resolved = resolved.with(option, pair[1]);
+                resolvedSettings = resolvedSettings.with(option, nameAndValue[1]);
             }
         }
-        return resolved.with(OPTION, String.join("|", remaining.values()));
+        return resolvedSettings.with(OPTION, String.join("|", remainingParameters.values()));
     }
 
-    private static String validated(final String parameter) {
+    private static String requireValid(final String parameter) {
         try {
             new ChannelUriStringBuilder(CommonContext.IPC_CHANNEL + '?' + parameter).validate();
             return parameter;

@@ -8,67 +8,71 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deferred release of closed connections. The CLOSE marker is sent and the publication closed only after the
- * sending thread has left its last send. The image is drained and discarded, so that back pressure does not keep the
- * peer from noticing the close. A peer that keeps sending has its image rejected.
+ * A queue that defers releasing the Aeron resources of closed connections. The CLOSE marker is sent, and the
+ * publication is closed, only after the sending thread has returned from its last send. The image is drained and its
+ * messages are discarded, so that back pressure does not prevent the peer from detecting the close. If the peer keeps
+ * sending, its image is rejected.
  *
  * <p>Used by the polling thread only.
  */
 final class DeferredCloseQueue {
-    private static final int DISCARD_LIMIT = 1024;
-    private static final FragmentHandler DISCARD = (buffer, offset, length, header) -> {};
+    private static final int DISCARD_FRAGMENT_LIMIT = 1024;
+    private static final FragmentHandler DISCARDING_HANDLER = (buffer, offset, length, header) -> {};
 
-    private final List<PendingClose> pending = new ArrayList<>();
+    private final List<PendingClose> pendingCloses = new ArrayList<>();
 
-    /** Adds the streams of a closed connection, which are null if it never opened. */
-    void addConnection(final @Nullable AeronSender outbound, final @Nullable Image image) {
-        pending.add(new PendingClose(outbound, null, image));
+    /** Adds the streams of a closed connection. Both arguments are null if the connection never opened. */
+    void addConnection(final @Nullable AeronSender sender, final @Nullable Image image) {
+        pendingCloses.add(new PendingClose(sender, null, image));
     }
 
     /** Adds the streams of a handshake that did not complete. */
     void add(final @Nullable ExclusivePublication publication, final @Nullable Image image) {
-        pending.add(new PendingClose(null, publication, image));
+        pendingCloses.add(new PendingClose(null, publication, image));
     }
 
     void advance(final long nowNs, final long drainTimeoutNs) {
-        for (int i = pending.size() - 1; i >= 0; i--) {
-            if (pending.get(i).advance(nowNs, drainTimeoutNs)) {
-                pending.remove(i);
+        for (int i = pendingCloses.size() - 1; i >= 0; i--) {
+            if (pendingCloses.get(i).advance(nowNs, drainTimeoutNs)) {
+                pendingCloses.remove(i);
             }
         }
     }
 
-    /** Waits for sends in progress and releases everything. Called when the node closes, after its connections. */
+    /**
+     * Waits for sends in progress and releases all resources. Called when the node closes, after it has closed its
+     * connections.
+     */
     void releaseAll() {
-        PollCloseGuard.awaitExit(() -> pending.stream().noneMatch(PendingClose::isSending));
-        pending.forEach(PendingClose::release);
-        pending.clear();
+        PollCloseGuard.awaitExit(() -> pendingCloses.stream().noneMatch(PendingClose::isSending));
+        pendingCloses.forEach(PendingClose::release);
+        pendingCloses.clear();
     }
 
     /** The resources of one closed connection. */
     private static final class PendingClose {
-        private final @Nullable AeronSender outbound;
+        private final @Nullable AeronSender sender;
         private final @Nullable ExclusivePublication publication;
         private final @Nullable Image image;
-        private final long sinceNs = System.nanoTime();
+        private final long closeTimeNs = System.nanoTime();
         private boolean isReleased;
         private boolean isRejected;
 
         PendingClose(
-                final @Nullable AeronSender outbound,
+                final @Nullable AeronSender sender,
                 final @Nullable ExclusivePublication publication,
                 final @Nullable Image image) {
-            this.outbound = outbound;
-            this.publication = outbound == null ? publication : outbound.publication;
+            this.sender = sender;
+            this.publication = sender == null ? publication : sender.publication;
             this.image = image;
         }
 
         boolean isSending() {
-            return outbound != null && outbound.isSending();
+            return sender != null && sender.isSending();
         }
 
         boolean advance(final long nowNs, final long drainTimeoutNs) {
-            if (!isReleased && nowNs - sinceNs > PollCloseGuard.GRACE_NS && !isSending()) {
+            if (!isReleased && nowNs - closeTimeNs > PollCloseGuard.GRACE_PERIOD_NS && !isSending()) {
                 release();
             }
             return drainImage(nowNs, drainTimeoutNs) && isReleased;
@@ -84,14 +88,14 @@ final class DeferredCloseQueue {
         }
 
         private boolean drainImage(final long nowNs, final long drainTimeoutNs) {
-            final Image remaining = image;
-            if (remaining == null || remaining.isClosed() || remaining.isEndOfStream()) {
+            final Image currentImage = image;
+            if (currentImage == null || currentImage.isClosed() || currentImage.isEndOfStream()) {
                 return true;
             }
-            remaining.poll(DISCARD, DISCARD_LIMIT);
-            if (!isRejected && nowNs - sinceNs > drainTimeoutNs) {
+            currentImage.poll(DISCARDING_HANDLER, DISCARD_FRAGMENT_LIMIT);
+            if (!isRejected && nowNs - closeTimeNs > drainTimeoutNs) {
                 isRejected = true;
-                remaining.reject("the connection is closed");
+                currentImage.reject("the connection is closed");
             }
             return false;
         }

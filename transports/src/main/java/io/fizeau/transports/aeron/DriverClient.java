@@ -9,7 +9,7 @@ import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.aeron.exceptions.DriverTimeoutException;
 import io.aeron.exceptions.StorageSpaceException;
 import io.aeron.status.ChannelEndpointStatus;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
 import java.nio.file.Path;
@@ -43,9 +43,9 @@ final class DriverClient {
     private final @Nullable EmbeddedDriver driver;
     final @Nullable AgentInvoker driverInvoker;
     private final DriverConfig config;
-    private final DriverErrorHandler errors;
+    private final DriverErrorHandler errorHandler;
     final Aeron aeron;
-    private final AgentInvoker conductor;
+    private final AgentInvoker conductorInvoker;
     private final Map<String, ResponseSubscription> responseSubscriptions = new HashMap<>();
     private final List<Subscription> subscriptions = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class DriverClient {
         this.driver = driver;
         this.driverInvoker = driver == null ? null : driver.invoker();
         this.config = config;
-        this.errors = new DriverErrorHandler(context.errors(), directory, config);
+        this.errorHandler = new DriverErrorHandler(context.errors(), directory, config);
         this.aeron = Aeron.connect(new Aeron.Context()
                 .preTouchMappedMemory(true)
                 .aeronDirectoryName(directory.toString())
@@ -67,10 +67,10 @@ final class DriverClient {
                 .driverAgentInvoker(driverInvoker)
                 .awaitingIdleStrategy(new BackoffIdleStrategy(10, 10, AWAIT_MIN_PARK_NS, AWAIT_MAX_PARK_NS))
                 .errorHandler(this::onError)
-                .subscriberErrorHandler(errors)
+                .subscriberErrorHandler(errorHandler)
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(config.inactivityTimeoutNs()))
                 .keepAliveIntervalNs(config.inactivityTimeoutNs() / KEEP_ALIVES_PER_TIMEOUT));
-        this.conductor = aeron.conductorAgentInvoker();
+        this.conductorInvoker = aeron.conductorAgentInvoker();
     }
 
     /** Connects to an embedded driver, which is closed with this client. */
@@ -81,7 +81,7 @@ final class DriverClient {
         } catch (final RuntimeException e) {
             driver.close();
             throw new TransportException(
-                    NextStep.FAIL_RUN,
+                    RecoveryAction.FAIL_BENCHMARK,
                     "the Aeron client cannot connect to the embedded media driver in "
                             + driver.directory().path() + ": " + e.getMessage(),
                     e);
@@ -94,7 +94,7 @@ final class DriverClient {
             return new DriverClient(directory, null, config, context);
         } catch (final RuntimeException e) {
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "the Aeron client cannot connect to the media driver in " + directory + ": " + e.getMessage(),
                     e);
         }
@@ -111,7 +111,7 @@ final class DriverClient {
 
     /** Runs the client conductor, which handles new images, keep-alives and timeouts. */
     int invokeConductor() {
-        return conductor.invoke();
+        return conductorInvoker.invoke();
     }
 
     /** Waits until a subscription's socket is bound, and returns host and port. */
@@ -122,7 +122,8 @@ final class DriverClient {
             if (subscription.channelStatus() == ChannelEndpointStatus.ERRORED
                     || System.nanoTime() - startNs > BIND_TIMEOUT_NS
                     || isClosed()) {
-                throw new TransportException(NextStep.RETRY, "the media driver did not bind " + subscription.channel());
+                throw new TransportException(
+                        RecoveryAction.RETRY, "the media driver did not bind " + subscription.channel());
             }
             invokeAgents();
             Thread.onSpinWait();
@@ -136,7 +137,7 @@ final class DriverClient {
         if (driverInvoker != null) {
             driverInvoker.invoke();
         }
-        conductor.invoke();
+        conductorInvoker.invoke();
     }
 
     /** Returns the URI of a publication, with explicit sizes that override an external driver's defaults. */
@@ -144,7 +145,7 @@ final class DriverClient {
         return appendParameters(
                 withUserParameters(channel),
                 "term-length=" + config.termBytes() + "|mtu=" + config.mtuBytes()
-                        + (isUdp(channel) ? "|so-sndbuf=" + config.socketBufferBytes() : ""));
+                        + (isUdp(channel) ? "|so-sndbuf=" + config.sendBufferBytes() : ""));
     }
 
     /** Returns the URI of a subscription, with its sizes and congestion control. */
@@ -153,7 +154,7 @@ final class DriverClient {
         return isUdp(channel)
                 ? appendParameters(
                         uri,
-                        "rcv-wnd=" + config.windowBytes() + "|so-rcvbuf=" + config.socketBufferBytes() + "|cc="
+                        "rcv-wnd=" + config.windowBytes() + "|so-rcvbuf=" + config.receiveBufferBytes() + "|cc="
                                 + config.congestionControl())
                 : uri;
     }
@@ -169,17 +170,17 @@ final class DriverClient {
             final Consumer<Image> onImage,
             final Runnable onUnavailableImage) {
         final String channel = medium.responseSubscriptionChannel(target);
-        ResponseSubscription existing = responseSubscriptions.get(channel);
-        if (existing == null) {
+        ResponseSubscription responseSubscription = responseSubscriptions.get(channel);
+        if (responseSubscription == null) {
             // All IPC clients of a driver share one channel, so each needs a unique stream ID.
             final int streamId =
                     isUdp(channel) ? UDP_RESPONSE_STREAM_ID : (int) aeron.nextCorrelationId() | Integer.MIN_VALUE;
             final Subscription subscription = subscribe(channel, streamId, onImage, onUnavailableImage);
             final int port = isUdp(channel) ? portOf(awaitBound(subscription)) : 0;
-            existing = new ResponseSubscription(subscription, port, streamId);
-            responseSubscriptions.put(channel, existing);
+            responseSubscription = new ResponseSubscription(subscription, port, streamId);
+            responseSubscriptions.put(channel, responseSubscription);
         }
-        return existing;
+        return responseSubscription;
     }
 
     Subscription subscribe(
@@ -193,29 +194,31 @@ final class DriverClient {
         return subscription;
     }
 
-    /** Translates an Aeron exception into one with a user-facing message. */
+    /** Translates an Aeron exception into a {@link TransportException} with a user-facing message. */
     TransportException translateError(final String action, final RuntimeException e) {
-        if (e instanceof TransportException translated) {
-            return translated;
+        if (e instanceof TransportException transportException) {
+            return transportException;
         }
         final String message = String.valueOf(e.getMessage());
         if (e instanceof StorageSpaceException || message.contains("insufficient usable storage")) {
-            return errors.insufficientSpace(e);
+            return errorHandler.insufficientSpace(e);
         }
         if (message.contains("Address already in use")) {
-            return new TransportException(NextStep.RETRY, action + ": the port is taken", e);
+            return new TransportException(RecoveryAction.RETRY, action + ": the port is taken", e);
         }
         if (message.contains("Cannot assign requested address")) {
             return TransportException.badRequest(action + ": the address is not local to this host", e);
         }
         return new TransportException(
-                e instanceof AeronException ? NextStep.RETRY : NextStep.FAIL_RUN, action + ": " + message, e);
+                e instanceof AeronException ? RecoveryAction.RETRY : RecoveryAction.FAIL_BENCHMARK,
+                action + ": " + message,
+                e);
     }
 
     void close() {
         try {
             if (driver == null && !aeron.isClosed()) {
-                awaitReleased();
+                awaitPortsReleased();
             }
             aeron.close();
         } finally {
@@ -229,30 +232,30 @@ final class DriverClient {
      * Waits until an external driver has released this client's ports, which it does only after their images have
      * lingered. An embedded driver needs no wait, because it closes with the node.
      */
-    private void awaitReleased() {
-        final IntHashSet statusIds = new IntHashSet();
+    private void awaitPortsReleased() {
+        final IntHashSet channelStatusIds = new IntHashSet();
         for (final Subscription subscription : subscriptions) {
-            statusIds.add(subscription.channelStatusId());
+            channelStatusIds.add(subscription.channelStatusId());
             subscription.close();
         }
         final long startNs = System.nanoTime();
         try {
             while (!aeron.isClosed()
                     && System.nanoTime() - startNs < config.inactivityTimeoutNs()
-                    && hasActiveEndpoints(statusIds)) {
+                    && hasActiveEndpoints(channelStatusIds)) {
                 invokeConductor();
                 LockSupport.parkNanos(AWAIT_MAX_PARK_NS);
             }
         } catch (final AeronException e) {
             // The driver has terminated, so it holds no resources. The connections have been notified.
-            statusIds.clear();
+            channelStatusIds.clear();
         }
     }
 
-    private boolean hasActiveEndpoints(final IntHashSet statusIds) {
+    private boolean hasActiveEndpoints(final IntHashSet channelStatusIds) {
         final CountersReader counters = aeron.countersReader();
-        statusIds.removeIf(id -> id < 0 || counters.getCounterState(id) != CountersReader.RECORD_ALLOCATED);
-        return !statusIds.isEmpty() || aeron.hasActiveCommands();
+        channelStatusIds.removeIf(id -> id < 0 || counters.getCounterState(id) != CountersReader.RECORD_ALLOCATED);
+        return !channelStatusIds.isEmpty() || aeron.hasActiveCommands();
     }
 
     /**
@@ -265,7 +268,7 @@ final class DriverClient {
                 || error instanceof ClientTimeoutException
                 || error instanceof AgentTerminationException;
         if (!isDriverLoss) {
-            errors.onError(error);
+            errorHandler.onError(error);
         }
     }
 

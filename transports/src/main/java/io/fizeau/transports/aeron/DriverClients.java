@@ -13,9 +13,9 @@ import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The media driver clients of a node. A UDP node has one, for an embedded or external driver. An IPC node has one for
- * its own driver once it listens, and one for the driver of each server that it connects to. Used by the polling thread
- * only.
+ * The media driver clients of a node. A UDP node has one client, for an embedded or external driver. An IPC node has
+ * one client for its own driver once it listens, and one for the driver of each server that it connects to. The node's
+ * own driver is called the primary driver. Used by the polling thread only.
  */
 final class DriverClients {
     private static final long THREADED_DRIVER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(3);
@@ -33,11 +33,11 @@ final class DriverClients {
         this.context = context;
     }
 
-    /** Launches or connects to the node's primary driver, if it needs one from the start. */
+    /** Launches or connects to the primary driver. An IPC node launches its embedded driver later, when it listens. */
     void openPrimary() {
-        final Path external = config.externalDirectory();
-        if (external != null) {
-            primary = connectExternal(external);
+        final Path externalDirectory = config.externalDirectory();
+        if (externalDirectory != null) {
+            primary = connectExternal(externalDirectory);
         } else if (!medium.sharesServerDriver()) {
             primary = launchEmbedded(null);
         }
@@ -50,39 +50,40 @@ final class DriverClients {
     }
 
     /**
-     * Returns the client for listening: that of the driver in the address, or else the primary one, launched on demand.
+     * Returns the client to listen with. If the address names a driver directory, the client is connected to that
+     * driver; otherwise it is connected to the primary driver, which is launched on demand.
      */
     DriverClient forServer(final AeronTarget target) {
-        final Path requested = target.directory();
-        if (requested == null || (primary != null && requested.equals(primary.directory))) {
+        final Path requestedDirectory = target.directory();
+        if (requestedDirectory == null || (primary != null && requestedDirectory.equals(primary.directory))) {
             if (primary == null) {
                 primary = launchEmbedded(null);
             }
             return primary;
         }
-        if (isRunning(requested)) {
-            final DriverClient client = findConnected(requested);
-            return client == null ? connectExternal(requested) : client;
+        if (isRunning(requestedDirectory)) {
+            final DriverClient client = findConnected(requestedDirectory);
+            return client == null ? connectExternal(requestedDirectory) : client;
         }
         if (primary != null && primary.isEmbedded()) {
             throw TransportException.badRequest("address " + target.address().text() + ": no media driver runs in "
-                    + requested + ", and this node already runs one in " + primary.directory);
+                    + requestedDirectory + ", and this node already runs one in " + primary.directory);
         }
-        // The previous driver in this directory has terminated. Peers know the address, so reuse it.
-        final DriverClient created = launchEmbedded(requested);
-        primary = created;
-        return created;
+        // The previous driver in this directory has terminated. Peers know the address, so reuse the directory.
+        final DriverClient newClient = launchEmbedded(requestedDirectory);
+        primary = newClient;
+        return newClient;
     }
 
     /** Returns the client for connecting to a target, or null if the target's driver is not running. */
     @Nullable
     DriverClient forClient(final AeronTarget target) {
-        final Path requested = target.directory();
-        if (requested == null) {
+        final Path requestedDirectory = target.directory();
+        if (requestedDirectory == null) {
             return primary;
         }
-        final DriverClient client = findConnected(requested);
-        return client != null || !isRunning(requested) ? client : connectExternal(requested);
+        final DriverClient client = findConnected(requestedDirectory);
+        return client != null || !isRunning(requestedDirectory) ? client : connectExternal(requestedDirectory);
     }
 
     /** Returns whether the primary driver has terminated or has timed this node out. */
@@ -90,14 +91,14 @@ final class DriverClients {
         return primary != null && primary.isClosed();
     }
 
-    /** Replaces the lost primary driver. If this throws, it may be retried. */
+    /** Replaces the lost primary driver. If this method throws, the caller may retry it. */
     void replacePrimary() {
-        final DriverClient lost = primary;
-        if (lost != null) {
+        final DriverClient lostClient = primary;
+        if (lostClient != null) {
             primary = null;
             driverInvoker = null;
-            clients.remove(lost);
-            lost.close();
+            clients.remove(lostClient);
+            lostClient.close();
         }
         openPrimary();
     }
@@ -162,10 +163,12 @@ final class DriverClients {
 
     private DriverClient launchEmbedded(final @Nullable Path directory) {
         // IPC messages do not pass through the driver.
-        final ThreadRoleKind networkThreads =
+        final ThreadRoleKind networkThreadKind =
                 medium.sharesServerDriver() ? ThreadRoleKind.HOUSEKEEPING : ThreadRoleKind.DRIVER;
         final DriverClient client = DriverClient.connectEmbedded(
-                EmbeddedDriver.launch(config.driver(), directory, networkThreads, context), config.driver(), context);
+                EmbeddedDriver.launch(config.driver(), directory, networkThreadKind, context),
+                config.driver(),
+                context);
         clients.add(client);
         driverInvoker = client.driverInvoker;
         return client;

@@ -8,24 +8,26 @@ import org.agrona.BitUtil;
 /**
  * The configuration of an embedded media driver and of a node's channels.
  *
- * @param threading the driver's threading mode.
- * @param idle the idle strategy of the driver's threads.
- * @param mtuBytes the max length of a datagram or fragment, including headers; a multiple of 32.
+ * @param threadingMode the driver's threading mode.
+ * @param idleMode the idle strategy of the driver's threads.
+ * @param mtuBytes the maximum length of a datagram or fragment, including headers; a multiple of 32.
  * @param termBytes the length of each of a log's three terms; a power of two.
  * @param windowBytes the receiver window.
- * @param socketBufferBytes the requested size of each socket's receive and send buffer.
- * @param livenessNs the max time to detect a dead peer.
+ * @param receiveBufferBytes the requested SO_RCVBUF.
+ * @param sendBufferBytes the requested SO_SNDBUF.
+ * @param livenessTimeoutNs the maximum time to detect a dead peer.
  * @param congestionControl the value of {@code cc} for UDP subscriptions.
  * @param channelParameters further URI parameters of every channel, joined by {@code |}; may be empty.
  */
 record DriverConfig(
-        ThreadingMode threading,
-        IdleMode idle,
+        ThreadingMode threadingMode,
+        IdleMode idleMode,
         int mtuBytes,
         int termBytes,
         int windowBytes,
-        int socketBufferBytes,
-        long livenessNs,
+        int receiveBufferBytes,
+        int sendBufferBytes,
+        long livenessTimeoutNs,
         String congestionControl,
         String channelParameters) {
     /** The length of Aeron's data frame header. */
@@ -42,12 +44,12 @@ record DriverConfig(
                 mtuBytes <= termBytes / TERM_TO_MESSAGE_RATIO,
                 "mtu=" + mtuBytes,
                 "at most an eighth of termLength=" + termBytes);
-        final String window = "windowBytes=" + windowBytes;
-        require(windowBytes >= mtuBytes, window, "at least mtu=" + mtuBytes);
+        final String windowSetting = "windowBytes=" + windowBytes;
+        require(windowBytes >= mtuBytes, windowSetting, "at least mtu=" + mtuBytes);
         require(
-                windowBytes <= socketBufferBytes,
-                window,
-                "at most socketBuffer=" + socketBufferBytes + ", so that the data in flight fits the receive buffer");
+                windowBytes <= receiveBufferBytes,
+                windowSetting,
+                "at most receiveBuffer=" + receiveBufferBytes + ", so that the data in flight fits the receive buffer");
     }
 
     private static void require(final boolean isAllowed, final String option, final String constraint) {
@@ -58,7 +60,7 @@ record DriverConfig(
 
     /** Returns whether the driver has no threads and must be invoked ({@link ThreadingMode#INVOKER}). */
     boolean isInvokerMode() {
-        return threading == ThreadingMode.INVOKER;
+        return threadingMode == ThreadingMode.INVOKER;
     }
 
     /** Returns Aeron's max message length: one eighth of a term, up to 16 MiB. */
@@ -67,15 +69,15 @@ record DriverConfig(
     }
 
     /**
-     * Returns how long a peer may be silent before it is considered dead. This is less than {@link #livenessNs}, to
+     * Returns how long a peer may be silent before it is considered dead. This is less than {@link #livenessTimeoutNs}, to
      * allow for timer delays.
      */
     long inactivityTimeoutNs() {
-        return livenessNs * 7 / 10;
+        return livenessTimeoutNs * 7 / 10;
     }
 
     /** Returns the interval of the driver's timer checks. */
     long timerIntervalNs() {
-        return livenessNs / 50;
+        return livenessTimeoutNs / 50;
     }
 }

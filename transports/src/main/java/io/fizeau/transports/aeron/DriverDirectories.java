@@ -19,7 +19,7 @@ import org.agrona.IoUtil;
  * <p>Thread-safe.
  */
 public final class DriverDirectories {
-    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final Path SHARED_MEMORY_DIRECTORY = Path.of("/dev/shm");
     private static final String PREFIX = "fizeau-aeron-";
 
     private DriverDirectories() {}
@@ -29,7 +29,7 @@ public final class DriverDirectories {
      * {@link #availability()} checks whether it is usable.
      */
     public static Path parent() {
-        return Files.isDirectory(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(IoUtil.tmpDirName());
+        return Files.isDirectory(SHARED_MEMORY_DIRECTORY) ? SHARED_MEMORY_DIRECTORY : Path.of(IoUtil.tmpDirName());
     }
 
     /** Checks whether a driver directory can be created. */
@@ -58,9 +58,10 @@ public final class DriverDirectories {
     }
 
     /**
-     * Deletes the stale directories in {@link #parent()} and creates a uniquely named one, which the caller closes.
+     * Deletes the stale directories in {@link #parent()} and creates a uniquely named directory, which the caller must
+     * close.
      *
-     * @throws TransportException if it cannot be created.
+     * @throws TransportException if the directory cannot be created.
      */
     public static DriverDirectory create() {
         deleteStale(parent());
@@ -71,15 +72,15 @@ public final class DriverDirectories {
 
     /** Deletes the directories of processes that have exited. */
     static void deleteStale(final Path parent) {
-        try (DirectoryStream<Path> locks =
+        try (DirectoryStream<Path> lockFiles =
                 Files.newDirectoryStream(parent, PREFIX + '*' + DriverDirectory.LOCK_SUFFIX)) {
-            for (final Path lock : locks) {
-                final String name = lock.toString();
+            for (final Path lockFile : lockFiles) {
+                final String name = lockFile.toString();
                 DriverDirectory.deleteIfStale(
                         Path.of(name.substring(0, name.lastIndexOf(DriverDirectory.LOCK_SUFFIX))));
             }
         } catch (final IOException | DirectoryIteratorException ignored) {
-            // Creating the new directory reports an unusable parent.
+            // If the parent is unusable, the error is reported when the new directory is created.
         }
     }
 

@@ -1,7 +1,7 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.driver.MediaDriver;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.file.OwnedFiles;
 import java.io.IOException;
@@ -31,32 +31,36 @@ public final class DriverDirectory implements AutoCloseable {
     static final String LOCK_SUFFIX = ".fizeau-lock";
 
     /**
-     * The directories of this process by lock file, guarded by itself. Their lock files must not be opened again:
-     * closing any descriptor of a file releases the POSIX locks of the process on it.
+     * The open directories of this process by lock file. The map is guarded by its own monitor. These lock files must
+     * not be opened again, because closing any descriptor of a file releases all POSIX locks that the process holds on
+     * that file.
      */
-    private static final Map<Path, DriverDirectory> OPEN = new HashMap<>();
+    private static final Map<Path, DriverDirectory> OPEN_DIRECTORIES = new HashMap<>();
 
     static {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(DriverDirectory::closeAll, "fizeau-aeron-exit"));
         } catch (final IllegalStateException ignored) {
-            // The JVM is shutting down. The next process deletes what the caller does not close.
+            // The JVM is shutting down. The next process deletes any directory that the caller does not close.
         }
     }
 
     private final Path path;
     private final Path lockFile;
-    private final FileChannel lock;
+    private final FileChannel lockChannel;
 
-    private DriverDirectory(final Path path, final Path lockFile, final FileChannel lock) {
+    private DriverDirectory(final Path path, final Path lockFile, final FileChannel lockChannel) {
         this.path = path;
         this.lockFile = lockFile;
-        this.lock = lock;
+        this.lockChannel = lockChannel;
     }
 
-    /** Creates the directory, replacing a stale one. Throws a {@link TransportException} if anything else is there. */
+    /**
+     * Creates the directory, replacing a stale one. Throws a {@link TransportException} if any other file exists at the
+     * path.
+     */
     static DriverDirectory create(final Path path) {
-        synchronized (OPEN) {
+        synchronized (OPEN_DIRECTORIES) {
             try {
                 deleteIfStale(path);
                 if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -71,7 +75,7 @@ public final class DriverDirectory implements AutoCloseable {
                         e);
             } catch (final IOException e) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN,
+                        RecoveryAction.FAIL_BENCHMARK,
                         "cannot create Aeron directory " + path + ": " + e + "; check permissions and free space",
                         e);
             }
@@ -80,40 +84,45 @@ public final class DriverDirectory implements AutoCloseable {
 
     private static DriverDirectory lockAndCreate(final Path path) throws IOException {
         final Path lockFile = lockFile(path);
-        final FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        final FileChannel lockChannel =
+                FileChannel.open(lockFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try {
-            if (lock.tryLock() == null) {
+            if (lockChannel.tryLock() == null) {
                 throw new FileAlreadyExistsException(lockFile.toString());
             }
             // Other processes ignore an empty lock file, because its creator may not have locked it yet.
-            lock.write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
+            lockChannel.write(
+                    StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
             Files.createDirectory(path);
         } catch (final IOException e) {
-            try (lock) {
+            try (lockChannel) {
                 Files.delete(lockFile);
             }
             throw e;
         }
-        final DriverDirectory directory = new DriverDirectory(path, lockFile, lock);
-        OPEN.put(lockFile, directory);
+        final DriverDirectory directory = new DriverDirectory(path, lockFile, lockChannel);
+        OPEN_DIRECTORIES.put(lockFile, directory);
         return directory;
     }
 
     /** Deletes Aeron's files if a Fizeau process created the directory and has exited. */
     static void deleteIfStale(final Path path) {
-        synchronized (OPEN) {
+        synchronized (OPEN_DIRECTORIES) {
             try {
                 final Path lockFile = lockFile(path);
-                final BasicFileAttributes found = attributes(lockFile);
-                if (OPEN.containsKey(lockFile) || !found.isRegularFile() || found.size() == 0) {
+                final BasicFileAttributes lockFileAttributes = readAttributes(lockFile);
+                if (OPEN_DIRECTORIES.containsKey(lockFile)
+                        || !lockFileAttributes.isRegularFile()
+                        || lockFileAttributes.size() == 0) {
                     return;
                 }
-                try (FileChannel lock =
+                try (FileChannel lockChannel =
                         FileChannel.open(lockFile, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                     // A new owner may have replaced the lock file since it was opened.
-                    if (lock.tryLock() != null
+                    if (lockChannel.tryLock() != null
                             && Objects.equals(
-                                    found.fileKey(), attributes(lockFile).fileKey())) {
+                                    lockFileAttributes.fileKey(),
+                                    readAttributes(lockFile).fileKey())) {
                         delete(path, lockFile);
                     }
                 }
@@ -139,9 +148,9 @@ public final class DriverDirectory implements AutoCloseable {
     /** Deletes Aeron's files, and the directory unless it contains other files. Releases the lock. Idempotent. */
     @Override
     public void close() {
-        synchronized (OPEN) {
-            if (OPEN.remove(lockFile, this)) {
-                try (lock) {
+        synchronized (OPEN_DIRECTORIES) {
+            if (OPEN_DIRECTORIES.remove(lockFile, this)) {
+                try (lockChannel) {
                     delete(path, lockFile);
                 } catch (final IOException ignored) {
                     // The lock file remains, so the next driver retries.
@@ -151,9 +160,9 @@ public final class DriverDirectory implements AutoCloseable {
     }
 
     private static void closeAll() {
-        synchronized (OPEN) {
-            // Mappings outlive the names of their files, so running driver threads are not affected.
-            List.copyOf(OPEN.values()).forEach(DriverDirectory::close);
+        synchronized (OPEN_DIRECTORIES) {
+            // A memory mapping stays valid after its file is deleted, so running driver threads are not affected.
+            List.copyOf(OPEN_DIRECTORIES.values()).forEach(DriverDirectory::close);
         }
     }
 
@@ -170,7 +179,7 @@ public final class DriverDirectory implements AutoCloseable {
         return path.toAbsolutePath().resolveSibling(".").toRealPath().resolve(path.getFileName() + LOCK_SUFFIX);
     }
 
-    private static BasicFileAttributes attributes(final Path file) throws IOException {
+    private static BasicFileAttributes readAttributes(final Path file) throws IOException {
         return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 }

@@ -9,23 +9,27 @@ import org.agrona.ErrorHandler;
 /**
  * The error handler of Aeron's agents. It suppresses warnings and translates errors that the user can fix.
  *
- * @param errors the delegate.
+ * @param delegate the delegate.
  * @param directory the driver's directory.
  * @param config the driver's configuration.
  */
-record DriverErrorHandler(ErrorHandler errors, Path directory, DriverConfig config) implements ErrorHandler {
+record DriverErrorHandler(ErrorHandler delegate, Path directory, DriverConfig config) implements ErrorHandler {
     @Override
     public void onError(final Throwable error) {
         if (error instanceof StorageSpaceException) {
-            errors.onError(insufficientSpace(error));
-        } else if (!(error instanceof AeronException aeron) || aeron.category() != AeronException.Category.WARN) {
-            errors.onError(error);
+            delegate.onError(insufficientSpace(error));
+        } else if (!(error instanceof AeronException aeronException)
+                || aeronException.category() != AeronException.Category.WARN) {
+            delegate.onError(error);
         }
     }
 
     /** Returns the exception for a log buffer that does not fit its file system. */
     TransportException insufficientSpace(final Throwable cause) {
         return LogBufferSpace.insufficientSpace(
-                directory, LogBufferSpace.logBytes(config.termBytes()), "termLength=" + config.termBytes(), cause);
+                directory,
+                LogBufferSpace.logBufferBytes(config.termBytes()),
+                "termLength=" + config.termBytes(),
+                cause);
     }
 }

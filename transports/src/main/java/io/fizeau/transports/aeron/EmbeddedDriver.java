@@ -1,13 +1,14 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.driver.MediaDriver;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.core.transport.ThreadRoleKind;
 import java.io.IOException;
+import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
@@ -29,39 +30,43 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
     private static final int COUNTER_VALUES_BYTES = 1024 * 1024;
 
     /** An upper bound on the size of the CnC file and the loss report. */
-    private static final long FIXED_BYTES = 13L * 1024 * 1024;
+    private static final long FIXED_OVERHEAD_BYTES = 13L * 1024 * 1024;
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
      * Launches a driver, which the caller must close.
      *
-     * @param requested the directory to use, which must be missing or stale, or null for a new one.
-     * @param networkThreads the kind of the threads that run the sender and the receiver.
+     * @param requestedDirectory the directory to use, which must be missing or stale, or null for a new one.
+     * @param networkThreadKind the kind of the threads that run the sender and the receiver.
      * @throws TransportException if there is not enough space, or Aeron rejects the configuration.
      */
     static EmbeddedDriver launch(
             final DriverConfig config,
-            final @Nullable Path requested,
-            final ThreadRoleKind networkThreads,
+            final @Nullable Path requestedDirectory,
+            final ThreadRoleKind networkThreadKind,
             final NodeContext context) {
         final DriverDirectory ownedDirectory =
-                requested == null ? DriverDirectories.create() : DriverDirectory.create(requested);
+                requestedDirectory == null ? DriverDirectories.create() : DriverDirectory.create(requestedDirectory);
         final Path directory = ownedDirectory.path();
         try {
-            if (LogBufferSpace.usableBytes(directory) < FIXED_BYTES) {
-                throw LogBufferSpace.insufficientSpace(directory, FIXED_BYTES, null, null);
+            if (LogBufferSpace.usableBytes(directory) < FIXED_OVERHEAD_BYTES) {
+                throw LogBufferSpace.insufficientSpace(directory, FIXED_OVERHEAD_BYTES, null, null);
             }
-            checkSocketBuffer(config.socketBufferBytes());
+            checkBuffer(
+                    "receiveBuffer", StandardSocketOptions.SO_RCVBUF, config.receiveBufferBytes(), "net.core.rmem_max");
+            checkBuffer("sendBuffer", StandardSocketOptions.SO_SNDBUF, config.sendBufferBytes(), "net.core.wmem_max");
             return new EmbeddedDriver(
-                    ownedDirectory.launch(newContext(config, directory, networkThreads, context)), ownedDirectory);
+                    ownedDirectory.launch(newContext(config, directory, networkThreadKind, context)), ownedDirectory);
         } catch (final TransportException e) {
             ownedDirectory.close();
             throw e;
         } catch (final RuntimeException e) {
             ownedDirectory.close();
             throw new TransportException(
-                    NextStep.FAIL_RUN, "cannot start Aeron's media driver in " + directory + ": " + e.getMessage(), e);
+                    RecoveryAction.FAIL_BENCHMARK,
+                    "cannot start Aeron's media driver in " + directory + ": " + e.getMessage(),
+                    e);
         }
     }
 
@@ -80,55 +85,61 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
         }
     }
 
-    /** Fails early, because Aeron would only warn about a smaller buffer and later reject the window. */
-    private static void checkSocketBuffer(final int requestedBytes) {
-        final int grantedBytes = grantedSocketBufferBytes(requestedBytes);
+    /**
+     * Checks that the kernel grants the socket buffer size. Aeron would only warn about a smaller buffer, and reject
+     * the window later.
+     */
+    private static void checkBuffer(
+            final String option,
+            final SocketOption<Integer> socketOption,
+            final int requestedBytes,
+            final String sysctl) {
+        final int grantedBytes = grantedBufferBytes(socketOption, requestedBytes);
         if (grantedBytes < requestedBytes) {
-            throw TransportException.badRequest("option socketBuffer=" + requestedBytes
-                    + " is not allowed: this host grants " + grantedBytes
-                    + " bytes; lower socketBuffer and windowBytes, or raise net.core.rmem_max and net.core.wmem_max");
+            throw TransportException.badRequest("option " + option + '=' + requestedBytes
+                    + " is not allowed: this host grants " + grantedBytes + " bytes; lower it, or raise " + sysctl);
         }
     }
 
-    /** Returns how much of a requested socket buffer size the kernel grants in both directions. */
-    static int grantedSocketBufferBytes(final int requestedBytes) {
+    /** Returns the socket buffer size that the kernel grants for a request, or the system default for a request of 0. */
+    static int grantedBufferBytes(final SocketOption<Integer> socketOption, final int requestedBytes) {
         try (DatagramChannel channel = DatagramChannel.open()) {
-            channel.setOption(StandardSocketOptions.SO_RCVBUF, requestedBytes);
-            channel.setOption(StandardSocketOptions.SO_SNDBUF, requestedBytes);
-            return Math.min(
-                    channel.getOption(StandardSocketOptions.SO_RCVBUF),
-                    channel.getOption(StandardSocketOptions.SO_SNDBUF));
+            if (requestedBytes > 0) {
+                channel.setOption(socketOption, requestedBytes);
+            }
+            return channel.getOption(socketOption);
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot open a datagram socket: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "cannot open a datagram socket: " + e.getMessage(), e);
         }
     }
 
     private static MediaDriver.Context newContext(
             final DriverConfig config,
             final Path directory,
-            final ThreadRoleKind networkThreads,
+            final ThreadRoleKind networkThreadKind,
             final NodeContext context) {
-        final IdleMode idle = config.idle();
-        final Function<String, ThreadFactory> threads =
-                name -> context.threads(new ThreadRole(name, networkThreads, idle == IdleMode.SPIN));
+        final IdleMode idleMode = config.idleMode();
+        final Function<String, ThreadFactory> threadFactoryForRole =
+                name -> context.threads(new ThreadRole(name, networkThreadKind, idleMode == IdleMode.SPIN));
         return new MediaDriver.Context()
                 .printConfigurationOnStart(false)
                 .errorHandler(new DriverErrorHandler(context.errors(), directory, config))
-                .threadingMode(config.threading())
+                .threadingMode(config.threadingMode())
                 // Otherwise Aeron starts a name resolution thread, and an INVOKER driver must have no threads.
                 .asyncExecutorEnabled(false)
                 .conductorThreadFactory(
                         context.threads(new ThreadRole("conductor", ThreadRoleKind.HOUSEKEEPING, false)))
-                .senderThreadFactory(threads.apply("sender"))
-                .receiverThreadFactory(threads.apply("receiver"))
-                .sharedThreadFactory(threads.apply("shared"))
-                .sharedNetworkThreadFactory(threads.apply("shared-network"))
-                .sharedIdleStrategy(idle.newStrategy())
-                .sharedNetworkIdleStrategy(idle.newStrategy())
-                .senderIdleStrategy(idle.newStrategy())
-                .receiverIdleStrategy(idle.newStrategy())
+                .senderThreadFactory(threadFactoryForRole.apply("sender"))
+                .receiverThreadFactory(threadFactoryForRole.apply("receiver"))
+                .sharedThreadFactory(threadFactoryForRole.apply("shared"))
+                .sharedNetworkThreadFactory(threadFactoryForRole.apply("shared-network"))
+                .sharedIdleStrategy(idleMode.newStrategy())
+                .sharedNetworkIdleStrategy(idleMode.newStrategy())
+                .senderIdleStrategy(idleMode.newStrategy())
+                .receiverIdleStrategy(idleMode.newStrategy())
                 // The conductor of a DEDICATED driver is not on the message path, so it need not spin.
-                .conductorIdleStrategy((idle == IdleMode.SPIN ? IdleMode.BACKOFF : idle).newStrategy())
+                .conductorIdleStrategy((idleMode == IdleMode.SPIN ? IdleMode.BACKOFF : idleMode).newStrategy())
                 .counterValuesBufferLength(COUNTER_VALUES_BYTES)
                 .performStorageChecks(true)
                 .lowStorageWarningThreshold(0)
@@ -138,8 +149,8 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 .publicationTermBufferLength(config.termBytes())
                 .ipcTermBufferLength(config.termBytes())
                 .initialWindowLength(config.windowBytes())
-                .socketRcvbufLength(config.socketBufferBytes())
-                .socketSndbufLength(config.socketBufferBytes())
+                .socketRcvbufLength(config.receiveBufferBytes())
+                .socketSndbufLength(config.sendBufferBytes())
                 .timerIntervalNs(config.timerIntervalNs())
                 .imageLivenessTimeoutNs(config.inactivityTimeoutNs())
                 .publicationConnectionTimeoutNs(config.inactivityTimeoutNs())

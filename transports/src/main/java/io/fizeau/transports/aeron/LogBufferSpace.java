@@ -1,6 +1,6 @@
 package io.fizeau.transports.aeron;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,18 +18,18 @@ final class LogBufferSpace {
     private LogBufferSpace() {}
 
     /** Returns the size of the log buffer for one direction of a connection. */
-    static long logBytes(final int termBytes) {
+    static long logBufferBytes(final int termBytes) {
         return (long) TERM_COUNT * termBytes + PAGE_BYTES;
     }
 
     static long usableBytes(final Path directory) {
         try {
-            final Path existing = Files.exists(directory) ? directory : directory.getParent();
-            return existing == null
+            final Path existingPath = Files.exists(directory) ? directory : directory.getParent();
+            return existingPath == null
                     ? Long.MAX_VALUE
-                    : Files.getFileStore(existing).getUsableSpace();
+                    : Files.getFileStore(existingPath).getUsableSpace();
         } catch (final IOException e) {
-            // Unknown: let Aeron try.
+            // The free space is unknown, so skip the check and let Aeron try.
             return Long.MAX_VALUE;
         }
     }
@@ -41,12 +41,12 @@ final class LogBufferSpace {
      */
     static TransportException insufficientSpace(
             final Path directory,
-            final long neededBytes,
+            final long requiredBytes,
             final @Nullable String option,
             final @Nullable Throwable cause) {
         return new TransportException(
-                NextStep.FAIL_RUN,
-                "not enough space for Aeron's buffers in " + directory + ": " + neededBytes + " bytes are needed, "
+                RecoveryAction.FAIL_BENCHMARK,
+                "not enough space for Aeron's buffers in " + directory + ": " + requiredBytes + " bytes are needed, "
                         + usableBytes(directory) + " are free; " + (option == null ? "" : "lower " + option + ", or ")
                         + "enlarge the file system that holds the directory",
                 cause == null ? new IOException("no space left") : cause);

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time enters and exits; the guard is not reentrant. Any thread may close.
  *
  * @implNote An IPC poll takes a few nanoseconds, and a full fence would double that. Entering is therefore an
- *     opaque store followed by a load, which the CPU may reorder. Closing compensates by waiting {@link #GRACE_NS}
+ *     opaque store followed by a load, which the CPU may reorder. Closing compensates by waiting {@link #GRACE_PERIOD_NS}
  *     between setting the closed flag and reading the inside flag. A store drains from the store buffer within
  *     microseconds, and at the latest on a context switch, so after the wait at least one thread sees the other's
  *     flag.
  */
 final class PollCloseGuard {
-    static final long GRACE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    static final long GRACE_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final VarHandle INSIDE;
@@ -39,7 +39,8 @@ final class PollCloseGuard {
     private volatile boolean isClosed; // written by the closing thread
 
     /**
-     * Enters the guarded section. If it returns false, the node is closed and its resources must not be accessed.
+     * Enters the guarded section. If this method returns false, the node is closed and its resources must not be
+     * accessed.
      */
     boolean enter() {
         INSIDE.setOpaque(this, true);
@@ -54,7 +55,7 @@ final class PollCloseGuard {
         INSIDE.setRelease(this, false);
     }
 
-    /** Returns whether the section is entered already. Only the thread that may enter can rely on the result. */
+    /** Returns whether a thread is inside the guarded section. Only the polling thread can rely on the result. */
     boolean isInside() {
         return isInside;
     }
@@ -77,14 +78,14 @@ final class PollCloseGuard {
     /**
      * Waits, for at least the grace period, until a thread has left a section that it enters without a fence.
      *
-     * @return false if a timeout expired that is far longer than any valid callback.
+     * @return false if the wait timed out. The timeout is far longer than any valid callback.
      */
     static boolean awaitExit(final BooleanSupplier hasExited) {
         final long startNs = System.nanoTime();
         boolean isInterrupted = false;
         long waitedNs = 0;
-        while ((waitedNs < GRACE_NS || !hasExited.getAsBoolean()) && waitedNs < TIMEOUT_NS) {
-            LockSupport.parkNanos(GRACE_NS);
+        while ((waitedNs < GRACE_PERIOD_NS || !hasExited.getAsBoolean()) && waitedNs < TIMEOUT_NS) {
+            LockSupport.parkNanos(GRACE_PERIOD_NS);
             isInterrupted |= Thread.interrupted();
             waitedNs = System.nanoTime() - startNs;
         }

@@ -4,7 +4,10 @@ import io.fizeau.core.address.Address;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A listening socket. One thread accepts; any thread may call {@link #close()}, which unblocks it. */
+/**
+ * A listening socket. One thread accepts connections. Any thread may call {@link #close()}, which unblocks the
+ * accepting thread.
+ */
 public interface BlockingAcceptor {
     /** Returns the bound address, with the actual port. */
     Address address();

@@ -28,21 +28,22 @@ final class BlockingConnection extends BaseConnection {
     private static final int INITIAL_BUFFER_BYTES = 8 << 10;
     private static final int BULK_BUFFER_BYTES = 64 << 10;
     private static final int INTERNAL_POLL_LIMIT = 256;
-    /** An estimate for the socket, the thread and the initial buffers. */
-    private static final long STATE_BYTES = 20 << 10;
+    /** The estimated heap size of the socket, the thread and the initial buffers. */
+    private static final long ESTIMATED_STATE_BYTES = 20 << 10;
 
-    final MemoryAccount memory = new MemoryAccount();
+    final MemoryAccount memoryAccount = new MemoryAccount();
     private final BlockingNode node;
     private final BlockingStream stream;
     private final @Nullable BlockingListener listener;
     private final FrameReader reader;
     private final BlockingSender sender;
-    private final ReceiveBuffer in;
-    private final MessageProgress progress;
+    private final ReceiveBuffer receiveBuffer;
+    private final MessageProgress messageProgress;
     private final IdleStrategy idleStrategy;
     private final long handshakeDeadlineNs;
     private volatile boolean isHandshakeComplete; // written by the delivering thread
-    private @Nullable Thread internalThread; // written by, and only meaningful to, that thread
+    private @Nullable Thread
+            internalThread; // written by the internal thread, and used only to recognize calls from that thread
     private boolean isFlushPending; // delivering thread only
     private boolean hasUndelivered; // delivering thread only
     private boolean isRetrying; // delivering thread only
@@ -54,9 +55,9 @@ final class BlockingConnection extends BaseConnection {
             final ThreadingMode threadingMode,
             final @Nullable BlockingListener listener) {
         super(
-                stream.remote(),
+                stream.remoteAddress(),
                 threadingMode,
-                node.stack.maxMessageBytes(),
+                node.config.maxMessageBytes(),
                 handler,
                 node.context.errors(),
                 listener != null);
@@ -64,17 +65,22 @@ final class BlockingConnection extends BaseConnection {
         this.stream = stream;
         this.listener = listener;
         this.idleStrategy = node.newIdleStrategy();
-        this.handshakeDeadlineNs = System.nanoTime() + node.stack.handshakeTimeoutNs();
+        this.handshakeDeadlineNs = System.nanoTime() + node.config.handshakeTimeoutNs();
         this.reader = new FrameReader(this, handler, lifecycle, maxMessageBytes());
-        this.sender = new BlockingSender(stream, lifecycle, node.stack, threadingMode == ThreadingMode.INTERNAL);
-        this.in = stream.newReceiveBuffer(INITIAL_BUFFER_BYTES).budgeted();
-        this.progress = new MessageProgress(node.stack.messageTimeoutNs());
+        this.sender = new BlockingSender(stream, lifecycle, node.config, threadingMode == ThreadingMode.INTERNAL);
+        this.receiveBuffer = stream.newReceiveBuffer(INITIAL_BUFFER_BYTES).budgeted();
+        this.messageProgress = new MessageProgress(node.config.messageTimeoutNs());
     }
 
-    /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
+    /**
+     * Reserves memory for the fixed state of an accepted connection. If the budget is exhausted, rejects the connection
+     * and returns false.
+     */
     boolean admit() {
         try {
-            memory.admit(STATE_BYTES + stream.stateBytes(), INITIAL_BUFFER_BYTES + BufferLease.UNCOUNTED_BYTES);
+            memoryAccount.admit(
+                    ESTIMATED_STATE_BYTES + stream.estimatedHeapBytes(),
+                    INITIAL_BUFFER_BYTES + BufferLease.UNCOUNTED_BYTES);
             return true;
         } catch (final MemoryBudgetExceededException e) {
             reject(PeerRejectedException.memoryBudgetExceeded(e));
@@ -120,9 +126,9 @@ final class BlockingConnection extends BaseConnection {
                 return;
             }
             while (lifecycle.isOpen()) {
-                final int messages = receive(INTERNAL_POLL_LIMIT);
+                final int messageCount = receive(INTERNAL_POLL_LIMIT);
                 if (isRetrying) {
-                    idleStrategy.idle(messages);
+                    idleStrategy.idle(messageCount);
                 }
             }
         } catch (final Throwable t) {
@@ -130,7 +136,7 @@ final class BlockingConnection extends BaseConnection {
         }
     }
 
-    /** Closes the connection on any throwable, because no other thread would. */
+    /** Closes the connection after any throwable, because no other thread would close it. */
     private void fail(final Throwable t) {
         if (t instanceof MemoryBudgetExceededException e) {
             reject(PeerRejectedException.memoryBudgetExceeded(e));
@@ -139,7 +145,9 @@ final class BlockingConnection extends BaseConnection {
         lifecycle.fail(
                 t instanceof OutOfMemoryError e
                         ? SocketErrors.outOfMemory(
-                                node.stack.transport(), stream.remote().text(), e)
+                                node.config.transportName(),
+                                stream.remoteAddress().text(),
+                                e)
                         : t);
     }
 
@@ -156,11 +164,11 @@ final class BlockingConnection extends BaseConnection {
             return false;
         }
         while (lifecycle.state() == ConnectionState.CONNECTING) {
-            in.ensureWritable(Framing.PREFACE_BYTES);
-            if (!fill()) {
+            receiveBuffer.ensureWritable(Framing.PREFACE_BYTES);
+            if (!readFromStream()) {
                 continue;
             }
-            switch (Framing.checkPreface(in, node.preface)) {
+            switch (Framing.checkPreface(receiveBuffer, node.preface)) {
                 case VALID -> {
                     if (lifecycle.open()) {
                         flushAfterCallbacks();
@@ -190,25 +198,25 @@ final class BlockingConnection extends BaseConnection {
 
     private int receive(final int limit) {
         if (hasUndelivered) {
-            final int messages = deliver(limit);
-            if (messages > 0 || hasUndelivered) {
-                return messages;
+            final int messageCount = deliver(limit);
+            if (messageCount > 0 || hasUndelivered) {
+                return messageCount;
             }
         }
         if (!lifecycle.isOpen()) {
             return 0;
         }
-        in.shrinkIfEmpty();
-        in.growTowards(FrameReader.frameBytes(in) - in.available());
-        return fill() ? deliver(limit) : 0;
+        receiveBuffer.shrinkIfEmpty();
+        receiveBuffer.ensureWritableUpTo(FrameReader.frameBytes(receiveBuffer) - receiveBuffer.available());
+        return readFromStream() ? deliver(limit) : 0;
     }
 
     /** Performs one blocking read and returns whether it added bytes. A timeout in mid-frame loses no data. */
-    private boolean fill() {
-        final int freeBytes = in.capacity() - in.writerIndex();
-        final int count;
+    private boolean readFromStream() {
+        final int freeBytes = receiveBuffer.capacity() - receiveBuffer.writerIndex();
+        final int bytesRead;
         try {
-            count = stream.read(in);
+            bytesRead = stream.read(receiveBuffer);
         } catch (final PeerRejectedException e) {
             reject(e);
             return false;
@@ -216,16 +224,16 @@ final class BlockingConnection extends BaseConnection {
             lifecycle.close(CloseReason.PEER_LOST);
             return false;
         }
-        if (count < 0) {
-            final boolean isCleanEof = in.available() == 0 && !sender.wasReset();
+        if (bytesRead < 0) {
+            final boolean isCleanEof = receiveBuffer.available() == 0 && !sender.wasReset();
             lifecycle.close(isCleanEof ? CloseReason.PEER_CLOSED : CloseReason.PEER_LOST);
             return false;
         }
-        if (count == freeBytes && in.capacity() < BULK_BUFFER_BYTES) {
+        if (bytesRead == freeBytes && receiveBuffer.capacity() < BULK_BUFFER_BYTES) {
             // The read filled the buffer, so the peer is streaming and larger reads pay off.
-            in.ensureWritable(BULK_BUFFER_BYTES - in.available());
+            receiveBuffer.ensureWritable(BULK_BUFFER_BYTES - receiveBuffer.available());
         }
-        return count > 0;
+        return bytesRead > 0;
     }
 
     private int deliver(final int limit) {
@@ -234,9 +242,9 @@ final class BlockingConnection extends BaseConnection {
         if (!lifecycle.beginDelivery()) {
             return 0;
         }
-        int messages = 0;
+        int messageCount = 0;
         try {
-            messages = reader.deliver(in, limit);
+            messageCount = reader.deliver(receiveBuffer, limit);
         } catch (final Throwable t) {
             lifecycle.fail(t);
         }
@@ -244,12 +252,16 @@ final class BlockingConnection extends BaseConnection {
         if (lifecycle.isOpen()) {
             flushAfterCallbacks();
             afterDelivery(reader.lastResult());
-            progress.update(messages > 0, reader.lastResult() == ReadResult.INCOMPLETE ? in.available() : 0);
+            messageProgress.update(
+                    messageCount > 0, reader.lastResult() == ReadResult.INCOMPLETE ? receiveBuffer.available() : 0);
         }
-        return messages;
+        return messageCount;
     }
 
-    /** Flushes batched sends from callbacks. On an internal thread, the caller cannot know when those have returned. */
+    /**
+     * Flushes the messages that callbacks have batched. On an internal thread, the application cannot do this itself,
+     * because it does not know when the callbacks have returned.
+     */
     private void flushAfterCallbacks() {
         if (isFlushPending) {
             isFlushPending = false;
@@ -257,22 +269,22 @@ final class BlockingConnection extends BaseConnection {
         }
     }
 
-    private void afterDelivery(final ReadResult outcome) {
-        if (outcome == ReadResult.MALFORMED) {
+    private void afterDelivery(final ReadResult readResult) {
+        if (readResult == ReadResult.MALFORMED) {
             reject(PeerRejectedException.invalidMessage(maxMessageBytes()));
-        } else if (outcome == ReadResult.RETRY && sender.isBroken()) {
+        } else if (readResult == ReadResult.RETRY && sender.isBroken()) {
             // No response can be sent any more, and retrying this message would prevent reading EOF.
             lifecycle.close(CloseReason.PEER_LOST);
         } else {
-            isRetrying = outcome == ReadResult.RETRY;
-            hasUndelivered = isRetrying || (outcome == ReadResult.LIMIT_REACHED && in.available() > 0);
+            isRetrying = readResult == ReadResult.RETRY;
+            hasUndelivered = isRetrying || (readResult == ReadResult.LIMIT_REACHED && receiveBuffer.available() > 0);
         }
     }
 
     /** Reports a protocol violation and closes the connection, unless it is already closed. */
     private void reject(final PeerRejectedException e) {
         if (!lifecycle.isClosed()) {
-            node.reportRejection(stream.remote(), listener, e);
+            node.reportRejection(stream.remoteAddress(), listener, e);
             lifecycle.close(CloseReason.PROTOCOL_ERROR);
         }
     }
@@ -285,15 +297,15 @@ final class BlockingConnection extends BaseConnection {
      */
     boolean closeIfTimedOut(final long nowNs) {
         if (lifecycle.state() != ConnectionState.CONNECTING) {
-            if (lifecycle.isOpen() && progress.isTimedOut(nowNs)) {
-                reject(PeerRejectedException.messageTimeout(node.stack.messageTimeoutNs()));
+            if (lifecycle.isOpen() && messageProgress.isTimedOut(nowNs)) {
+                reject(PeerRejectedException.messageTimeout(node.config.messageTimeoutNs()));
             }
             return lifecycle.isClosed();
         }
         if (nowNs - handshakeDeadlineNs < 0) {
             return false;
         }
-        reject(PeerRejectedException.openTimeout(isHandshakeComplete, node.stack.handshakeTimeoutNs()));
+        reject(PeerRejectedException.openTimeout(isHandshakeComplete, node.config.handshakeTimeoutNs()));
         return true;
     }
 
@@ -317,13 +329,13 @@ final class BlockingConnection extends BaseConnection {
 
     @Override
     protected void release() {
-        memory.close();
+        memoryAccount.close();
         if (listener != null && lifecycle.closeReason() == CloseReason.PROTOCOL_ERROR) {
             // Count the rejection before the peer can observe the close.
             listener.onRejected();
         }
         stream.close();
-        in.close();
+        receiveBuffer.close();
         sender.close();
         if (listener != null) {
             listener.deregister(this);
@@ -332,7 +344,7 @@ final class BlockingConnection extends BaseConnection {
     }
 
     /** Aborts the stream, which unblocks a thread that waits for the peer in {@link #close()}. */
-    void closeNow() {
-        stream.closeNow();
+    void abort() {
+        stream.abort();
     }
 }

@@ -40,10 +40,10 @@ final class BlockingListener extends BaseListener {
     void run() {
         while (!acceptor.isClosed()) {
             try {
-                final BlockingStream peer = acceptor.accept(acceptTimeoutMs());
-                if (peer != null) {
+                final BlockingStream stream = acceptor.accept(acceptTimeoutMs());
+                if (stream != null) {
                     onAccepted();
-                    node.onAccepted(peer, this, connections);
+                    node.onAccepted(stream, this, connections);
                     hasPendingHandshake = true;
                 }
             } catch (final IOException e) {
@@ -52,7 +52,7 @@ final class BlockingListener extends BaseListener {
                 onFailed(e);
             } catch (final OutOfMemoryError e) {
                 onFailed(SocketErrors.outOfMemory(
-                        node.stack.transport(), "a peer at " + address().text(), e));
+                        node.config.transportName(), "a peer at " + address().text(), e));
             }
             sweepTimeouts();
         }
@@ -64,7 +64,7 @@ final class BlockingListener extends BaseListener {
             return 0;
         }
         final long checkIntervalMs =
-                TimeUnit.NANOSECONDS.toMillis(MessageProgress.checkIntervalNs(node.stack.messageTimeoutNs()));
+                TimeUnit.NANOSECONDS.toMillis(MessageProgress.checkIntervalNs(node.config.messageTimeoutNs()));
         return hasPendingHandshake
                 ? SWEEP_INTERVAL_MS
                 : (int) Math.max(SWEEP_INTERVAL_MS, Math.min(checkIntervalMs, Integer.MAX_VALUE));
@@ -107,7 +107,7 @@ final class BlockingListener extends BaseListener {
         node.deregister(this);
         final Thread acceptorThread = thread;
         if (acceptorThread != null) {
-            // The kernel keeps the port bound while that thread is in accept().
+            // The kernel keeps the port bound while the acceptor thread is in accept().
             NodeThreadFactory.join(acceptorThread, node.context);
         }
     }

@@ -1,7 +1,7 @@
 package io.fizeau.transports.blocking;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that owns blocking sockets and their threads. Thread-safe. */
 final class BlockingNode implements Node {
-    /** The shared time budget for closing all connections gracefully. Each connection adds the amount below. */
+    /**
+     * The shared timeout for closing all connections gracefully, before {@link #CLOSE_TIMEOUT_PER_CONNECTION_NS} is
+     * added for each connection.
+     */
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long CLOSE_TIMEOUT_PER_CONNECTION_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    final BlockingStack stack;
+    final BlockingNodeConfig config;
     final NodeContext context;
     final byte[] preface;
 
@@ -37,23 +40,24 @@ final class BlockingNode implements Node {
     private final Set<Thread> threads = new HashSet<>(); // guarded by lock
     private boolean isClosed; // guarded by lock
 
-    BlockingNode(final BlockingStack stack, final NodeContext context) {
-        this.stack = stack;
+    BlockingNode(final BlockingNodeConfig config, final NodeContext context) {
+        this.config = config;
         this.context = context;
-        this.preface = Framing.preface(stack.maxMessageBytes());
+        this.preface = Framing.preface(config.maxMessageBytes());
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        BlockingStack.THREADING.serverMode(stack.threads().choice()); // throws unless INTERNAL is allowed
+        BlockingNodeConfig.THREADING_SUPPORT.serverMode(
+                config.threadConfig().threadingChoice()); // throws unless INTERNAL is allowed
         final BlockingListener listener =
-                new BlockingListener(this, stack.sockets().listen(address), handler);
+                new BlockingListener(this, config.sockets().listen(address), handler);
         try {
             synchronized (lock) {
                 if (isClosed) {
                     throw SocketErrors.nodeClosed(context.name());
                 }
-                listener.thread = start(listener::run);
+                listener.thread = startThread(listener::run);
                 listeners.add(listener);
                 return listener;
             }
@@ -65,9 +69,9 @@ final class BlockingNode implements Node {
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final ThreadingMode threadingMode =
-                BlockingStack.THREADING.clientMode(stack.threads().choice());
-        final BlockingStream stream = stack.sockets().open(address, threadingMode == ThreadingMode.CALLER);
+        final ThreadingMode threadingMode = BlockingNodeConfig.THREADING_SUPPORT.clientMode(
+                config.threadConfig().threadingChoice());
+        final BlockingStream stream = config.sockets().open(address, threadingMode == ThreadingMode.CALLER);
         final BlockingConnection connection = new BlockingConnection(this, stream, handler, threadingMode, null);
         if (!register(connection, stream, threadingMode == ThreadingMode.INTERNAL ? connection::connectAndRun : null)) {
             throw SocketErrors.nodeClosed(context.name());
@@ -87,7 +91,8 @@ final class BlockingNode implements Node {
             connection = new BlockingConnection(this, stream, listener.handler(), ThreadingMode.INTERNAL, listener);
         } catch (final OutOfMemoryError e) {
             stream.close();
-            throw SocketErrors.outOfMemory(stack.transport(), stream.remote().text(), e);
+            throw SocketErrors.outOfMemory(
+                    config.transportName(), stream.remoteAddress().text(), e);
         }
         if (connection.admit() && register(connection, stream, connection::run)) {
             listenerConnections.add(connection);
@@ -103,14 +108,14 @@ final class BlockingNode implements Node {
                 if (!isClosed) {
                     connections.add(connection);
                     if (internalTask != null) {
-                        start(internalTask);
+                        startThread(internalTask);
                     }
                     isRegistered = true;
                 }
             }
         } finally {
             if (!isRegistered) {
-                connection.memory.close();
+                connection.memoryAccount.close();
                 deregister(connection);
                 stream.close();
             }
@@ -119,9 +124,9 @@ final class BlockingNode implements Node {
     }
 
     /** Starts a thread. The caller must hold the lock, so that the thread is registered before it can exit. */
-    private Thread start(final Runnable task) {
+    private Thread startThread(final Runnable task) {
         try {
-            final Thread thread = stack.threads()
+            final Thread thread = config.threadConfig()
                     .kind()
                     .start(
                             () -> {
@@ -137,7 +142,7 @@ final class BlockingNode implements Node {
         } catch (final OutOfMemoryError e) {
             // The JVM reports a failed thread creation as OutOfMemoryError.
             throw new TransportException(
-                    NextStep.FAIL_RUN,
+                    RecoveryAction.FAIL_BENCHMARK,
                     "node " + context.name() + " cannot create a thread for a connection: " + e.getMessage()
                             + "; raise the limit on threads (ulimit -u, pids.max), or use fewer connections",
                     e);
@@ -171,11 +176,12 @@ final class BlockingNode implements Node {
      */
     void reportRejection(
             final Address peer, final @Nullable BlockingListener listener, final PeerRejectedException cause) {
-        final String where = listener == null ? "" : " at " + listener.address().text();
+        final String listenerSuffix =
+                listener == null ? "" : " at " + listener.address().text();
         context.errors()
                 .onError(new TransportException(
-                        listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
-                        stack.transport() + " refused " + peer.text() + where + ": " + cause.getMessage(),
+                        listener == null ? RecoveryAction.FAIL_BENCHMARK : RecoveryAction.CONTINUE,
+                        config.transportName() + " refused " + peer.text() + listenerSuffix + ": " + cause.getMessage(),
                         cause));
     }
 
@@ -208,7 +214,7 @@ final class BlockingNode implements Node {
         }
         final long timeoutNs = CLOSE_TIMEOUT_NS + connections.size() * CLOSE_TIMEOUT_PER_CONNECTION_NS;
         final CloseDeadline deadline =
-                CloseDeadline.closing(() -> connections.forEach(BlockingConnection::closeNow), timeoutNs);
+                CloseDeadline.start(() -> connections.forEach(BlockingConnection::abort), timeoutNs);
         try {
             connections.forEach(BlockingConnection::close);
         } finally {
@@ -217,6 +223,6 @@ final class BlockingNode implements Node {
     }
 
     IdleStrategy newIdleStrategy() {
-        return stack.threads().idleMode().newStrategy();
+        return config.threadConfig().idleMode().newStrategy();
     }
 }

@@ -24,14 +24,14 @@ final class BlockingSender extends StreamSender {
     BlockingSender(
             final BlockingStream stream,
             final ConnectionLifecycle lifecycle,
-            final BlockingStack stack,
+            final BlockingNodeConfig config,
             final boolean isConcurrent) {
         super(isConcurrent);
         this.stream = stream;
         this.lifecycle = lifecycle;
-        this.writer = stream.newFrameWriter(stack.batchBytes()).budgeted();
-        this.maxMessageBytes = stack.maxMessageBytes();
-        this.isBatching = stack.batchBytes() > 0;
+        this.writer = stream.newFrameWriter(config.batchBytes()).budgeted();
+        this.maxMessageBytes = config.maxMessageBytes();
+        this.isBatching = config.batchBytes() > 0;
     }
 
     /** Returns whether messages may be buffered until a flush. */
@@ -62,7 +62,8 @@ final class BlockingSender extends StreamSender {
                 return SendStatus.CLOSED;
             }
             if (!writer.grow(length)) {
-                return SendStatus.BACK_PRESSURED; // over the memory budget until other connections release some
+                return SendStatus
+                        .BACK_PRESSURED; // the memory budget is exhausted until other connections release memory
             }
             writer.append(buffer, offset, length);
         }

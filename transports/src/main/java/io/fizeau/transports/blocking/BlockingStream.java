@@ -17,7 +17,7 @@ import java.io.IOException;
  */
 public interface BlockingStream {
     /** Returns an estimate of the heap bytes that the stream retains in addition to a socket, for the memory budget. */
-    default int stateBytes() {
+    default int estimatedHeapBytes() {
         return 0;
     }
 
@@ -59,7 +59,7 @@ public interface BlockingStream {
 
     /**
      * Half-closes the stream: the peer reads EOF after the written bytes and can still send. Called once, by the
-     * writing thread. From then on, reads without a timeout get one if the socket supports it.
+     * writing thread. If the socket has no read timeout and supports one, this method sets it.
      *
      * @throws IOException if the connection is broken.
      */
@@ -73,12 +73,12 @@ public interface BlockingStream {
      *
      * @implSpec The default calls {@link #close()}, which suits streams whose close never blocks.
      */
-    default void closeNow() {
+    default void abort() {
         close();
     }
 
     /** Returns the peer's address. */
-    Address remote();
+    Address remoteAddress();
 
     /**
      * Creates an empty buffer for {@link #read}. The default is array-backed.

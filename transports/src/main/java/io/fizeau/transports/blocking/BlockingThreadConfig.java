@@ -9,10 +9,10 @@ import io.fizeau.core.settings.ThreadingChoice;
  * The threading configuration of a blocking-socket node.
  *
  * @param kind the kind of internal threads.
- * @param choice the requested threading mode.
+ * @param threadingChoice the requested threading mode.
  * @param idleMode how an internal thread idles while a handler returns RETRY.
  */
-public record BlockingThreadConfig(ThreadKind kind, ThreadingChoice choice, IdleMode idleMode) {
+public record BlockingThreadConfig(ThreadKind kind, ThreadingChoice threadingChoice, IdleMode idleMode) {
     /** Reads {@link ThreadKind#THREADS} and the common threading options. */
     public static BlockingThreadConfig of(final Settings settings) {
         return new BlockingThreadConfig(

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Enforces a timeout on a blocking call that has none, by closing the socket.
  *
  * <pre>{@code
- * try (CloseDeadline deadline = CloseDeadline.closing(socket::close, remainingNs)) {
+ * try (CloseDeadline deadline = CloseDeadline.start(socket::close, remainingNs)) {
  *     socket.connect(address);
  * }
  * }</pre>
@@ -22,17 +22,19 @@ public final class CloseDeadline implements AutoCloseable {
     /**
      * Starts a deadline.
      *
-     * @param close closes the socket without blocking. It runs on the timer thread unless the deadline is closed
+     * @param closeAction closes the socket without blocking. It runs on the timer thread unless the deadline is closed
      *     first.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of the close
-    public static CloseDeadline closing(final Runnable close, final long delayNs) {
+    public static CloseDeadline start(final Runnable closeAction, final long timeoutNs) {
         final CloseDeadline deadline = new CloseDeadline();
-        deadline.timer.orTimeout(Math.max(1, delayNs), TimeUnit.NANOSECONDS).whenComplete((result, timeout) -> {
-            if (timeout != null) {
-                close.run();
-            }
-        });
+        deadline.timer
+                .orTimeout(Math.max(1, timeoutNs), TimeUnit.NANOSECONDS)
+                .whenComplete((result, timeoutException) -> {
+                    if (timeoutException != null) {
+                        closeAction.run();
+                    }
+                });
         return deadline;
     }
 

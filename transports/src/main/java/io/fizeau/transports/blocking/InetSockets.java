@@ -13,19 +13,19 @@ import java.net.SocketTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocking {@code java.net} TCP sockets, plain or with TLS. Immutable and thread-safe.
+ * A factory of blocking {@code java.net} TCP sockets, plain or with TLS. Immutable and thread-safe.
  *
- * @param transport the transport name, for error messages.
+ * @param transportName the transport name, for error messages.
  * @param options the socket options.
- * @param readTimeoutMs the timeout of streams opened with one; 0 means no timeout.
+ * @param readTimeoutMs the read timeout of the streams that are opened with a read timeout; 0 means no timeout.
  * @param decorator the decorator for each socket.
  */
-public record InetSockets(String transport, SocketOptions options, int readTimeoutMs, SocketDecorator decorator)
+public record InetSockets(String transportName, SocketOptions options, int readTimeoutMs, SocketDecorator decorator)
         implements BlockingSockets {
 
     @Override
     public BlockingAcceptor listen(final Address address) {
-        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final HostPort hostPort = SocketErrors.requireHostPort(transportName, address);
         final InetSocketAddress socketAddress = hostPort.resolve();
         ServerSocket socket = null;
         try {
@@ -33,7 +33,7 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
             options.applyReceiveBuffer(socket::setOption);
             socket.bind(socketAddress, options.backlog());
         } catch (final IOException e) {
-            closeAfter(e, socket);
+            closeAfterFailure(e, socket);
             throw SocketErrors.cannotListen(hostPort, e);
         }
         return new SocketAcceptor(socket, HostPort.of((InetSocketAddress) socket.getLocalSocketAddress()));
@@ -41,7 +41,7 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
 
     @Override
     public BlockingStream open(final Address address, final boolean hasReadTimeout) {
-        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final HostPort hostPort = SocketErrors.requireHostPort(transportName, address);
         final InetSocketAddress socketAddress = hostPort.resolve();
         final Socket socket = decorator.newSocket();
         try {
@@ -50,13 +50,13 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
                 socket.setSoTimeout(readTimeoutMs);
             }
         } catch (final IOException e) {
-            closeAfter(e, socket);
+            closeAfterFailure(e, socket);
             throw SocketErrors.operationFailed("open a socket to " + hostPort.text(), e);
         }
         return decorator.wrap(new SocketStream(socket, hostPort, socketAddress, options));
     }
 
-    private static void closeAfter(final IOException failure, final @Nullable Closeable socket) {
+    private static void closeAfterFailure(final IOException failure, final @Nullable Closeable socket) {
         try (socket) {
             return;
         } catch (final IOException e) {
@@ -70,9 +70,9 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
 
         @Override
         public Socket accept() throws IOException {
-            final Socket peer = decorator.newSocket();
-            implAccept(peer);
-            return peer;
+            final Socket acceptedSocket = decorator.newSocket();
+            implAccept(acceptedSocket);
+            return acceptedSocket;
         }
     }
 
@@ -93,15 +93,15 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
 
         @Override
         public @Nullable BlockingStream accept(final int timeoutMs) throws IOException {
-            final Socket peer;
+            final Socket acceptedSocket;
             try {
                 socket.setSoTimeout(timeoutMs);
-                peer = socket.accept();
+                acceptedSocket = socket.accept();
             } catch (final SocketTimeoutException e) {
                 return null;
             }
-            final HostPort remote = HostPort.of((InetSocketAddress) peer.getRemoteSocketAddress());
-            return decorator.wrap(new SocketStream(peer, remote, null, options));
+            final HostPort remoteAddress = HostPort.of((InetSocketAddress) acceptedSocket.getRemoteSocketAddress());
+            return decorator.wrap(new SocketStream(acceptedSocket, remoteAddress, null, options));
         }
 
         @Override

@@ -15,9 +15,9 @@ public interface SocketDecorator {
     /**
      * Wraps the stream of one connection without blocking. The default returns it unchanged.
      *
-     * @param tcp an unused TCP stream, which the returned stream owns.
+     * @param tcpStream an unused TCP stream, which the returned stream owns.
      */
-    default BlockingStream wrap(final SocketStream tcp) {
-        return tcp;
+    default BlockingStream wrap(final SocketStream tcpStream) {
+        return tcpStream;
     }
 }

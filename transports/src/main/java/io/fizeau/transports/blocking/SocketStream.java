@@ -19,8 +19,8 @@ public final class SocketStream implements BlockingStream {
     private static final int HALF_CLOSE_READ_TIMEOUT_MS = 100;
 
     private final Socket socket;
-    private final HostPort remote;
-    private final @Nullable InetSocketAddress target;
+    private final HostPort remoteAddress;
+    private final @Nullable InetSocketAddress connectAddress;
     private final SocketOptions options;
     private InputStream input =
             InputStream.nullInputStream(); // set by the delivering thread before the connection opens
@@ -29,21 +29,21 @@ public final class SocketStream implements BlockingStream {
 
     SocketStream(
             final Socket socket,
-            final HostPort remote,
-            final @Nullable InetSocketAddress target,
+            final HostPort remoteAddress,
+            final @Nullable InetSocketAddress connectAddress,
             final SocketOptions options) {
         this.socket = socket;
-        this.remote = remote;
-        this.target = target;
+        this.remoteAddress = remoteAddress;
+        this.connectAddress = connectAddress;
         this.options = options;
     }
 
     @Override
     public void connect() throws IOException {
-        socket.connect(target, Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(options.connectTimeoutNs())));
+        socket.connect(connectAddress, Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(options.connectTimeoutNs())));
         if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
             // TCP self-connect: the ephemeral port equals the target port, so there is no listener.
-            throw new ConnectException("no listener at " + remote.text());
+            throw new ConnectException("no listener at " + remoteAddress.text());
         }
         openStreams();
     }
@@ -69,16 +69,16 @@ public final class SocketStream implements BlockingStream {
      * {@link BlockingStream#read}.
      */
     public static int read(final InputStream stream, final ReceiveBuffer in) throws IOException {
-        final int count;
+        final int bytesRead;
         try {
-            count = stream.read(in.array(), in.writerIndex(), in.capacity() - in.writerIndex());
+            bytesRead = stream.read(in.array(), in.writerIndex(), in.capacity() - in.writerIndex());
         } catch (final SocketTimeoutException e) {
             return 0;
         }
-        if (count > 0) {
-            in.advanceWriterIndex(count);
+        if (bytesRead > 0) {
+            in.advanceWriterIndex(bytesRead);
         }
-        return count;
+        return bytesRead;
     }
 
     @Override
@@ -125,7 +125,7 @@ public final class SocketStream implements BlockingStream {
 
     /** {@inheritDoc} */
     @Override
-    public HostPort remote() {
-        return remote;
+    public HostPort remoteAddress() {
+        return remoteAddress;
     }
 }

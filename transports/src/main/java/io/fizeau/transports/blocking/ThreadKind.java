@@ -55,23 +55,23 @@ public enum ThreadKind {
         /** The first release in which virtual threads are final. The preview method would throw. */
         private static final int MIN_JDK = 21;
 
-        private static final @Nullable MethodHandle START = find();
+        private static final @Nullable MethodHandle START_VIRTUAL_THREAD = findStartMethod();
 
         private VirtualThreads() {}
 
         static Availability availability() {
-            return START != null
+            return START_VIRTUAL_THREAD != null
                     ? Availability.available()
                     : Availability.unavailable("virtual threads need JDK " + MIN_JDK + " or later, and this is "
                             + Runtime.version().feature() + ": run it on a later one, or with threads=platform");
         }
 
         static Thread start(final Runnable task) {
-            if (START == null) {
+            if (START_VIRTUAL_THREAD == null) {
                 throw new IllegalStateException(availability().reason());
             }
             try {
-                return (Thread) START.invokeExact(task);
+                return (Thread) START_VIRTUAL_THREAD.invokeExact(task);
             } catch (final RuntimeException | Error e) {
                 throw e;
             } catch (final Throwable e) {
@@ -79,7 +79,7 @@ public enum ThreadKind {
             }
         }
 
-        private static @Nullable MethodHandle find() {
+        private static @Nullable MethodHandle findStartMethod() {
             if (Runtime.version().feature() < MIN_JDK) {
                 return null;
             }

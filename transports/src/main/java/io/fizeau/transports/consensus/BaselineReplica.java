@@ -17,23 +17,23 @@ final class BaselineReplica implements Replica {
 
     private final ClusterNode node;
     private final ClusterSettings settings;
-    private final UnsafeBuffer out;
-    private final UnsafeBuffer noReply = new UnsafeBuffer(new byte[0]);
+    private final UnsafeBuffer sendBuffer;
+    private final UnsafeBuffer discardedResponse = new UnsafeBuffer(new byte[0]);
     private final LogEntryRing entries;
     private final long[] sentIndex;
     private final long[] matchIndex;
-    private final long[] sorted;
+    private final long[] sortedMatchIndexes;
     private long lastIndex;
     private long appliedIndex;
 
     BaselineReplica(final ClusterNode node) {
         this.node = node;
         this.settings = node.settings();
-        this.out = new UnsafeBuffer(new byte[settings.maxMessageBytes()]);
+        this.sendBuffer = new UnsafeBuffer(new byte[settings.maxMessageBytes()]);
         this.entries = new LogEntryRing(settings.window());
         this.sentIndex = new long[settings.nodeCount()];
         this.matchIndex = new long[settings.nodeCount()];
-        this.sorted = new long[settings.nodeCount()];
+        this.sortedMatchIndexes = new long[settings.nodeCount()];
     }
 
     @Override
@@ -42,12 +42,12 @@ final class BaselineReplica implements Replica {
     }
 
     private boolean isLeader() {
-        return node.self() == 0;
+        return node.nodeId() == 0;
     }
 
     @Override
     public ProposalStatus propose(
-            final long client, final long sequence, final DirectBuffer command, final int offset, final int length) {
+            final long clientId, final long sequence, final DirectBuffer command, final int offset, final int length) {
         if (!isLeader()) {
             return ProposalStatus.NOT_LEADER;
         }
@@ -55,7 +55,7 @@ final class BaselineReplica implements Replica {
             return ProposalStatus.BUSY;
         }
         lastIndex++;
-        entries.putCommand(lastIndex, 1, client, sequence, command, offset, length);
+        entries.putCommand(lastIndex, 1, clientId, sequence, command, offset, length);
         return ProposalStatus.ACCEPTED;
     }
 
@@ -74,38 +74,41 @@ final class BaselineReplica implements Replica {
     public void onTick(final long timeNs) {
         if (isLeader()) {
             matchIndex[0] = lastIndex;
-            for (int other = 1; other < sentIndex.length; other++) {
-                sendTo(other);
+            for (int peerId = 1; peerId < sentIndex.length; peerId++) {
+                sendTo(peerId);
             }
             applyCommitted();
         } else if (sentIndex[0] < lastIndex) {
-            out.putLong(0, lastIndex);
-            out.putLong(NODE_ID_OFFSET, node.self());
-            sentIndex[0] = node.output().send(0, out, ACK_BYTES) ? lastIndex : sentIndex[0];
+            sendBuffer.putLong(0, lastIndex);
+            sendBuffer.putLong(NODE_ID_OFFSET, node.nodeId());
+            sentIndex[0] = node.output().send(0, sendBuffer, ACK_BYTES) ? lastIndex : sentIndex[0];
         }
     }
 
-    private void sendTo(final int other) {
-        while (sentIndex[other] < lastIndex) {
-            final long next = sentIndex[other] + 1;
-            final int commandBytes = entries.length(next) - LogEntryRing.COMMAND_OFFSET;
-            out.putLong(0, next);
-            out.putBytes(COMMAND_OFFSET, entries.content(next), LogEntryRing.COMMAND_OFFSET, commandBytes);
-            if (!node.output().send(other, out, COMMAND_OFFSET + commandBytes)) {
+    private void sendTo(final int peerId) {
+        while (sentIndex[peerId] < lastIndex) {
+            final long nextIndex = sentIndex[peerId] + 1;
+            final int commandBytes = entries.length(nextIndex) - LogEntryRing.COMMAND_OFFSET;
+            sendBuffer.putLong(0, nextIndex);
+            sendBuffer.putBytes(COMMAND_OFFSET, entries.content(nextIndex), LogEntryRing.COMMAND_OFFSET, commandBytes);
+            if (!node.output().send(peerId, sendBuffer, COMMAND_OFFSET + commandBytes)) {
                 return;
             }
-            sentIndex[other] = next;
+            sentIndex[peerId] = nextIndex;
         }
     }
 
     private void applyCommitted() {
-        System.arraycopy(matchIndex, 0, sorted, 0, matchIndex.length);
-        Arrays.sort(sorted);
-        final long committed = sorted[sorted.length - settings.commitQuorum()];
-        while (appliedIndex < committed) {
+        System.arraycopy(matchIndex, 0, sortedMatchIndexes, 0, matchIndex.length);
+        Arrays.sort(sortedMatchIndexes);
+        final long commitIndex = sortedMatchIndexes[sortedMatchIndexes.length - settings.commitQuorum()];
+        while (appliedIndex < commitIndex) {
             appliedIndex++;
             LogEntryRing.execute(
-                    node.stateMachine(), entries.content(appliedIndex), entries.length(appliedIndex), noReply);
+                    node.stateMachine(),
+                    entries.content(appliedIndex),
+                    entries.length(appliedIndex),
+                    discardedResponse);
         }
     }
 }

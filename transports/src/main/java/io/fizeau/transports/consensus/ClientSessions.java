@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deduplicates client commands for exactly-once execution. Clients may pipeline requests and datagrams may be
- * reordered, so each session caches the replies of its last {@link #WINDOW} sequences. Sessions are part of the
- * replicated state.
+ * reordered, so each session caches the responses to its last {@link #WINDOW} sequence numbers. Sessions are part of
+ * the replicated state.
  */
 final class ClientSessions {
-    /** The max requests in flight per client. Older sequences are rejected. */
+    /** The maximum number of requests in flight per client. Requests with older sequence numbers are rejected. */
     static final int WINDOW = 256;
 
-    /** The max number of sessions. Beyond it, the least recently used one is evicted. */
+    /** The maximum number of sessions. Beyond this limit, the least recently used session is evicted. */
     static final int MAX_CLIENTS = 1_024;
 
     private final StateMachine stateMachine;
@@ -24,7 +24,7 @@ final class ClientSessions {
     /** Sentinel of the circular LRU list, oldest first. The order is the same on every node. */
     private final ClientSession lruHead = new ClientSession();
 
-    private final ExpandableArrayBuffer reply = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer responseBuffer = new ExpandableArrayBuffer();
 
     /** Client IDs ascend, so one watermark identifies all expired sessions in constant space. */
     private long maxExpiredClientId = Long.MIN_VALUE;
@@ -33,7 +33,7 @@ final class ClientSessions {
         this.stateMachine = stateMachine;
     }
 
-    /** Returns whether the command was executed and its reply is cached. */
+    /** Returns whether the command was executed and its response is cached. */
     boolean isExecuted(final long clientId, final long sequence) {
         final ClientSession session = sessions.get(clientId);
         return session != null && session.sequences[slot(sequence)] == sequence;
@@ -50,28 +50,31 @@ final class ClientSessions {
         return clientId <= maxExpiredClientId && !sessions.containsKey(clientId);
     }
 
-    /** Executes a command unless it is a duplicate, and returns whether a reply is available. */
+    /** Executes a command unless it is a duplicate, and returns whether a response is available. */
     boolean execute(
             final long clientId, final long sequence, final DirectBuffer command, final int offset, final int length) {
         if (isExpired(clientId) || isTooOld(clientId, sequence)) {
             return false;
         }
         if (!isExecuted(clientId, sequence)) {
-            final ClientSession session = session(clientId);
+            final ClientSession session = getOrCreateSession(clientId);
             session.highestSequence = Math.max(session.highestSequence, sequence);
             session.moveBefore(lruHead);
-            session.cacheReply(
-                    sequence, reply, 0, stateMachine.execute(clientId, sequence, command, offset, length, reply));
+            session.cacheResponse(
+                    sequence,
+                    responseBuffer,
+                    0,
+                    stateMachine.execute(clientId, sequence, command, offset, length, responseBuffer));
         }
         return true;
     }
 
-    /** Returns the cached reply of an executed command. */
-    DirectBuffer reply(final long clientId, final long sequence) {
-        return requireSession(clientId).replies[slot(sequence)];
+    /** Returns the cached response of an executed command. */
+    DirectBuffer response(final long clientId, final long sequence) {
+        return requireSession(clientId).responses[slot(sequence)];
     }
 
-    int replyBytes(final long clientId, final long sequence) {
+    int responseBytes(final long clientId, final long sequence) {
         return requireSession(clientId).lengths[slot(sequence)];
     }
 
@@ -83,7 +86,7 @@ final class ClientSessions {
         return session;
     }
 
-    private ClientSession session(final long clientId) {
+    private ClientSession getOrCreateSession(final long clientId) {
         ClientSession session = sessions.get(clientId);
         if (session == null) {
             session = sessions.size() < MAX_CLIENTS ? new ClientSession() : evictOldest();
@@ -101,40 +104,40 @@ final class ClientSessions {
     }
 
     /** Serializes the sessions and the state machine, and returns the length. */
-    int save(final MutableDirectBuffer buffer) {
+    int takeSnapshot(final MutableDirectBuffer buffer) {
         int position = Integer.BYTES + Long.BYTES;
         buffer.putInt(0, sessions.size());
         buffer.putLong(Integer.BYTES, maxExpiredClientId);
         for (ClientSession session = lruHead.next; session != lruHead; session = session.next) {
             buffer.putLong(position, session.clientId);
-            position = session.save(buffer, position + Long.BYTES);
+            position = session.takeSnapshot(buffer, position + Long.BYTES);
         }
-        return position + stateMachine.save(buffer, position);
+        return position + stateMachine.takeSnapshot(buffer, position);
     }
 
-    void load(final DirectBuffer source, final int length) {
+    void loadSnapshot(final DirectBuffer source, final int length) {
         sessions.clear();
         lruHead.next = lruHead;
         lruHead.previous = lruHead;
         maxExpiredClientId = source.getLong(Integer.BYTES);
         int position = Integer.BYTES + Long.BYTES;
         for (int i = source.getInt(0); i > 0; i--) {
-            final ClientSession session = session(source.getLong(position));
+            final ClientSession session = getOrCreateSession(source.getLong(position));
             session.moveBefore(lruHead);
-            position = session.load(source, position + Long.BYTES);
+            position = session.loadSnapshot(source, position + Long.BYTES);
         }
-        stateMachine.load(source, position, length - position);
+        stateMachine.loadSnapshot(source, position, length - position);
     }
 
     private static int slot(final long sequence) {
         return (int) Math.floorMod(sequence, (long) WINDOW);
     }
 
-    /** The reply cache of one client. */
+    /** The response cache of one client. */
     private static final class ClientSession {
         private final long[] sequences = new long[WINDOW];
         private final int[] lengths = new int[WINDOW];
-        private final ExpandableArrayBuffer[] replies = new ExpandableArrayBuffer[WINDOW];
+        private final ExpandableArrayBuffer[] responses = new ExpandableArrayBuffer[WINDOW];
         private long highestSequence;
         private long clientId;
         private ClientSession previous = this;
@@ -155,49 +158,49 @@ final class ClientSessions {
             other.previous = this;
         }
 
-        void cacheReply(final long sequence, final DirectBuffer source, final int offset, final int length) {
+        void cacheResponse(final long sequence, final DirectBuffer source, final int offset, final int length) {
             final int slot = slot(sequence);
             sequences[slot] = sequence;
             lengths[slot] = length;
-            @Nullable ExpandableArrayBuffer cached = replies[slot];
-            if (cached == null) {
-                cached = new ExpandableArrayBuffer(Math.max(1, length));
-                replies[slot] = cached;
+            @Nullable ExpandableArrayBuffer cachedResponse = responses[slot];
+            if (cachedResponse == null) {
+                cachedResponse = new ExpandableArrayBuffer(Math.max(1, length));
+                responses[slot] = cachedResponse;
             }
-            cached.putBytes(0, source, offset, length);
+            cachedResponse.putBytes(0, source, offset, length);
         }
 
-        int save(final MutableDirectBuffer buffer, final int offset) {
+        int takeSnapshot(final MutableDirectBuffer buffer, final int offset) {
             int position = offset;
             buffer.putLong(position, highestSequence);
             final int countOffset = position + Long.BYTES;
-            int replyCount = 0;
+            int responseCount = 0;
             position = countOffset + Integer.BYTES;
             for (int slot = 0; slot < WINDOW; slot++) {
                 if (sequences[slot] >= 0) {
                     buffer.putLong(position, sequences[slot]);
                     buffer.putInt(position + Long.BYTES, lengths[slot]);
                     position += Long.BYTES + Integer.BYTES;
-                    buffer.putBytes(position, replies[slot], 0, lengths[slot]);
+                    buffer.putBytes(position, responses[slot], 0, lengths[slot]);
                     position += lengths[slot];
-                    replyCount++;
+                    responseCount++;
                 }
             }
-            buffer.putInt(countOffset, replyCount);
+            buffer.putInt(countOffset, responseCount);
             return position;
         }
 
-        int load(final DirectBuffer source, final int offset) {
+        int loadSnapshot(final DirectBuffer source, final int offset) {
             int position = offset;
             highestSequence = source.getLong(position);
             position += Long.BYTES;
-            final int replyCount = source.getInt(position);
+            final int responseCount = source.getInt(position);
             position += Integer.BYTES;
-            for (int i = 0; i < replyCount; i++) {
+            for (int i = 0; i < responseCount; i++) {
                 final long sequence = source.getLong(position);
                 final int length = source.getInt(position + Long.BYTES);
                 position += Long.BYTES + Integer.BYTES;
-                cacheReply(sequence, source, position, length);
+                cacheResponse(sequence, source, position, length);
                 position += length;
             }
             return position;

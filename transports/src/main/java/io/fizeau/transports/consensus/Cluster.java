@@ -34,14 +34,14 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The server side of a replication layer: the client connections and the cluster nodes, which run in this process or in
- * child processes. Node 0 always runs here. It is used by the polling thread or by the transport's internal threads;
- * see {@link LocalClusterNodes}. Any thread may call {@link #onClientClosed} and {@link #close()}.
+ * child processes. Node 0 always runs in this process. This class is used by the polling thread or by the transport's
+ * internal threads; see {@link LocalClusterNodes}. Any thread may call {@link #onClientClosed} and {@link #close()}.
  */
 final class Cluster implements ClusterFrontend {
     /** The tick interval, which drives the nodes' timers when there is no input. */
     private static final long TICK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
-    /** The tick interval if a dedicated thread must wake up for it. */
+    /** The tick interval if a dedicated thread drives the timers and must wake up for each tick. */
     private static final long THREAD_TICK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long PROCESS_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -53,9 +53,9 @@ final class Cluster implements ClusterFrontend {
     private final Node delegate;
     private final NodeContext context;
     private final ConnectionHandler handler;
-    final boolean isThreaded; // the transport calls on internal threads, which may block
+    final boolean isThreaded; // whether the transport invokes callbacks on internal threads, which may block
     private final LocalClusterNodes localNodes;
-    private final RejectionCounters rejectionCounter = new RejectionCounters();
+    private final RejectionCounters rejectionCounters = new RejectionCounters();
     private final LogMemory logMemory;
     final Optional<ClusterTrace> trace;
     /** Distinguishes this cluster's logs from those of any other. */
@@ -63,10 +63,10 @@ final class Cluster implements ClusterFrontend {
 
     private final RemoteLeader remoteLeader = new RemoteLeader();
     private final List<ClusterNodeProcess> processes = new ArrayList<>();
-    private Path logDirectory = Path.of(""); // of the child processes
+    private Path logDirectory = Path.of(""); // holds the logs of the child processes
 
     private final Long2ObjectHashMap<ClusterConnection> clients = new Long2ObjectHashMap<>();
-    /** Clients with a committed message that their handler has rejected. */
+    /** The clients whose handler returned RETRY for a committed message. */
     private final List<ClusterConnection> backPressuredClients = new ArrayList<>();
     /** Clients with commands that no leader has accepted yet, in FIFO order. */
     private final ArrayDeque<ClusterConnection> proposalQueue = new ArrayDeque<>();
@@ -75,7 +75,7 @@ final class Cluster implements ClusterFrontend {
     /** All clients, for the thread that closes the cluster. */
     private final Set<ClusterConnection> openClients = ConcurrentHashMap.newKeySet();
 
-    /** The number of hosts other than this one and the client's. */
+    /** The number of hosts other than this host and the client's host. */
     private int remoteHostCount;
 
     private long lastClientId;
@@ -106,66 +106,69 @@ final class Cluster implements ClusterFrontend {
     Listener listen(final Address address) {
         try {
             final Listener listener = delegate.listen(address, new LayeredAcceptHandler(this::newClient));
-            final Optional<LinkClient> link =
+            final Optional<LinkClient> currentLinkClient =
                     listener.address() instanceof HostPort ? LinkClient.current() : Optional.empty();
-            remoteHostCount =
-                    link.map(all -> Math.max(0, all.hosts().size() - 2)).orElse(0);
+            remoteHostCount = currentLinkClient
+                    .map(linkClient -> Math.max(0, linkClient.hosts().size() - 2))
+                    .orElse(0);
             // Only the built-in protocols can run nodes in other processes.
             final List<List<String>> hosts = remoteHostCount > 0 && !layer.isBuiltInConsensus()
                     ? List.of()
-                    : link.map(all -> all.nodeAddresses(settings.nodeCount())).orElse(List.of());
+                    : currentLinkClient
+                            .map(linkClient -> linkClient.nodeAddresses(settings.nodeCount()))
+                            .orElse(List.of());
             final List<Address> addresses = new ArrayList<>();
-            for (int self = 0; self < settings.nodeCount(); self++) {
+            for (int selfId = 0; selfId < settings.nodeCount(); selfId++) {
                 final Address localAddress = hosts.isEmpty()
-                        ? nodeAddress(listener.address(), self + 1)
-                        : new HostPort(hosts.get(self).get(self), 0);
+                        ? nodeAddress(listener.address(), selfId + 1)
+                        : new HostPort(hosts.get(selfId).get(selfId), 0);
                 final List<Address> peerAddresses = new ArrayList<>();
-                for (int other = 0; other < self; other++) {
+                for (int peerId = 0; peerId < selfId; peerId++) {
                     peerAddresses.add(
-                            !hosts.isEmpty() && addresses.get(other) instanceof HostPort listening
-                                    ? new HostPort(hosts.get(self).get(other), listening.port())
-                                    : addresses.get(other));
+                            !hosts.isEmpty() && addresses.get(peerId) instanceof HostPort listenAddress
+                                    ? new HostPort(hosts.get(selfId).get(peerId), listenAddress.port())
+                                    : addresses.get(peerId));
                 }
-                addresses.add(start(self, localAddress, peerAddresses));
+                addresses.add(startNode(selfId, localAddress, peerAddresses));
             }
             if (isThreaded) {
-                localNodes.start(this::tick);
+                localNodes.startThread(this::runTickLoop);
             }
             if (!processes.isEmpty()) {
-                localNodes.start(this::restartProcesses);
+                localNodes.startThread(this::restartProcesses);
             }
-            return rejectionCounter.decorate(listener);
+            return rejectionCounters.decorate(listener);
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
         }
     }
 
-    private Address start(final int self, final Address localAddress, final List<Address> peerAddresses) {
+    private Address startNode(final int selfId, final Address localAddress, final List<Address> peerAddresses) {
         final boolean isFileBacked = options.get(ReplicationLayer.STORAGE) == LogStorageMode.FILE;
-        final int host = layer.isBuiltInConsensus() ? self % (remoteHostCount + 1) : 0;
-        if (self > 0 && (ReplicationLayer.isProcessPerNode(options) || host > 0)) {
-            final Path log = isFileBacked ? logFile(self) : Path.of("");
+        final int hostIndex = layer.isBuiltInConsensus() ? selfId % (remoteHostCount + 1) : 0;
+        if (selfId > 0 && (ReplicationLayer.isProcessPerNode(options) || hostIndex > 0)) {
+            final Path logPath = isFileBacked ? logFile(selfId) : Path.of("");
             final ClusterNodeProcess process = ClusterNodeProcess.start(
                     context.spec(),
                     clusterId,
-                    self,
-                    log,
-                    host == 0 ? ClusterNodeProcess.LOCAL_HOST : host + 1,
+                    selfId,
+                    logPath,
+                    hostIndex == 0 ? ClusterNodeProcess.LOCAL_HOST : hostIndex + 1,
                     localAddress,
                     peerAddresses);
             processes.add(process);
             return process.address();
         }
-        for (int other = 0; other < self; other++) {
-            localNodes.setPeerAddress(self, other, peerAddresses.get(other));
+        for (int peerId = 0; peerId < selfId; peerId++) {
+            localNodes.setPeerAddress(selfId, peerId, peerAddresses.get(peerId));
         }
-        final LogStorage storage = isFileBacked ? FileStorage.temporary(clusterId, self) : LogStorage.MEMORY;
-        return localNodes.start(layer, self, storage, localAddress);
+        final LogStorage storage = isFileBacked ? FileStorage.temporary(clusterId, selfId) : LogStorage.MEMORY;
+        return localNodes.startNode(layer, selfId, storage, localAddress);
     }
 
-    private Path logFile(final int self) {
-        return logDirectory().resolve("node-" + self + ".log");
+    private Path logFile(final int selfId) {
+        return logDirectory().resolve("node-" + selfId + ".log");
     }
 
     private Path logDirectory() {
@@ -181,34 +184,36 @@ final class Cluster implements ClusterFrontend {
         return logDirectory;
     }
 
-    private static Address nodeAddress(final Address address, final int number) {
-        if (address instanceof HostPort socket) {
-            return new HostPort(socket.host(), 0);
+    private static Address nodeAddress(final Address address, final int addressOffset) {
+        if (address instanceof HostPort hostPort) {
+            return new HostPort(hostPort.host(), 0);
         }
         if (address instanceof Channel channel) {
-            return new Channel(channel.uri(), channel.streamId() + number);
+            return new Channel(channel.uri(), channel.streamId() + addressOffset);
         }
-        return new LocalPath(address.text() + '.' + number);
+        return new LocalPath(address.text() + '.' + addressOffset);
     }
 
     /** Runs the tick loop for transports that are not polled. */
-    private void tick() {
+    private void runTickLoop() {
         while (!isClosed) {
             advance(true);
             LockSupport.parkNanos(THREAD_TICK_NS);
         }
     }
 
-    /** Restarts crashed nodes from their log files. A node without one has lost its votes and must not rejoin. */
+    /**
+     * Restarts crashed nodes from their log files. A node without a log file has lost its votes and must not rejoin.
+     */
     private void restartProcesses() {
-        final List<ClusterNodeProcess> watched = new ArrayList<>(processes);
+        final List<ClusterNodeProcess> watchedProcesses = new ArrayList<>(processes);
         while (!localNodes.isClosing()) {
-            for (final ClusterNodeProcess process : List.copyOf(watched)) {
+            for (final ClusterNodeProcess process : List.copyOf(watchedProcesses)) {
                 if (process.hasExited() && !localNodes.isClosing()) {
                     try {
                         process.restart();
                     } catch (final TransportException e) {
-                        watched.remove(process);
+                        watchedProcesses.remove(process);
                         onError(e);
                     }
                 }
@@ -220,8 +225,9 @@ final class Cluster implements ClusterFrontend {
     /**
      * Runs one duty cycle of the cluster.
      *
-     * @param hasInput whether there was input. If not, the cycle runs only for a due tick or a closed client.
-     * @return the number of previously rejected messages that were delivered.
+     * @param hasInput whether there was input. Without input, the cycle runs only if the tick interval has elapsed or a
+     *     client has closed.
+     * @return the number of back-pressured messages that were redelivered.
      */
     int advance(final boolean hasInput) {
         final long nowNs = System.nanoTime();
@@ -256,13 +262,14 @@ final class Cluster implements ClusterFrontend {
      * leader is remote.
      */
     private void propose(final long nowNs) {
-        final int localLeaderId = localNodes.leader();
+        final int localLeaderId = localNodes.leaderId();
         final Replica nodeZero = localNodes.replica(0);
         remoteLeader.nodeId = localLeaderId < 0 && nodeZero != null ? nodeZero.leader() : -1;
         final Replica localLeader = localLeaderId < 0 ? null : localNodes.replica(localLeaderId);
         final long leaderKey = localLeader == null ? -2L - remoteLeader.nodeId : localLeader.leaderBallot();
-        final boolean isOverdue = remoteLeader.nodeId > 0 && nowNs - lastForwardNs > settings.electionTimeoutNs() / 4;
-        if (leaderKey != -1 && (leaderKey != lastLeaderKey || isOverdue)) {
+        final boolean isForwardOverdue =
+                remoteLeader.nodeId > 0 && nowNs - lastForwardNs > settings.electionTimeoutNs() / 4;
+        if (leaderKey != -1 && (leaderKey != lastLeaderKey || isForwardOverdue)) {
             lastLeaderKey = leaderKey;
             lastForwardNs = nowNs;
             clients.values().forEach(ClusterConnection::reproposeUndelivered);
@@ -280,20 +287,20 @@ final class Cluster implements ClusterFrontend {
     }
 
     @Override
-    public void onCommitted(final long client, final long sequence) {
-        final ClusterConnection connection = clients.get(client);
+    public void onCommitted(final long clientId, final long sequence) {
+        final ClusterConnection connection = clients.get(clientId);
         if (connection != null) {
             connection.onCommitted(sequence);
         }
     }
 
     @Override
-    public void onSessionExpired(final long client) {
-        final ClusterConnection connection = clients.remove(client);
+    public void onSessionExpired(final long clientId) {
+        final ClusterConnection connection = clients.remove(clientId);
         if (connection != null) {
             clients.put(++lastClientId, connection);
             if (trace.isPresent()) {
-                trace.get().onSessionRenewed(client, lastClientId);
+                trace.get().onSessionRenewed(clientId, lastClientId);
             }
             connection.renewSession(lastClientId);
         }
@@ -305,9 +312,9 @@ final class Cluster implements ClusterFrontend {
     }
 
     @Override
-    public void onSent(final int to, final DirectBuffer message, final int length) {
+    public void onSent(final int targetNodeId, final DirectBuffer message, final int length) {
         if (trace.isPresent()) {
-            trace.get().onSent(to, message, length);
+            trace.get().onSent(targetNodeId, message, length);
         }
     }
 
@@ -354,8 +361,8 @@ final class Cluster implements ClusterFrontend {
         closedClients.add(client);
     }
 
-    void remove(final ClusterConnection client, final long id) {
-        clients.remove(id);
+    void remove(final ClusterConnection client, final long clientId) {
+        clients.remove(clientId);
         openClients.remove(client);
     }
 
@@ -389,8 +396,8 @@ final class Cluster implements ClusterFrontend {
         processes.forEach(ClusterNodeProcess::close);
         if (!logDirectory.toString().isEmpty()) {
             try {
-                for (int self = 1; self < settings.nodeCount(); self++) {
-                    FileStorage.delete(logFile(self), clusterId, self);
+                for (int selfId = 1; selfId < settings.nodeCount(); selfId++) {
+                    FileStorage.delete(logFile(selfId), clusterId, selfId);
                 }
                 Files.deleteIfExists(logDirectory);
             } catch (final DirectoryNotEmptyException e) {
@@ -408,7 +415,7 @@ final class Cluster implements ClusterFrontend {
                     ++lastClientId,
                     settings,
                     handler,
-                    new RejectionReporter(layer.name(), context, rejectionCounter));
+                    new RejectionReporter(layer.name(), context, rejectionCounters));
             clients.put(lastClientId, client);
             openClients.add(client);
             return client;
@@ -421,12 +428,12 @@ final class Cluster implements ClusterFrontend {
 
         @Override
         public ProposalStatus propose(
-                final long client,
+                final long clientId,
                 final long sequence,
                 final DirectBuffer command,
                 final int offset,
                 final int length) {
-            return localNodes.forward(nodeId, client, sequence, command, offset, length)
+            return localNodes.forward(nodeId, clientId, sequence, command, offset, length)
                     ? ProposalStatus.ACCEPTED
                     : ProposalStatus.BUSY;
         }

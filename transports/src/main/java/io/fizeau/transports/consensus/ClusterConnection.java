@@ -18,27 +18,27 @@ import org.jspecify.annotations.Nullable;
  * has consumed it, so that it can be proposed again to a new leader.
  */
 final class ClusterConnection extends LayeredConnection {
-    private static final int MASK = ClientSessions.WINDOW / 2 - 1;
+    private static final int SLOT_MASK = ClientSessions.WINDOW / 2 - 1;
     private static final long CLOSE_CHECK_INTERVAL_MS = 100;
-    /** An estimate for the slots, without their content. */
-    private static final int STATE_BYTES = 10 << 10;
+    /** The estimated heap size of the message slots, without their content. */
+    private static final int ESTIMATED_STATE_BYTES = 10 << 10;
 
     private final Cluster cluster;
     private final int maxMessageBytes;
-    private final RejectionReporter rejections;
-    private final MemoryAccount memory = new MemoryAccount();
-    private final UnsafeBuffer[] messages = new UnsafeBuffer[MASK + 1];
-    private final int[] lengths = new int[MASK + 1];
-    private final boolean[] isCommitted = new boolean[MASK + 1];
+    private final RejectionReporter rejectionReporter;
+    private final MemoryAccount memoryAccount = new MemoryAccount();
+    private final UnsafeBuffer[] messages = new UnsafeBuffer[SLOT_MASK + 1];
+    private final int[] lengths = new int[SLOT_MASK + 1];
+    private final boolean[] isCommitted = new boolean[SLOT_MASK + 1];
     private long sessionId;
-    private long received;
-    private long proposed;
-    private long delivered;
+    private long nextReceiveSequence;
+    private long nextProposeSequence;
+    private long nextDeliverSequence;
     private boolean isProposing;
     private boolean isDelivering;
     private boolean hasFailed;
     private boolean isQueuedForRedelivery;
-    private volatile boolean isRejected; // the delivering thread
+    private volatile boolean isRejected; // written by the delivering thread
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile @Nullable CloseReason pendingCloseReason;
 
@@ -47,13 +47,13 @@ final class ClusterConnection extends LayeredConnection {
             final long sessionId,
             final ClusterSettings settings,
             final ConnectionHandler handler,
-            final RejectionReporter rejections) {
+            final RejectionReporter rejectionReporter) {
         super(handler);
         this.maxMessageBytes = settings.maxCommandBytes();
         this.cluster = cluster;
         this.sessionId = sessionId;
-        this.rejections = rejections;
-        memory.charge(STATE_BYTES);
+        this.rejectionReporter = rejectionReporter;
+        memoryAccount.charge(ESTIMATED_STATE_BYTES);
     }
 
     /** Polls the whole cluster, because a commit needs the other nodes to make progress. */
@@ -85,7 +85,7 @@ final class ClusterConnection extends LayeredConnection {
 
     private Delivery reject(final Connection connection, final @Nullable String reason) {
         isRejected = true;
-        rejections.reject(connection, reason);
+        rejectionReporter.reject(connection, reason);
         return Delivery.CONSUMED;
     }
 
@@ -93,7 +93,7 @@ final class ClusterConnection extends LayeredConnection {
         if (cluster.isThreaded) {
             return awaitCommit(buffer, offset, length);
         }
-        if (received - delivered > MASK) {
+        if (nextReceiveSequence - nextDeliverSequence > SLOT_MASK) {
             return Delivery.RETRY;
         }
         bufferCommand(buffer, offset, length);
@@ -103,11 +103,11 @@ final class ClusterConnection extends LayeredConnection {
     /** Blocks the connection's internal thread until the message is committed, and then delivers it. */
     private Delivery awaitCommit(final DirectBuffer buffer, final int offset, final int length) {
         synchronized (cluster.lock()) {
-            if (delivered == received) {
+            if (nextDeliverSequence == nextReceiveSequence) {
                 bufferCommand(buffer, offset, length); // otherwise this is a redelivery after RETRY
                 cluster.onProgress();
             }
-            while (!isCommitted[slot(delivered)]) {
+            while (!isCommitted[slot(nextDeliverSequence)]) {
                 if (isClosed.get() || pendingCloseReason != null || cluster.isClosing()) {
                     return Delivery.CONSUMED;
                 }
@@ -123,29 +123,29 @@ final class ClusterConnection extends LayeredConnection {
             return Delivery.RETRY;
         }
         synchronized (cluster.lock()) {
-            delivered++;
+            nextDeliverSequence++;
         }
         return Delivery.CONSUMED;
     }
 
     private void bufferCommand(final DirectBuffer buffer, final int offset, final int length) {
         cluster.reserveLogs(length);
-        final int slot = slot(received);
+        final int slot = slot(nextReceiveSequence);
         UnsafeBuffer message = messages[slot];
         if (message == null) {
             message = new UnsafeBuffer(new byte[0]);
             messages[slot] = message;
         }
         if (message.capacity() < length) {
-            message.wrap(memory.replace(message.byteArray(), length));
+            message.wrap(memoryAccount.replace(message.byteArray(), length));
         }
         message.putBytes(0, buffer, offset, length);
         lengths[slot] = length;
         isCommitted[slot] = false;
         if (cluster.trace.isPresent()) {
-            cluster.trace.get().onAccepted(sessionId, received);
+            cluster.trace.get().onAccepted(sessionId, nextReceiveSequence);
         }
-        received++;
+        nextReceiveSequence++;
         requestProposal();
     }
 
@@ -158,8 +158,8 @@ final class ClusterConnection extends LayeredConnection {
 
     /** Proposes all undelivered commands again, because a new leader may lack them. */
     void reproposeUndelivered() {
-        if (delivered < received) {
-            proposed = delivered;
+        if (nextDeliverSequence < nextReceiveSequence) {
+            nextProposeSequence = nextDeliverSequence;
             requestProposal();
         }
     }
@@ -172,13 +172,13 @@ final class ClusterConnection extends LayeredConnection {
 
     /** Proposes the pending commands and returns whether the leader accepted all of them. */
     boolean propose(final Replica leader) {
-        while (proposed < received && !isClosed.get()) {
-            final int slot = slot(proposed);
-            final ProposalStatus proposal = proposed < delivered || isCommitted[slot]
+        while (nextProposeSequence < nextReceiveSequence && !isClosed.get()) {
+            final int slot = slot(nextProposeSequence);
+            final ProposalStatus status = nextProposeSequence < nextDeliverSequence || isCommitted[slot]
                     ? ProposalStatus.ACCEPTED
-                    : leader.propose(sessionId, proposed, messages[slot], 0, lengths[slot]);
-            switch (proposal) {
-                case ACCEPTED -> proposed++;
+                    : leader.propose(sessionId, nextProposeSequence, messages[slot], 0, lengths[slot]);
+            switch (status) {
+                case ACCEPTED -> nextProposeSequence++;
                 case SESSION_EXPIRED -> cluster.onSessionExpired(sessionId);
                 default -> {
                     return false;
@@ -190,7 +190,7 @@ final class ClusterConnection extends LayeredConnection {
     }
 
     void onCommitted(final long sequence) {
-        if (sequence >= delivered && sequence < received) {
+        if (sequence >= nextDeliverSequence && sequence < nextReceiveSequence) {
             final int slot = slot(sequence);
             if (!isCommitted[slot] && cluster.trace.isPresent()) {
                 cluster.trace.get().onCommitted(sessionId, sequence, lengths[slot]);
@@ -212,7 +212,7 @@ final class ClusterConnection extends LayeredConnection {
         isDelivering = true;
         int deliveredCount = 0;
         while (hasUndelivered() && deliverNext()) {
-            delivered++;
+            nextDeliverSequence++;
             deliveredCount++;
         }
         isDelivering = false;
@@ -230,11 +230,13 @@ final class ClusterConnection extends LayeredConnection {
 
     /** Returns whether a committed message awaits delivery. */
     boolean hasUndelivered() {
-        return pendingCloseReason != CloseReason.LOCAL && delivered < received && isCommitted[slot(delivered)];
+        return pendingCloseReason != CloseReason.LOCAL
+                && nextDeliverSequence < nextReceiveSequence
+                && isCommitted[slot(nextDeliverSequence)];
     }
 
     private boolean deliverNext() {
-        final int slot = slot(delivered);
+        final int slot = slot(nextDeliverSequence);
         try {
             return hasFailed || handler().onMessage(this, messages[slot], 0, lengths[slot]) == Delivery.CONSUMED;
         } catch (final RuntimeException | Error e) {
@@ -253,11 +255,13 @@ final class ClusterConnection extends LayeredConnection {
     }
 
     /**
-     * Notifies the handler of the close once all messages of the client are delivered. An internal thread has already
-     * delivered them.
+     * Notifies the handler of the close once all of the client's messages have been delivered. If the transport has
+     * internal threads, the connection's thread has already delivered the messages.
      */
     void notifyClosedIfDrained() {
-        if (pendingCloseReason == CloseReason.LOCAL || delivered == received || cluster.isThreaded) {
+        if (pendingCloseReason == CloseReason.LOCAL
+                || nextDeliverSequence == nextReceiveSequence
+                || cluster.isThreaded) {
             notifyClosed();
         }
     }
@@ -269,7 +273,7 @@ final class ClusterConnection extends LayeredConnection {
         }
         final CloseReason reason = closeReason(); // may be set before the transport has called onClosed
         cluster.remove(this, sessionId);
-        memory.close();
+        memoryAccount.close();
         try {
             handler().onClosed(this, reason == null ? CloseReason.LOCAL : reason);
         } catch (final RuntimeException | Error e) {
@@ -287,6 +291,6 @@ final class ClusterConnection extends LayeredConnection {
     }
 
     private static int slot(final long sequence) {
-        return (int) sequence & MASK;
+        return (int) sequence & SLOT_MASK;
     }
 }

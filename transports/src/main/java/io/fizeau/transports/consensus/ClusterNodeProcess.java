@@ -1,7 +1,7 @@
 package io.fizeau.transports.consensus;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * A cluster node in a child process, which backs off while idle. It exits with its parent, when its standard input
- * reaches EOF.
+ * A cluster node that runs in a child process, with a backoff idle strategy. The child exits when its standard input
+ * reaches EOF, so it does not outlive its parent.
  */
 public final class ClusterNodeProcess implements AutoCloseable {
     private static final int POLL_LIMIT = 64;
@@ -39,7 +39,7 @@ public final class ClusterNodeProcess implements AutoCloseable {
     static final int LOCAL_HOST = -1;
 
     private static final String IN_MEMORY = "-";
-    private static final String LISTENING = "listening ";
+    private static final String LISTENING_PREFIX = "listening ";
     /** Only the first start creates the log. On a restart, a missing log means that the node has lost its votes. */
     private static final String FIRST_START = "first-start";
 
@@ -49,14 +49,14 @@ public final class ClusterNodeProcess implements AutoCloseable {
 
     private final List<String> arguments;
     private final int addressArgIndex;
-    private final int host; // index among the link's hosts, or LOCAL_HOST
+    private final int hostIndex; // index among the link's hosts, or LOCAL_HOST
     private Process process;
     private Address address;
 
-    private ClusterNodeProcess(final List<String> arguments, final int addressArgIndex, final int host) {
+    private ClusterNodeProcess(final List<String> arguments, final int addressArgIndex, final int hostIndex) {
         this.arguments = arguments;
         this.addressArgIndex = addressArgIndex;
-        this.host = host;
+        this.hostIndex = hostIndex;
         this.process = start();
         this.address = awaitAddress();
     }
@@ -66,9 +66,9 @@ public final class ClusterNodeProcess implements AutoCloseable {
      *
      * @param spec the server's transport spec, including the replication layer.
      * @param clusterId identifies the cluster in the log's header.
-     * @param self the node ID.
+     * @param nodeId the node ID.
      * @param log the log file, or an empty path for an in-memory log.
-     * @param host the index among the link's hosts, or {@link #LOCAL_HOST}.
+     * @param hostIndex the index among the link's hosts, or {@link #LOCAL_HOST}.
      * @param address the address to listen on.
      * @param peerAddresses the addresses of the nodes with lower IDs.
      * @return the process, which the caller must close.
@@ -77,21 +77,21 @@ public final class ClusterNodeProcess implements AutoCloseable {
     static ClusterNodeProcess start(
             final String spec,
             final long clusterId,
-            final int self,
+            final int nodeId,
             final Path log,
-            final int host,
+            final int hostIndex,
             final Address address,
             final List<Address> peerAddresses) {
         final List<String> arguments = new ArrayList<>(List.of(
-                spec, Integer.toString(self), log.toString().isEmpty() ? IN_MEMORY : log.toString(), address.text()));
+                spec, Integer.toString(nodeId), log.toString().isEmpty() ? IN_MEMORY : log.toString(), address.text()));
         final int addressArgIndex = arguments.size() - 1;
         arguments.addAll(List.of(FIRST_START, Long.toString(clusterId)));
-        peerAddresses.forEach(other -> arguments.add(other.text()));
-        return new ClusterNodeProcess(arguments, addressArgIndex, host);
+        peerAddresses.forEach(peerAddress -> arguments.add(peerAddress.text()));
+        return new ClusterNodeProcess(arguments, addressArgIndex, hostIndex);
     }
 
     private Process start() {
-        if (host != LOCAL_HOST) {
+        if (hostIndex != LOCAL_HOST) {
             return LinkClient.current().orElseThrow().start(launchRequest());
         }
         try {
@@ -100,11 +100,14 @@ public final class ClusterNodeProcess implements AutoCloseable {
                     .start();
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.FAIL_RUN, "cannot start the process of a cluster node: " + e.getMessage(), e);
+                    RecoveryAction.FAIL_BENCHMARK, "cannot start the process of a cluster node: " + e.getMessage(), e);
         }
     }
 
-    /** Replaces the log's path, which exists on this host only, with an ID. The coordinator chooses the remote path. */
+    /**
+     * Creates the request to start the node on another host. The log's path is valid only on this host, so the request
+     * carries an ID instead, and the coordinator chooses the remote path.
+     */
     private LaunchRequest launchRequest() {
         final List<String> parameters = new ArrayList<>(arguments.subList(1, arguments.size()));
         final String log = parameters.get(1);
@@ -113,7 +116,7 @@ public final class ClusterNodeProcess implements AutoCloseable {
                     1,
                     UUID.nameUUIDFromBytes(log.getBytes(StandardCharsets.UTF_8)).toString());
         }
-        return new LaunchRequest(LaunchRole.CLUSTER_NODE, host, arguments.get(0), parameters);
+        return new LaunchRequest(LaunchRole.CLUSTER_NODE, hostIndex, arguments.get(0), parameters);
     }
 
     private Address awaitAddress() {
@@ -121,21 +124,24 @@ public final class ClusterNodeProcess implements AutoCloseable {
         try {
             final BufferedReader stdout = process.inputReader(StandardCharsets.UTF_8);
             for (String line = stdout.readLine(); line != null; line = stdout.readLine()) {
-                if (line.startsWith(LISTENING)) {
-                    discard(stdout);
-                    return Address.parse(line.substring(LISTENING.length()));
+                if (line.startsWith(LISTENING_PREFIX)) {
+                    discardOutput(stdout);
+                    return Address.parse(line.substring(LISTENING_PREFIX.length()));
                 }
                 lastLine = ": " + line; // a remote process's errors also arrive here
             }
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.FAIL_RUN, "cannot read the output of a cluster node: " + e.getMessage(), e);
+                    RecoveryAction.FAIL_BENCHMARK, "cannot read the output of a cluster node: " + e.getMessage(), e);
         }
-        throw new TransportException(NextStep.FAIL_RUN, "a cluster node did not start" + lastLine);
+        throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "a cluster node did not start" + lastLine);
     }
 
-    /** JVM options such as {@code -Xlog:gc} write to standard output, and a full pipe would block the node. */
-    private static void discard(final BufferedReader output) {
+    /**
+     * Discards the node's remaining standard output on a daemon thread. JVM options such as {@code -Xlog:gc} write to
+     * standard output, and a full pipe would block the node.
+     */
+    private static void discardOutput(final BufferedReader output) {
         final Thread reader = new Thread(
                 () -> {
                     try {
@@ -155,7 +161,7 @@ public final class ClusterNodeProcess implements AutoCloseable {
     }
 
     /** Returns the log file. Visible for testing. */
-    Path log() {
+    Path logFile() {
         return Path.of(arguments.get(addressArgIndex - 1));
     }
 
@@ -176,20 +182,20 @@ public final class ClusterNodeProcess implements AutoCloseable {
     void restart() {
         if (arguments.get(addressArgIndex - 1).equals(IN_MEMORY)) {
             throw new TransportException(
-                    NextStep.CONTINUE,
+                    RecoveryAction.CONTINUE,
                     "node " + arguments.get(addressArgIndex - 2)
                             + " has exited and cannot rejoin, because it has lost its votes: use storage=file to persist them");
         }
         arguments.set(addressArgIndex, address.text());
         arguments.set(addressArgIndex + 1, RESTART);
-        for (int failed = 0; hasExited(); ) {
+        for (int failedAttempts = 0; hasExited(); ) {
             process = start();
             try {
                 address = awaitAddress();
             } catch (final TransportException e) {
-                close(); // its output ends before it exits, and it must not count as started
-                failed++; // it may have been killed again
-                if (failed == MAX_START_ATTEMPTS) {
+                close(); // the output ends before the process exits, and the process must not count as started
+                failedAttempts++; // the process may have been killed again
+                if (failedAttempts == MAX_START_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -212,32 +218,32 @@ public final class ClusterNodeProcess implements AutoCloseable {
     /**
      * Runs a node until standard input reaches EOF.
      *
-     * @param args the spec, the node ID, its log, its address, whether this is its first start, the cluster ID, and the
+     * @param args the spec, the node ID, the log file, the listen address, whether this is the node's first start, the cluster ID, and the
      *     addresses of the nodes with lower IDs.
      */
     public static void main(final String[] args) throws IOException {
         final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-        final int self = Integer.parseInt(args[1]);
-        final Thread parent = new Thread(ClusterNodeProcess::exitWithParent, "fizeau-parent");
-        parent.setDaemon(true);
-        parent.start();
+        final int nodeId = Integer.parseInt(args[1]);
+        final Thread parentWatcher = new Thread(ClusterNodeProcess::exitWithParent, "fizeau-parent");
+        parentWatcher.setDaemon(true);
+        parentWatcher.start();
         final LogStorage storage;
         try {
-            storage = openStorage(args[2], args[4].equals(FIRST_START), Long.parseLong(args[5]), self);
+            storage = openStorage(args[2], args[4].equals(FIRST_START), Long.parseLong(args[5]), nodeId);
         } catch (final TransportException e) {
             out.println(e.getMessage()); // the parent reports the last line
             return;
         }
-        final NodeContext context = NodeContext.named("node-" + self, error -> System.err.println(error));
+        final NodeContext context = NodeContext.named("node-" + nodeId, error -> System.err.println(error));
         try (Node node =
                 Transports.installed().resolve(stripOuterLayers(args[0])).open(context)) {
             if (!(node instanceof ReplicatedNode replicatedNode)) {
                 throw new IllegalArgumentException(args[0]);
             }
-            out.println(LISTENING
+            out.println(LISTENING_PREFIX
                     + replicatedNode
                             .join(
-                                    self,
+                                    nodeId,
                                     storage,
                                     Address.parse(args[3]),
                                     Stream.of(args).skip(6).map(Address::parse).toList())
@@ -250,23 +256,24 @@ public final class ClusterNodeProcess implements AutoCloseable {
     }
 
     private static LogStorage openStorage(
-            final String log, final boolean isFirstStart, final long clusterId, final int self) {
+            final String log, final boolean isFirstStart, final long clusterId, final int nodeId) {
         if (log.equals(IN_MEMORY)) {
             return LogStorage.MEMORY;
         }
         final Path file = Path.of(log);
-        return isFirstStart ? FileStorage.create(file, clusterId, self) : FileStorage.open(file, clusterId, self);
+        return isFirstStart ? FileStorage.create(file, clusterId, nodeId) : FileStorage.open(file, clusterId, nodeId);
     }
 
     /** Removes the layers above the replication layer, which apply only to client connections. */
     private static String stripOuterLayers(final String spec) {
-        final TransportSpec parsed = TransportSpec.parse(spec);
-        for (int count = 1; count < parsed.layers().size(); count++) {
-            final String inner =
-                    new TransportSpec(parsed.transport(), parsed.layers().subList(0, count)).text();
+        final TransportSpec parsedSpec = TransportSpec.parse(spec);
+        for (int layerCount = 1; layerCount < parsedSpec.layers().size(); layerCount++) {
+            final String innerSpec = new TransportSpec(
+                            parsedSpec.transport(), parsedSpec.layers().subList(0, layerCount))
+                    .text();
             if (ReplicationLayer.isReplicationLayer(
-                    parsed.layers().get(count - 1).name())) {
-                return inner;
+                    parsedSpec.layers().get(layerCount - 1).name())) {
+                return innerSpec;
             }
         }
         return spec;

@@ -5,15 +5,16 @@ import io.fizeau.core.error.TransportException;
 /**
  * The settings shared by all nodes of a cluster. Immutable.
  *
- * @param clusterTag the tag that distinguishes this cluster's messages from those of others.
+ * @param clusterTag the tag that distinguishes this cluster's messages from the messages of other clusters.
  * @param nodeCount the number of nodes, 1 to 31. Node IDs start at 0.
- * @param electionQuorum the votes needed to elect a leader.
- * @param commitQuorum the replicas needed to commit an entry.
- * @param electionTimeoutNs the election timeout. It is randomized between this value and twice this value.
- * @param retransmitTimeoutNs the min retransmission timeout, which grows with the RTT.
- * @param window the max number of uncommitted entries, at least 1. A node retains four times as many.
- * @param maxMessageBytes the max message length of the transport.
- * @param batchBytes the max bytes of entries per message. A message can always carry one entry.
+ * @param electionQuorum the number of votes needed to elect a leader.
+ * @param commitQuorum the number of replicas needed to commit an entry.
+ * @param electionTimeoutNs the election timeout. The actual timeout is randomized between this value and twice this
+ *     value.
+ * @param retransmitTimeoutNs the minimum retransmission timeout. The actual timeout grows with the RTT.
+ * @param window the maximum number of uncommitted entries, at least 1. A node retains four times as many entries.
+ * @param maxMessageBytes the maximum message length of the transport.
+ * @param batchBytes the maximum total size of the entries in one message. A message can always carry one entry.
  */
 public record ClusterSettings(
         long clusterTag,
@@ -72,12 +73,12 @@ public record ClusterSettings(
     }
 
     /** Returns a copy with the given quorums. A value of 0 keeps the current quorum. */
-    ClusterSettings withQuorums(final int election, final int commit) {
+    ClusterSettings withQuorums(final int newElectionQuorum, final int newCommitQuorum) {
         return new ClusterSettings(
                 clusterTag,
                 nodeCount,
-                election == 0 ? electionQuorum : election,
-                commit == 0 ? commitQuorum : commit,
+                newElectionQuorum == 0 ? electionQuorum : newElectionQuorum,
+                newCommitQuorum == 0 ? commitQuorum : newCommitQuorum,
                 electionTimeoutNs,
                 retransmitTimeoutNs,
                 window,
@@ -85,7 +86,7 @@ public record ClusterSettings(
                 batchBytes);
     }
 
-    /** Returns the max length of a command that fits in one message. */
+    /** Returns the maximum length of a command that fits in one message. */
     public int maxCommandBytes() {
         return maxMessageBytes
                 - ConsensusPacket.HEADER_BYTES

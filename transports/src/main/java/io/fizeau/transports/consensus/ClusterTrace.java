@@ -25,12 +25,12 @@ final class ClusterTrace implements AutoCloseable {
     private final ConsensusPacket packet;
     private final long clusterTag;
     private final Long2ObjectHashMap<TracedClient> clients = new Long2ObjectHashMap<>();
-    private final Long2ObjectHashMap<PendingTrace> byIndex = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<TracedMessage> messagesByIndex = new Long2ObjectHashMap<>();
 
-    private record TracedClient(DatagramTrace leader, DatagramTrace followers, BitSet sent) {}
+    private record TracedClient(DatagramTrace leader, DatagramTrace followers, BitSet sentSegments) {}
 
-    private record PendingTrace(TracedClient client, long sequence) {
-        long copy(final int nodeId) {
+    private record TracedMessage(TracedClient client, long sequence) {
+        long replicaSegment(final int nodeId) {
             return sequence * TraceHeader.MAX_REPLICAS + nodeId;
         }
     }
@@ -42,53 +42,60 @@ final class ClusterTrace implements AutoCloseable {
     }
 
     /** Returns a trace if a trace directory is configured. */
-    static Optional<ClusterTrace> open(final String layer, final ClusterSettings settings, final NodeContext context) {
-        final TraceSettings traces = TraceSettings.fromSystemProperties();
-        return traces.directory()
+    static Optional<ClusterTrace> open(
+            final String layerName, final ClusterSettings settings, final NodeContext context) {
+        final TraceSettings traceSettings = TraceSettings.fromSystemProperties();
+        return traceSettings
+                .directory()
                 .map(directory -> new ClusterTrace(
-                        new NodeTraces(traces, layer + TraceHeader.CLUSTER_SUFFIX, context), settings));
+                        new NodeTraces(traceSettings, layerName + TraceHeader.CLUSTER_SUFFIX, context), settings));
     }
 
-    private TracedClient client(final long id) {
-        return clients.computeIfAbsent(id, ignored -> {
-            final long name = SplitMix64.mix(System.nanoTime() + id);
-            return new TracedClient(traces.open(name, true), traces.open(name, false), new BitSet());
+    private TracedClient getOrCreateClient(final long clientId) {
+        return clients.computeIfAbsent(clientId, ignored -> {
+            final long traceId = SplitMix64.mix(System.nanoTime() + clientId);
+            return new TracedClient(traces.open(traceId, true), traces.open(traceId, false), new BitSet());
         });
     }
 
-    void onSessionRenewed(final long expiredClient, final long newClient) {
-        clients.put(newClient, client(expiredClient));
+    void onSessionRenewed(final long expiredClientId, final long newClientId) {
+        clients.put(newClientId, getOrCreateClient(expiredClientId));
     }
 
-    void onAccepted(final long client, final long sequence) {
-        final PendingTrace message = new PendingTrace(client(client), sequence);
-        message.client.leader.record(System.nanoTime(), DatagramTraceEvent.ACCEPTED, sequence, message.copy(0), (int)
-                message.copy(TraceHeader.MAX_REPLICAS - 1));
+    void onAccepted(final long clientId, final long sequence) {
+        final TracedMessage message = new TracedMessage(getOrCreateClient(clientId), sequence);
+        message.client.leader.record(
+                System.nanoTime(), DatagramTraceEvent.ACCEPTED, sequence, message.replicaSegment(0), (int)
+                        message.replicaSegment(TraceHeader.MAX_REPLICAS - 1));
     }
 
-    void onCommitted(final long client, final long sequence, final int length) {
-        client(client).followers.record(System.nanoTime(), DatagramTraceEvent.DELIVERED, sequence, -1, length);
+    void onCommitted(final long clientId, final long sequence, final int length) {
+        getOrCreateClient(clientId)
+                .followers
+                .record(System.nanoTime(), DatagramTraceEvent.DELIVERED, sequence, -1, length);
     }
 
-    void onSent(final int to, final DirectBuffer message, final int length) {
+    void onSent(final int targetNodeId, final DirectBuffer message, final int length) {
         if (packet.read(message, 0, length, clusterTag) && packet.type() == ConsensusPacket.APPEND) {
             final long nowNs = System.nanoTime();
             long index = packet.first();
             for (int position = ConsensusPacket.HEADER_BYTES;
                     packet.hasEntry(position);
                     position += ConsensusPacket.ENTRY_HEADER_BYTES + packet.entryBytes(position)) {
-                final int bytes = packet.entryBytes(position);
-                if (bytes > 0) {
-                    final int content = position + ConsensusPacket.ENTRY_HEADER_BYTES;
-                    final PendingTrace traced = new PendingTrace(
-                            client(packet.bytes.getLong(content)), packet.bytes.getLong(content + Long.BYTES));
-                    byIndex.put(index, traced);
-                    byIndex.remove(index - TRACKED_ENTRIES);
-                    final int copy = (int) traced.copy(to);
-                    final DatagramTraceEvent event =
-                            traced.client.sent.get(copy) ? DatagramTraceEvent.RETRANSMITTED : DatagramTraceEvent.SENT;
-                    traced.client.sent.set(copy);
-                    traced.client.leader.record(nowNs, event, -1, copy, bytes);
+                final int entryBytes = packet.entryBytes(position);
+                if (entryBytes > 0) {
+                    final int contentOffset = position + ConsensusPacket.ENTRY_HEADER_BYTES;
+                    final TracedMessage tracedMessage = new TracedMessage(
+                            getOrCreateClient(packet.buffer.getLong(contentOffset)),
+                            packet.buffer.getLong(contentOffset + Long.BYTES));
+                    messagesByIndex.put(index, tracedMessage);
+                    messagesByIndex.remove(index - TRACKED_ENTRIES);
+                    final int segment = (int) tracedMessage.replicaSegment(targetNodeId);
+                    final DatagramTraceEvent event = tracedMessage.client.sentSegments.get(segment)
+                            ? DatagramTraceEvent.RETRANSMITTED
+                            : DatagramTraceEvent.SENT;
+                    tracedMessage.client.sentSegments.set(segment);
+                    tracedMessage.client.leader.record(nowNs, event, -1, segment, entryBytes);
                 }
                 index++;
             }
@@ -100,25 +107,26 @@ final class ClusterTrace implements AutoCloseable {
             return;
         }
         final boolean isAck = packet.type() == ConsensusPacket.ACK;
-        long last = packet.last();
+        long lastIndex = packet.last();
         if (packet.type() == ConsensusPacket.APPEND) {
-            last = packet.first() - 1;
+            lastIndex = packet.first() - 1;
             for (int position = ConsensusPacket.HEADER_BYTES;
                     packet.hasEntry(position);
                     position += ConsensusPacket.ENTRY_HEADER_BYTES + packet.entryBytes(position)) {
-                last++;
+                lastIndex++;
             }
         } else if (!isAck) {
             return;
         }
         final long nowNs = System.nanoTime();
-        for (long index = packet.first(); index <= last; index++) {
-            final PendingTrace traced = byIndex.get(index);
-            if (traced != null && isAck) {
-                traced.client.leader.record(
-                        nowNs, DatagramTraceEvent.ACKNOWLEDGED, -1, traced.copy(packet.sender()), 0);
-            } else if (traced != null) {
-                traced.client.followers.record(nowNs, DatagramTraceEvent.RECEIVED, -1, traced.copy(nodeId), 0);
+        for (long index = packet.first(); index <= lastIndex; index++) {
+            final TracedMessage tracedMessage = messagesByIndex.get(index);
+            if (tracedMessage != null && isAck) {
+                tracedMessage.client.leader.record(
+                        nowNs, DatagramTraceEvent.ACKNOWLEDGED, -1, tracedMessage.replicaSegment(packet.sender()), 0);
+            } else if (tracedMessage != null) {
+                tracedMessage.client.followers.record(
+                        nowNs, DatagramTraceEvent.RECEIVED, -1, tracedMessage.replicaSegment(nodeId), 0);
             }
         }
     }

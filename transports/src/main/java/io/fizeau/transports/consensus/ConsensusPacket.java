@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <tr><td>4</td><td>4</td><td>CRC-32C of all other bytes of the message</td></tr>
  * <tr><td>8</td><td>8</td><td>cluster tag</td></tr>
  * <tr><td>16</td><td>8</td><td>ballot</td></tr>
- * <tr><td>24, 32, 40, 48</td><td>8 each</td><td>first, last, commit, stamp: defined per type</td></tr>
+ * <tr><td>24, 32, 40, 48</td><td>8 each</td><td>the fields first, last, commit and stamp, whose meaning depends on the type</td></tr>
  * </table>
  *
  * <p>The body holds entries, each with ballot (8 bytes), length (4 bytes) and content, or a snapshot chunk. Not
@@ -24,36 +24,40 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ConsensusPacket {
     /**
-     * Vote request (Paxos prepare). first: the first index to report; last, stamp: index and ballot of the candidate's
-     * last entry.
+     * A vote request (Paxos prepare). The field {@code first} is the first index to report; {@code last} and
+     * {@code stamp} are the index and ballot of the candidate's last entry.
      */
     static final byte REQUEST_VOTE = 1;
     /**
-     * Vote response (Paxos promise). first: the first index reported; last, commit, stamp: the voter's last index,
-     * commit index and ballot.
+     * A vote response (Paxos promise). The field {@code first} is the first index reported; {@code last},
+     * {@code commit} and {@code stamp} are the voter's last index, commit index and ballot.
      */
     static final byte VOTE = 2;
     /**
-     * Entries or heartbeat from the leader. first: the first entry's index; commit: the leader's commit index; stamp:
-     * the send time.
+     * Entries or a heartbeat from the leader. The field {@code first} is the first entry's index, {@code commit} is the
+     * leader's commit index, and {@code stamp} is the send time.
      */
     static final byte APPEND = 3;
     /**
-     * Append response. first, last: the accepted range; commit: the follower's match index; stamp: the echoed send
-     * time. The body is the follower's incarnation.
+     * The response to {@link #APPEND}. The fields {@code first} and {@code last} are the accepted range, {@code commit}
+     * is the follower's match index, and {@code stamp} is the echoed send time. The body is the follower's incarnation
+     * number, which changes on each restart.
      */
     static final byte ACK = 4;
     /**
-     * Snapshot chunk. first: the chunk's offset; last, stamp: the snapshot's index and ballot; commit: its total
-     * length.
+     * A snapshot chunk. The field {@code first} is the chunk's offset, {@code last} and {@code stamp} are the
+     * snapshot's index and ballot, and {@code commit} is the snapshot's total length.
      */
     static final byte SNAPSHOT = 5;
-    /** Response to a chunk. first: bytes received; last: the snapshot's index. A complete snapshot gets an {@link #ACK} instead. */
+    /**
+     * The response to a snapshot chunk. The field {@code first} is the number of bytes received, and {@code last} is
+     * the snapshot's index. A complete snapshot is acknowledged with an {@link #ACK} instead.
+     */
     static final byte SNAPSHOT_ACK = 6;
 
     /**
-     * Client command forwarded from node 0 to the leader. first: the client ID; last: the sequence. The body is the
-     * command.
+     * A client command that node 0 forwards to the leader. The field {@code first} is the client ID, and {@code last}
+     * is the sequence number. The body is the command.
      */
     static final byte FORWARD = 7;
 
@@ -78,7 +82,7 @@ final class ConsensusPacket {
     private static final int STAMP_OFFSET = 48;
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    final UnsafeBuffer bytes;
+    final UnsafeBuffer buffer;
     int length;
 
     private final byte[] array;
@@ -86,29 +90,29 @@ final class ConsensusPacket {
 
     ConsensusPacket(final int maxBytes) {
         this.array = new byte[maxBytes];
-        this.bytes = new UnsafeBuffer(array);
+        this.buffer = new UnsafeBuffer(array);
     }
 
     ConsensusPacket begin(
             final byte type, final int sender, final int flags, final long clusterTag, final long ballot) {
-        bytes.putByte(0, type);
-        bytes.putByte(SENDER_OFFSET, (byte) sender);
-        bytes.putShort(FLAGS_OFFSET, (short) flags, ORDER);
-        bytes.putLong(CLUSTER_TAG_OFFSET, clusterTag, ORDER);
-        bytes.putLong(BALLOT_OFFSET, ballot, ORDER);
+        buffer.putByte(0, type);
+        buffer.putByte(SENDER_OFFSET, (byte) sender);
+        buffer.putShort(FLAGS_OFFSET, (short) flags, ORDER);
+        buffer.putLong(CLUSTER_TAG_OFFSET, clusterTag, ORDER);
+        buffer.putLong(BALLOT_OFFSET, ballot, ORDER);
         length = HEADER_BYTES;
         return this;
     }
 
     void setFlag(final int setFlag) {
-        bytes.putShort(FLAGS_OFFSET, (short) (bytes.getShort(FLAGS_OFFSET, ORDER) | setFlag), ORDER);
+        buffer.putShort(FLAGS_OFFSET, (short) (buffer.getShort(FLAGS_OFFSET, ORDER) | setFlag), ORDER);
     }
 
     ConsensusPacket withFields(final long first, final long last, final long commit, final long stamp) {
-        bytes.putLong(FIRST_OFFSET, first, ORDER);
-        bytes.putLong(LAST_OFFSET, last, ORDER);
-        bytes.putLong(COMMIT_OFFSET, commit, ORDER);
-        bytes.putLong(STAMP_OFFSET, stamp, ORDER);
+        buffer.putLong(FIRST_OFFSET, first, ORDER);
+        buffer.putLong(LAST_OFFSET, last, ORDER);
+        buffer.putLong(COMMIT_OFFSET, commit, ORDER);
+        buffer.putLong(STAMP_OFFSET, stamp, ORDER);
         return this;
     }
 
@@ -118,30 +122,30 @@ final class ConsensusPacket {
     }
 
     void addEntry(final long ballot, final DirectBuffer content, final int contentBytes) {
-        bytes.putLong(length, ballot, ORDER);
-        bytes.putInt(length + Long.BYTES, contentBytes, ORDER);
-        bytes.putBytes(length + ENTRY_HEADER_BYTES, content, 0, contentBytes);
+        buffer.putLong(length, ballot, ORDER);
+        buffer.putInt(length + Long.BYTES, contentBytes, ORDER);
+        buffer.putBytes(length + ENTRY_HEADER_BYTES, content, 0, contentBytes);
         length += ENTRY_HEADER_BYTES + contentBytes;
     }
 
     void add(final DirectBuffer content, final int offset, final int contentBytes) {
-        bytes.putBytes(length, content, offset, contentBytes);
+        buffer.putBytes(length, content, offset, contentBytes);
         length += contentBytes;
     }
 
-    void add(final long incarnation) {
-        bytes.putLong(length, incarnation, ORDER);
+    void addIncarnation(final long incarnation) {
+        buffer.putLong(length, incarnation, ORDER);
         length += Long.BYTES;
     }
 
     /** Returns the incarnation in the body of an ACK, or 0 if there is none. */
     long incarnation() {
-        return length < HEADER_BYTES + Long.BYTES ? 0 : bytes.getLong(HEADER_BYTES, ORDER);
+        return length < HEADER_BYTES + Long.BYTES ? 0 : buffer.getLong(HEADER_BYTES, ORDER);
     }
 
     /** Writes the checksum. Call it last. */
     void writeChecksum() {
-        bytes.putInt(CRC_OFFSET, checksum(), ORDER);
+        buffer.putInt(CRC_OFFSET, checksum(), ORDER);
     }
 
     /** Copies a received message and returns whether its length, checksum and cluster tag are valid. */
@@ -151,39 +155,40 @@ final class ConsensusPacket {
         }
         source.getBytes(offset, array, 0, messageBytes);
         length = messageBytes;
-        return bytes.getInt(CRC_OFFSET, ORDER) == checksum() && bytes.getLong(CLUSTER_TAG_OFFSET, ORDER) == clusterTag;
+        return buffer.getInt(CRC_OFFSET, ORDER) == checksum()
+                && buffer.getLong(CLUSTER_TAG_OFFSET, ORDER) == clusterTag;
     }
 
     byte type() {
-        return bytes.getByte(0);
+        return buffer.getByte(0);
     }
 
     int sender() {
-        return bytes.getByte(SENDER_OFFSET);
+        return buffer.getByte(SENDER_OFFSET);
     }
 
     boolean hasFlag(final int flag) {
-        return (bytes.getShort(FLAGS_OFFSET, ORDER) & flag) != 0;
+        return (buffer.getShort(FLAGS_OFFSET, ORDER) & flag) != 0;
     }
 
     long ballot() {
-        return bytes.getLong(BALLOT_OFFSET, ORDER);
+        return buffer.getLong(BALLOT_OFFSET, ORDER);
     }
 
     long first() {
-        return bytes.getLong(FIRST_OFFSET, ORDER);
+        return buffer.getLong(FIRST_OFFSET, ORDER);
     }
 
     long last() {
-        return bytes.getLong(LAST_OFFSET, ORDER);
+        return buffer.getLong(LAST_OFFSET, ORDER);
     }
 
     long commit() {
-        return bytes.getLong(COMMIT_OFFSET, ORDER);
+        return buffer.getLong(COMMIT_OFFSET, ORDER);
     }
 
     long stamp() {
-        return bytes.getLong(STAMP_OFFSET, ORDER);
+        return buffer.getLong(STAMP_OFFSET, ORDER);
     }
 
     /** Returns whether a complete entry starts at the position. */
@@ -194,11 +199,11 @@ final class ConsensusPacket {
     }
 
     long entryBallot(final int position) {
-        return bytes.getLong(position, ORDER);
+        return buffer.getLong(position, ORDER);
     }
 
     int entryBytes(final int position) {
-        return bytes.getInt(position + Long.BYTES, ORDER);
+        return buffer.getInt(position + Long.BYTES, ORDER);
     }
 
     private int checksum() {

@@ -16,27 +16,27 @@ final class DurableOutbox {
         private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]);
         private int length;
         private int nodeId;
-        private long position;
+        private long logPosition;
     }
 
-    void add(final int nodeId, final ConsensusPacket packet, final long position) {
-        final PendingMessage pending = pool.isEmpty() ? new PendingMessage() : pool.remove();
-        if (pending.message.capacity() < packet.length) {
-            pending.message.wrap(new byte[packet.length]);
+    void add(final int nodeId, final ConsensusPacket packet, final long logPosition) {
+        final PendingMessage pendingMessage = pool.isEmpty() ? new PendingMessage() : pool.remove();
+        if (pendingMessage.message.capacity() < packet.length) {
+            pendingMessage.message.wrap(new byte[packet.length]);
         }
-        pending.message.putBytes(0, packet.bytes, 0, packet.length);
-        pending.length = packet.length;
-        pending.nodeId = nodeId;
-        pending.position = position;
-        queue.add(pending);
+        pendingMessage.message.putBytes(0, packet.buffer, 0, packet.length);
+        pendingMessage.length = packet.length;
+        pendingMessage.nodeId = nodeId;
+        pendingMessage.logPosition = logPosition;
+        queue.add(pendingMessage);
     }
 
     /** Sends all messages whose log position is durable. */
     void release(final LogStorage storage, final OutboxSink sink) {
-        while (!queue.isEmpty() && queue.getFirst().position <= storage.durablePosition()) {
-            final PendingMessage pending = queue.remove();
-            sink.send(pending.nodeId, pending.message, pending.length);
-            pool.add(pending);
+        while (!queue.isEmpty() && queue.getFirst().logPosition <= storage.durablePosition()) {
+            final PendingMessage pendingMessage = queue.remove();
+            sink.send(pendingMessage.nodeId, pendingMessage.message, pendingMessage.length);
+            pool.add(pendingMessage);
         }
     }
 }

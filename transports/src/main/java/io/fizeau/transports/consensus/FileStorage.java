@@ -20,10 +20,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log of one node. {@link #fsync()} blocks until fsync returns. A snapshot compacts the log into a new file, which atomically
- * replaces the old one. Not thread-safe.
+ * The write-ahead log of one node. {@link #fsync()} blocks until the data is durable. A snapshot compacts the log into
+ * a new file, which atomically replaces the old file. Not thread-safe.
  *
- * <p>Methods throw {@link TransportException} on I/O errors and corruption. After that, every write fails and the node must leave its cluster.
+ * <p>Methods throw {@link TransportException} on I/O errors and corruption. After such a failure, every write fails and
+ * the node must leave its cluster.
  */
 public final class FileStorage implements LogStorage {
     private static final int PROMISE = 1;
@@ -35,7 +36,7 @@ public final class FileStorage implements LogStorage {
 
     private final @Nullable Path file; // null for a temporary log
     private final long clusterId;
-    private final int node;
+    private final int nodeId;
     private LogFile log;
     private long writePosition;
     private long durablePosition;
@@ -44,10 +45,10 @@ public final class FileStorage implements LogStorage {
     private int votedFor = ReplicatedLog.NONE;
     private @Nullable TransportException failure;
 
-    private FileStorage(final @Nullable Path file, final long clusterId, final int node, final boolean isNew) {
+    private FileStorage(final @Nullable Path file, final long clusterId, final int nodeId, final boolean isNew) {
         this.file = file;
         this.clusterId = clusterId;
-        this.node = node;
+        this.nodeId = nodeId;
         try {
             this.log = openFile(file, isNew);
         } catch (final IOException e) {
@@ -75,12 +76,12 @@ public final class FileStorage implements LogStorage {
      *
      * @param file a path that does not exist yet.
      * @param clusterId a random number that identifies this instance of the cluster.
-     * @param node the node's number.
+     * @param nodeId the node's ID.
      * @return the storage, which the caller closes.
      * @throws TransportException if the file exists or cannot be written.
      */
-    public static FileStorage create(final Path file, final long clusterId, final int node) {
-        return new FileStorage(file, clusterId, node, true);
+    public static FileStorage create(final Path file, final long clusterId, final int nodeId) {
+        return new FileStorage(file, clusterId, nodeId, true);
     }
 
     /**
@@ -88,24 +89,27 @@ public final class FileStorage implements LogStorage {
      *
      * @param file as passed to {@link #create}.
      * @param clusterId as passed to {@link #create}.
-     * @param node as passed to {@link #create}.
+     * @param nodeId as passed to {@link #create}.
      * @return the storage, which the caller closes.
      * @throws TransportException if the log is missing, corrupt, a symlink or another node's. The file then stays unchanged.
      */
-    public static FileStorage open(final Path file, final long clusterId, final int node) {
-        return new FileStorage(file, clusterId, node, false);
+    public static FileStorage open(final Path file, final long clusterId, final int nodeId) {
+        return new FileStorage(file, clusterId, nodeId, false);
     }
 
     /** Creates a log in an unlinked file, which disappears even if the process is killed. */
-    static FileStorage temporary(final long clusterId, final int node) {
-        return new FileStorage(null, clusterId, node, true);
+    static FileStorage temporary(final long clusterId, final int nodeId) {
+        return new FileStorage(null, clusterId, nodeId, true);
     }
 
-    /** Deletes a closed log and the remains of an interrupted compaction. Keeps a file whose header does not identify it as this node's. */
-    static void delete(final Path file, final long clusterId, final int node) throws IOException {
+    /**
+     * Deletes a closed log and any temporary file from an interrupted compaction. The log file is kept if its header
+     * does not identify it as this node's log.
+     */
+    static void delete(final Path file, final long clusterId, final int nodeId) throws IOException {
         Files.deleteIfExists(compactionFile(file, clusterId));
         try {
-            verifyOwner(file, clusterId, node);
+            verifyOwner(file, clusterId, nodeId);
         } catch (final IOException e) {
             return;
         }
@@ -119,9 +123,9 @@ public final class FileStorage implements LogStorage {
         }
     }
 
-    private static void verifyOwner(final Path file, final long clusterId, final int node) throws IOException {
-        try (LogFile found = new LogFile(FileChannel.open(file, READ, NOFOLLOW_LINKS), clusterId, node)) {
-            found.readHeader();
+    private static void verifyOwner(final Path file, final long clusterId, final int nodeId) throws IOException {
+        try (LogFile logFile = new LogFile(FileChannel.open(file, READ, NOFOLLOW_LINKS), clusterId, nodeId)) {
+            logFile.readHeader();
         }
     }
 
@@ -134,7 +138,7 @@ public final class FileStorage implements LogStorage {
         final FileChannel channel = path == null
                 ? FileChannel.open(Files.createTempFile("fizeau-log-", ".log"), READ, WRITE, DELETE_ON_CLOSE)
                 : FileChannel.open(path, READ, WRITE, isNew ? CREATE_NEW : NOFOLLOW_LINKS);
-        return new LogFile(channel, clusterId, node);
+        return new LogFile(channel, clusterId, nodeId);
     }
 
     @Override
@@ -157,26 +161,30 @@ public final class FileStorage implements LogStorage {
     /** Compacts the log into a new file. The old file stays until the new one is complete. */
     @Override
     public void writeSnapshot(
-            final long index, final long entryBallot, final long last, final DirectBuffer state, final int length) {
+            final long index,
+            final long entryBallot,
+            final long lastIndex,
+            final DirectBuffer state,
+            final int length) {
         fsync();
-        final Path next = file == null ? null : compactionFile(file, clusterId);
-        try (LogFile old = log) {
-            if (next != null) {
-                Files.deleteIfExists(next);
+        final Path compactionPath = file == null ? null : compactionFile(file, clusterId);
+        try (LogFile oldLog = log) {
+            if (compactionPath != null) {
+                Files.deleteIfExists(compactionPath);
             }
-            log = openFile(next, true);
+            log = openFile(compactionPath, true);
             log.append(SNAPSHOT, index, entryBallot, state, length);
             log.append(PROMISE, votedFor, ballot, EMPTY, 0);
-            old.forEach((type, recordIndex, recordBallot, content) -> {
-                if (type == ENTRY && recordIndex > index && recordIndex <= last) {
+            oldLog.forEach((type, recordIndex, recordBallot, content) -> {
+                if (type == ENTRY && recordIndex > index && recordIndex <= lastIndex) {
                     log.append(ENTRY, recordIndex, recordBallot, content, content.capacity());
                 }
             });
             log.fsync();
             if (file != null) {
                 log.fsync(); // the header must be durable before the rename
-                verifyOwner(file, clusterId, node);
-                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+                verifyOwner(file, clusterId, nodeId);
+                Files.move(compactionPath, file, StandardCopyOption.ATOMIC_MOVE);
                 fsyncParent(file);
             }
             bytesSinceSnapshot = 0;
@@ -256,7 +264,10 @@ public final class FileStorage implements LogStorage {
         }
     }
 
-    /** Prevents a retry: after a failed fsync, the next one can succeed although the data is lost. */
+    /**
+     * Throws the earlier failure, if there was one. A retry is unsafe, because after a failed fsync the next fsync can
+     * succeed although the data is lost.
+     */
     private void throwIfFailed() {
         if (failure != null) {
             throw failure;
@@ -265,7 +276,7 @@ public final class FileStorage implements LogStorage {
 
     private TransportException fail(final IOException cause) {
         failure = TransportException.badRequest(
-                "node " + node + " cannot use its log " + (file == null ? "in java.io.tmpdir" : file) + ": "
+                "node " + nodeId + " cannot use its log " + (file == null ? "in java.io.tmpdir" : file) + ": "
                         + describe(cause)
                         + ". The node must not vote. Check the disk and start a new cluster; do not restore an older copy",
                 cause);

@@ -11,17 +11,20 @@ final class FollowerProgress {
     /** The next index to send or, during an election, to request from the voter. */
     long nextIndex;
 
-    /** Time of its last response to this leader. Requests do not count: they prove only one direction of the link. */
+    /**
+     * The time of the follower's last response to this leader. Requests from the follower do not count, because they
+     * prove only that one direction of the link works.
+     */
     long lastResponseNs;
 
     long lastSentNs;
     long lastProgressNs;
     long smoothedRttNs;
     int backoffCount;
-    /** A random number chosen at its start, which reveals restarts. */
+    /** A random number that the follower chooses when it starts. A change reveals a restart. */
     long incarnation;
 
-    /** The snapshot from which it is catching up, if any. */
+    /** The snapshot from which the follower is catching up, if any. */
     final LogSnapshot snapshot = new LogSnapshot();
 
     int snapshotOffset;

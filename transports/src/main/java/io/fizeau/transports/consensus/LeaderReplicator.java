@@ -2,13 +2,18 @@ package io.fizeau.transports.consensus;
 
 import java.util.Arrays;
 
-/** The per-node state of a leader or candidate, and the replication of entries and snapshots. Not thread-safe. */
+/**
+ * Tracks the progress of each node for a leader or candidate, and replicates entries and snapshots. Not thread-safe.
+ */
 final class LeaderReplicator {
     private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
     private static final int MAX_BACKOFF_COUNT = 6;
 
-    /** Windows in flight to one follower. With only one, a lagging follower could not gain on a saturated leader. */
+    /**
+     * The maximum number of windows in flight to one follower. With only one window, a lagging follower could not catch
+     * up with a saturated leader.
+     */
     private static final int REPLICATION_WINDOWS = 2;
 
     final FollowerProgress[] peers;
@@ -50,7 +55,7 @@ final class LeaderReplicator {
         peer.lastSentNs = log.nowNs - settings.electionTimeoutNs();
     }
 
-    boolean isOverdue(final FollowerProgress peer) {
+    boolean isRetransmitDue(final FollowerProgress peer) {
         return log.nowNs - peer.lastSentNs >= retransmitTimeoutNs(peer);
     }
 
@@ -98,19 +103,22 @@ final class LeaderReplicator {
         entries.shrink(log.lastIndex);
     }
 
-    /** Makes room for one more entry, keeping those that follow a snapshot until its receiver has caught up. */
+    /**
+     * Makes room for one more entry. Entries that follow a snapshot are retained until the follower that receives the
+     * snapshot has caught up.
+     */
     void retainEntries() {
-        long first = Long.MAX_VALUE;
+        long firstIndex = Long.MAX_VALUE;
         for (final FollowerProgress peer : peers) {
-            final long needed = Math.max(peer.matchIndex, peer.snapshot.index) + 1;
-            if (peer.snapshot.index > 0 && entries.contains(needed)) {
-                first = Math.min(first, needed);
+            final long requiredIndex = Math.max(peer.matchIndex, peer.snapshot.index) + 1;
+            if (peer.snapshot.index > 0 && entries.contains(requiredIndex)) {
+                firstIndex = Math.min(firstIndex, requiredIndex);
             }
         }
-        if (first == Long.MAX_VALUE) {
+        if (firstIndex == Long.MAX_VALUE) {
             entries.shrink(log.lastIndex);
         } else {
-            entries.retain(first, log.lastIndex);
+            entries.retain(firstIndex, log.lastIndex);
         }
     }
 
@@ -138,48 +146,48 @@ final class LeaderReplicator {
     private boolean sendEntries(final FollowerProgress peer) {
         while (peer.nextIndex
                 <= Math.min(log.lastIndex, peer.matchIndex + (long) REPLICATION_WINDOWS * settings.window())) {
-            final long first = peer.nextIndex;
-            if (!entries.contains(first)) {
+            final long firstIndex = peer.nextIndex;
+            if (!entries.contains(firstIndex)) {
                 return !isResponsive(peer) || sendSnapshot(peer);
             }
-            if (entries.isAckedBy(first, peer.nodeId)) {
+            if (entries.isAckedBy(firstIndex, peer.nodeId)) {
                 peer.nextIndex++;
                 continue;
             }
-            if (first == peer.matchIndex + 1) {
+            if (firstIndex == peer.matchIndex + 1) {
                 peer.lastProgressNs = log.nowNs;
             } else if (peer.backoffCount > 0) {
                 return true; // unresponsive: keep only one message in flight
             }
-            final long end = fillAppend(peer, first);
+            final long endIndex = fillAppend(peer, firstIndex);
             if (!send(peer)) {
                 return false;
             }
-            peer.nextIndex = end;
+            peer.nextIndex = endIndex;
         }
         return true;
     }
 
     /** Builds an APPEND message and returns the index of the first entry that it does not contain. */
-    private long fillAppend(final FollowerProgress peer, final long first) {
-        beginAppend(first);
-        final int limit = ConsensusPacket.HEADER_BYTES + settings.batchBytes();
-        long index = first;
+    private long fillAppend(final FollowerProgress peer, final long firstIndex) {
+        beginAppend(firstIndex);
+        final int maxPacketBytes = ConsensusPacket.HEADER_BYTES + settings.batchBytes();
+        long index = firstIndex;
         while (index <= log.lastIndex
                 && entries.contains(index)
                 && !entries.isAckedBy(index, peer.nodeId)
                 && out.hasRoomFor(entries.length(index))
-                && (index == first
-                        || out.length + ConsensusPacket.ENTRY_HEADER_BYTES + entries.length(index) <= limit)) {
+                && (index == firstIndex
+                        || out.length + ConsensusPacket.ENTRY_HEADER_BYTES + entries.length(index) <= maxPacketBytes)) {
             out.addEntry(entries.ballot(index), entries.content(index), entries.length(index));
             index++;
         }
         return index;
     }
 
-    private void beginAppend(final long first) {
+    private void beginAppend(final long firstIndex) {
         out.begin(ConsensusPacket.APPEND, log.self, 0, settings.clusterTag(), log.ballot)
-                .withFields(first, log.lastIndex, log.commitIndex, log.nowNs);
+                .withFields(firstIndex, log.lastIndex, log.commitIndex, log.nowNs);
     }
 
     private boolean send(final FollowerProgress peer) {
@@ -196,7 +204,7 @@ final class LeaderReplicator {
         final long matchIndex = received.commit();
         peer.lastResponseNs = log.nowNs;
         if (peer.matchIndex == FollowerProgress.UNKNOWN || received.incarnation() != peer.incarnation) {
-            // After a restart, its log may be shorter or longer than what it had acknowledged.
+            // After a restart, the follower's log may be shorter or longer than the log that it had acknowledged.
             peer.incarnation = received.incarnation();
             peer.matchIndex = matchIndex;
             peer.nextIndex = matchIndex + 1;
@@ -209,8 +217,8 @@ final class LeaderReplicator {
             peer.lastProgressNs = log.nowNs;
             peer.backoffCount = 0;
         }
-        final long end = Math.min(received.last(), log.lastIndex);
-        for (long index = Math.max(received.first(), log.commitIndex + 1); index <= end; index++) {
+        final long endIndex = Math.min(received.last(), log.lastIndex);
+        for (long index = Math.max(received.first(), log.commitIndex + 1); index <= endIndex; index++) {
             entries.markAcked(index, nodeId);
         }
         if (nodeId != log.self && received.stamp() != 0) {
@@ -230,7 +238,8 @@ final class LeaderReplicator {
     }
 
     /**
-     * Returns twice the smoothed RTT, at least the configured min, with exponential backoff up to the election timeout.
+     * Returns the retransmission timeout: twice the smoothed RTT or the configured minimum, whichever is larger, with
+     * exponential backoff up to the election timeout.
      */
     private long retransmitTimeoutNs(final FollowerProgress peer) {
         final long baseNs = Math.max(settings.retransmitTimeoutNs(), 2 * peer.smoothedRttNs);

@@ -1,7 +1,7 @@
 package io.fizeau.transports.consensus;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * and never block in a send. Otherwise the polling thread does all the work.
  */
 final class LocalClusterNodes implements AutoCloseable {
-    private static final long RECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long RECONNECT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int HANDSHAKE_BYTES = Long.BYTES;
     private static final int RESPONSE_BYTES = 2 * Long.BYTES;
     private static final int POLL_LIMIT = 64;
@@ -57,7 +57,7 @@ final class LocalClusterNodes implements AutoCloseable {
     /** For each node, the addresses of the nodes with lower IDs. */
     private final @Nullable Address[][] peerAddresses;
 
-    private final @Nullable Connection[][] links;
+    private final @Nullable Connection[][] connections;
     /** Whether the accepting node has confirmed the connecting node's ID. */
     private final boolean[][] isHandshakeComplete;
 
@@ -83,18 +83,18 @@ final class LocalClusterNodes implements AutoCloseable {
             final Node delegate,
             final NodeContext context,
             final @Nullable ClusterFrontend frontend) {
-        final int count = settings.nodeCount();
+        final int nodeCount = settings.nodeCount();
         this.settings = settings;
         this.delegate = delegate;
         this.context = context;
         this.frontend = frontend == null ? new RemoteFrontend() : frontend;
         this.isThreaded = isThreaded(guarantees);
-        this.replicas = new Replica[count];
-        this.storages = new LogStorage[count];
-        this.peerAddresses = new Address[count][count];
-        this.links = new Connection[count][count];
-        this.isHandshakeComplete = new boolean[count][count];
-        this.lastConnectNs = new long[count][count];
+        this.replicas = new Replica[nodeCount];
+        this.storages = new LogStorage[nodeCount];
+        this.peerAddresses = new Address[nodeCount][nodeCount];
+        this.connections = new Connection[nodeCount][nodeCount];
+        this.isHandshakeComplete = new boolean[nodeCount][nodeCount];
+        this.lastConnectNs = new long[nodeCount][nodeCount];
         this.forwardPacket = new ConsensusPacket(settings.maxMessageBytes());
         this.nowNs = System.nanoTime();
     }
@@ -105,44 +105,44 @@ final class LocalClusterNodes implements AutoCloseable {
     }
 
     /** Starts a node and returns its listen address. */
-    synchronized Address start(
-            final ReplicationLayer layer, final int self, final LogStorage storage, final Address localAddress) {
-        storages[self] = storage;
-        replicas[self] = layer.open(
-                new ClusterNode(settings, self, storage, this::execute, new LinkOutput(self), System.nanoTime()),
+    synchronized Address startNode(
+            final ReplicationLayer layer, final int selfId, final LogStorage storage, final Address localAddress) {
+        storages[selfId] = storage;
+        replicas[selfId] = layer.open(
+                new ClusterNode(settings, selfId, storage, this::execute, new PeerOutput(selfId), System.nanoTime()),
                 nowNs);
-        return delegate.listen(localAddress, new LinkHandler(self, -1)).address();
+        return delegate.listen(localAddress, new PeerHandler(selfId, -1)).address();
     }
 
     /**
-     * The state machine of each node: reports the commit, so that the first node to apply a command triggers its
-     * delivery.
+     * Executes a command as the state machine of a node. It only reports the commit, so the first node that applies a
+     * command triggers the command's delivery.
      */
     private int execute(
-            final long client,
+            final long clientId,
             final long sequence,
             final DirectBuffer command,
             final int offset,
             final int length,
-            final MutableDirectBuffer reply) {
+            final MutableDirectBuffer response) {
         if (fault != null) {
             fault.onCommitted();
         }
-        frontend.onCommitted(client, sequence);
+        frontend.onCommitted(clientId, sequence);
         return 0;
     }
 
-    private void onResponse(final long client, final long sequence) {
+    private void onResponse(final long clientId, final long sequence) {
         if (sequence == SESSION_EXPIRED) {
-            frontend.onSessionExpired(client);
+            frontend.onSessionExpired(clientId);
         } else {
-            frontend.onCommitted(client, sequence);
+            frontend.onCommitted(clientId, sequence);
         }
     }
 
     /** Sets the address at which a node reaches a node with a lower ID. */
-    synchronized void setPeerAddress(final int self, final int other, final Address address) {
-        peerAddresses[self][other] = address;
+    synchronized void setPeerAddress(final int selfId, final int peerId, final Address address) {
+        peerAddresses[selfId][peerId] = address;
     }
 
     /** Runs one duty cycle of all local nodes. */
@@ -150,17 +150,17 @@ final class LocalClusterNodes implements AutoCloseable {
         nowNs = timeNs;
         fault = NodeFault.current(nowNs);
         if (fault != null) {
-            fault.observe(replicas, leader(), nowNs);
+            fault.observe(replicas, leaderId(), nowNs);
         }
-        for (int self = 0; self < replicas.length; self++) {
-            final Replica replica = replicas[self];
+        for (int selfId = 0; selfId < replicas.length; selfId++) {
+            final Replica replica = replicas[selfId];
             if (replica != null) {
-                connect(self);
-                if (!isPaused(self)) {
+                connect(selfId);
+                if (!isPaused(selfId)) {
                     try {
                         replica.onTick(nowNs);
                     } catch (final TransportException e) {
-                        evict(self, e);
+                        evict(selfId, e);
                     }
                 }
             }
@@ -176,56 +176,59 @@ final class LocalClusterNodes implements AutoCloseable {
      * Removes a node that cannot write its log, for example on a full disk, and so cannot persist votes. The other
      * nodes continue.
      */
-    void evict(final int self, final TransportException reason) {
-        replicas[self] = null;
+    void evict(final int selfId, final TransportException reason) {
+        replicas[selfId] = null;
         context.errors()
                 .onError(new TransportException(
-                        NextStep.CONTINUE, "node " + self + " has left its cluster: " + reason.getMessage(), reason));
+                        RecoveryAction.CONTINUE,
+                        "node " + selfId + " has left its cluster: " + reason.getMessage(),
+                        reason));
     }
 
     /** Connects a node to the nodes with lower IDs. */
-    private void connect(final int self) {
-        for (int other = 0; other < self; other++) {
-            final Connection link = links[self][other];
-            final boolean isClosed = link == null || link.state() == ConnectionState.CLOSED;
-            if ((isClosed || !isHandshakeComplete[self][other]) && nowNs - lastConnectNs[self][other] > RECONNECT_NS) {
-                lastConnectNs[self][other] = nowNs;
+    private void connect(final int selfId) {
+        for (int peerId = 0; peerId < selfId; peerId++) {
+            final Connection nodeConnection = connections[selfId][peerId];
+            final boolean isClosed = nodeConnection == null || nodeConnection.state() == ConnectionState.CLOSED;
+            if ((isClosed || !isHandshakeComplete[selfId][peerId])
+                    && nowNs - lastConnectNs[selfId][peerId] > RECONNECT_INTERVAL_NS) {
+                lastConnectNs[selfId][peerId] = nowNs;
                 if (isClosed) {
-                    isHandshakeComplete[self][other] = false;
-                    open(self, other);
+                    isHandshakeComplete[selfId][peerId] = false;
+                    open(selfId, peerId);
                 } else {
-                    sendHandshake(self, link); // the last one may have been lost
+                    sendHandshake(selfId, nodeConnection); // the previous handshake may have been lost
                 }
             }
         }
         final Replica nodeZero = replicas[0];
-        if (self == 0 && nodeZero != null && !hasStartedElection && areAllPeersConnected()) {
+        if (selfId == 0 && nodeZero != null && !hasStartedElection && areAllPeersConnected()) {
             hasStartedElection = true;
             nodeZero.startElectionNow();
         }
     }
 
     private boolean areAllPeersConnected() {
-        for (int other = 1; other < links.length; other++) {
-            if (links[0][other] == null) {
+        for (int peerId = 1; peerId < connections.length; peerId++) {
+            if (connections[0][peerId] == null) {
                 return false;
             }
         }
         return true;
     }
 
-    private void open(final int self, final int other) {
-        final Address address = peerAddresses[self][other];
+    private void open(final int selfId, final int peerId) {
+        final Address address = peerAddresses[selfId][peerId];
         if (address == null) {
-            return; // it has not started yet
+            return; // the peer has not started yet
         }
         try {
-            final Connection link = delegate.connect(address, new LinkHandler(self, other));
-            registerLink(self, other, link);
-            if (isThreaded && link.threadingMode() == ThreadingMode.CALLER) {
-                start(() -> {
-                    while (link.state() != ConnectionState.CLOSED) {
-                        link.poll(POLL_LIMIT);
+            final Connection nodeConnection = delegate.connect(address, new PeerHandler(selfId, peerId));
+            registerConnection(selfId, peerId, nodeConnection);
+            if (isThreaded && nodeConnection.threadingMode() == ThreadingMode.CALLER) {
+                startThread(() -> {
+                    while (nodeConnection.state() != ConnectionState.CLOSED) {
+                        nodeConnection.poll(POLL_LIMIT);
                     }
                 });
             }
@@ -236,55 +239,56 @@ final class LocalClusterNodes implements AutoCloseable {
         }
     }
 
-    private void registerLink(final int self, final int other, final Connection link) {
-        final Connection previous = links[self][other];
-        links[self][other] = link;
-        if (previous != null && previous != link) {
-            senders.remove(previous);
+    private void registerConnection(final int selfId, final int peerId, final Connection nodeConnection) {
+        final Connection previousConnection = connections[selfId][peerId];
+        connections[selfId][peerId] = nodeConnection;
+        if (previousConnection != null && previousConnection != nodeConnection) {
+            senders.remove(previousConnection);
         }
-        if (isThreaded && !senders.containsKey(link)) {
-            final AsyncSender sender = new AsyncSender(link);
-            senders.put(link, sender);
-            start(sender);
+        if (isThreaded && !senders.containsKey(nodeConnection)) {
+            final AsyncSender sender = new AsyncSender(nodeConnection);
+            senders.put(nodeConnection, sender);
+            startThread(sender);
         }
     }
 
     /** Runs a task on a new thread, which is interrupted when the cluster closes. */
-    void start(final Runnable task) {
+    void startThread(final Runnable task) {
         final Thread thread = context.threads(ThreadRole.worker("consensus")).newThread(task);
         threads.add(thread);
         thread.start();
     }
 
-    private void sendHandshake(final int self, final Connection link) {
+    private void sendHandshake(final int selfId, final Connection nodeConnection) {
         final UnsafeBuffer handshake = new UnsafeBuffer(new byte[HANDSHAKE_BYTES]);
-        handshake.putLong(0, self);
-        final SendStatus status = send(link, handshake, HANDSHAKE_BYTES);
+        handshake.putLong(0, selfId);
+        final SendStatus status = send(nodeConnection, handshake, HANDSHAKE_BYTES);
         assert status != SendStatus.TOO_LONG;
     }
 
-    private SendStatus send(final Connection link, final DirectBuffer message, final int length) {
+    private SendStatus send(final Connection nodeConnection, final DirectBuffer message, final int length) {
         if (isThreaded) {
-            final AsyncSender sender = senders.get(link);
+            final AsyncSender sender = senders.get(nodeConnection);
             return sender != null && sender.offer(message, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
         }
-        final SendStatus status = link.send(message, 0, length);
-        if (status == SendStatus.ACCEPTED && !pendingFlush.contains(link)) {
-            pendingFlush.add(link);
+        final SendStatus status = nodeConnection.send(message, 0, length);
+        if (status == SendStatus.ACCEPTED && !pendingFlush.contains(nodeConnection)) {
+            pendingFlush.add(nodeConnection);
         }
         return status;
     }
 
     /**
-     * Returns the local leader with the highest ballot, or -1. A partitioned leader may not know that it was replaced.
+     * Returns the ID of the local leader with the highest ballot, or -1. There may be several, because a partitioned
+     * leader may not know that it was replaced.
      */
-    int leader() {
+    int leaderId() {
         int leaderId = -1;
         long ballot = -1;
-        for (int self = 0; self < replicas.length; self++) {
-            final Replica replica = replicas[self];
+        for (int selfId = 0; selfId < replicas.length; selfId++) {
+            final Replica replica = replicas[selfId];
             if (replica != null && replica.leaderBallot() > ballot) {
-                leaderId = self;
+                leaderId = selfId;
                 ballot = replica.leaderBallot();
             }
         }
@@ -293,14 +297,14 @@ final class LocalClusterNodes implements AutoCloseable {
 
     /** Returns a node's replica, or null if it is not local. */
     @Nullable
-    Replica replica(final int self) {
-        return replicas[self];
+    Replica replica(final int selfId) {
+        return replicas[selfId];
     }
 
     /** Returns the storage of a local node. Visible for testing. */
     @Nullable
-    LogStorage storage(final int self) {
-        return storages[self];
+    LogStorage storage(final int selfId) {
+        return storages[selfId];
     }
 
     /** Returns whether an injected fault pauses the node. */
@@ -308,24 +312,26 @@ final class LocalClusterNodes implements AutoCloseable {
         return fault != null && fault.isPaused(nodeId, nowNs);
     }
 
-    /** Forwards a command from node 0 to a remote leader and returns whether it was sent. It may be lost. */
+    /**
+     * Forwards a command from node 0 to a remote leader and returns whether it was sent. The command may still be lost.
+     */
     boolean forward(
-            final int leader,
-            final long client,
+            final int leaderId,
+            final long clientId,
             final long sequence,
             final DirectBuffer command,
             final int offset,
             final int length) {
-        final Connection link = links[0][leader];
-        if (link == null) {
+        final Connection nodeConnection = connections[0][leaderId];
+        if (nodeConnection == null) {
             return false;
         }
         forwardPacket
                 .begin(ConsensusPacket.FORWARD, 0, 0, settings.clusterTag(), 0)
-                .withFields(client, sequence, 0, 0);
+                .withFields(clientId, sequence, 0, 0);
         forwardPacket.add(command, offset, length);
         forwardPacket.writeChecksum();
-        return send(link, forwardPacket.bytes, forwardPacket.length) == SendStatus.ACCEPTED;
+        return send(nodeConnection, forwardPacket.buffer, forwardPacket.length) == SendStatus.ACCEPTED;
     }
 
     /** Signals that the underlying transport node is about to close. Thread-safe. */
@@ -344,8 +350,8 @@ final class LocalClusterNodes implements AutoCloseable {
     }
 
     /**
-     * Joins all other threads and closes the logs. Call it without the monitor, after the underlying transport node has
-     * closed.
+     * Joins all other threads and closes the logs. Call this method without holding this object's monitor, after the
+     * underlying transport node has closed.
      */
     @Override
     public void close() {
@@ -370,22 +376,25 @@ final class LocalClusterNodes implements AutoCloseable {
         }
     }
 
-    /** Handles a connection between two nodes. The connecting node repeats its handshake until it gets one back. */
-    private final class LinkHandler implements ConnectionHandler {
-        private final int self;
-        private final int other;
+    /**
+     * Handles a connection between two nodes. The connecting node repeats its handshake until the accepting node
+     * responds with its own.
+     */
+    private final class PeerHandler implements ConnectionHandler {
+        private final int selfId;
+        private final int peerId;
 
-        LinkHandler(final int self, final int other) {
-            this.self = self;
-            this.other = other;
+        PeerHandler(final int selfId, final int peerId) {
+            this.selfId = selfId;
+            this.peerId = peerId;
         }
 
         @Override
         public void onOpen(final Connection connection) {
             synchronized (LocalClusterNodes.this) {
-                if (other >= 0) {
-                    registerLink(self, other, connection);
-                    sendHandshake(self, connection);
+                if (peerId >= 0) {
+                    registerConnection(selfId, peerId, connection);
+                    sendHandshake(selfId, connection);
                 }
             }
         }
@@ -401,10 +410,10 @@ final class LocalClusterNodes implements AutoCloseable {
                     onHandshake(connection, buffer.getLong(offset));
                 } else if (length == RESPONSE_BYTES) {
                     onResponse(buffer.getLong(offset), buffer.getLong(offset + Long.BYTES));
-                } else if (isPaused(self)) {
+                } else if (isPaused(selfId)) {
                     return Delivery.RETRY;
                 } else {
-                    frontend.onReceived(self, buffer, offset, length);
+                    frontend.onReceived(selfId, buffer, offset, length);
                     receive(buffer, offset, length);
                 }
             }
@@ -415,64 +424,65 @@ final class LocalClusterNodes implements AutoCloseable {
         }
 
         private void receive(final DirectBuffer buffer, final int offset, final int length) {
-            final Replica replica = replicas[self];
+            final Replica replica = replicas[selfId];
             if (replica != null) {
                 try {
                     replica.onMessage(buffer, offset, length);
                 } catch (final TransportException e) {
-                    evict(self, e);
+                    evict(selfId, e);
                 }
             }
         }
 
-        private void onHandshake(final Connection connection, final long from) {
-            if (other >= 0) {
-                isHandshakeComplete[self][other] = true;
-            } else if (from > self && from < links.length) {
-                registerLink(self, (int) from, connection);
-                sendHandshake(self, connection);
+        private void onHandshake(final Connection connection, final long senderId) {
+            if (peerId >= 0) {
+                isHandshakeComplete[selfId][peerId] = true;
+            } else if (senderId > selfId && senderId < connections.length) {
+                registerConnection(selfId, (int) senderId, connection);
+                sendHandshake(selfId, connection);
             }
         }
     }
 
     /** Sends one node's output over its connections. */
-    private final class LinkOutput implements ClusterNodeOutput {
-        private final int self;
+    private final class PeerOutput implements ClusterNodeOutput {
+        private final int selfId;
 
-        LinkOutput(final int self) {
-            this.self = self;
+        PeerOutput(final int selfId) {
+            this.selfId = selfId;
         }
 
         @Override
         public boolean send(final int nodeId, final DirectBuffer message, final int length) {
-            final @Nullable Connection link = links[self][nodeId];
-            if (link == null) {
+            final @Nullable Connection nodeConnection = connections[selfId][nodeId];
+            if (nodeConnection == null) {
                 return false; // not connected yet
             }
-            if (fault != null && fault.isPartitioned(self, nodeId)) {
+            if (fault != null && fault.isPartitioned(selfId, nodeId)) {
                 return true;
             }
             frontend.onSent(nodeId, message, length);
-            final SendStatus status = LocalClusterNodes.this.send(link, message, length);
+            final SendStatus status = LocalClusterNodes.this.send(nodeConnection, message, length);
             return status != SendStatus.BACK_PRESSURED && status != SendStatus.NOT_CONNECTED;
         }
 
         @Override
-        public void reply(final long client, final long sequence, final DirectBuffer reply, final int length) {
-            respond(client, sequence);
+        public void sendResponse(
+                final long clientId, final long sequence, final DirectBuffer response, final int length) {
+            respond(clientId, sequence);
         }
 
         @Override
-        public void onSessionExpired(final long client) {
-            respond(client, SESSION_EXPIRED);
+        public void onSessionExpired(final long clientId) {
+            respond(clientId, SESSION_EXPIRED);
         }
 
-        private void respond(final long client, final long sequence) {
+        private void respond(final long clientId, final long sequence) {
             if (frontend instanceof RemoteFrontend remoteFrontend) {
-                remoteFrontend.sendResponse(self, client, sequence);
+                remoteFrontend.sendResponse(selfId, clientId, sequence);
             } else {
                 // A command that arrived inside a snapshot was never executed in this process.
-                onResponse(client, sequence);
+                onResponse(clientId, sequence);
             }
         }
     }
@@ -482,8 +492,8 @@ final class LocalClusterNodes implements AutoCloseable {
         private final UnsafeBuffer response = new UnsafeBuffer(new byte[RESPONSE_BYTES]);
 
         @Override
-        public void onCommitted(final long client, final long sequence) {
-            // The leader replies.
+        public void onCommitted(final long clientId, final long sequence) {
+            // The leader sends the response.
         }
 
         @Override
@@ -491,13 +501,13 @@ final class LocalClusterNodes implements AutoCloseable {
             advance(System.nanoTime());
         }
 
-        void sendResponse(final int self, final long client, final long sequence) {
-            final Connection link = links[self][0];
-            if (link != null) {
-                response.putLong(0, client);
+        void sendResponse(final int selfId, final long clientId, final long sequence) {
+            final Connection nodeConnection = connections[selfId][0];
+            if (nodeConnection != null) {
+                response.putLong(0, clientId);
                 response.putLong(Long.BYTES, sequence);
-                // If it is lost, the command is forwarded again.
-                final SendStatus status = send(link, response, RESPONSE_BYTES);
+                // If the response is lost, node 0 forwards the command again.
+                final SendStatus status = send(nodeConnection, response, RESPONSE_BYTES);
                 assert status != SendStatus.TOO_LONG;
             }
         }
@@ -509,32 +519,34 @@ final class LocalClusterNodes implements AutoCloseable {
         private static final int MESSAGE_TYPE_ID = 1;
         private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-        private final Connection link;
+        private final Connection nodeConnection;
         private final OneToOneRingBuffer queue =
                 new OneToOneRingBuffer(new UnsafeBuffer(BufferUtil.allocateDirectAligned(
                         QUEUE_BYTES + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
         private final MessageHandler sendHandler;
-        private volatile @Nullable Thread runner;
+        private volatile @Nullable Thread senderThread;
 
-        AsyncSender(final Connection link) {
-            this.link = link;
-            this.sendHandler = (type, buffer, offset, length) -> link.send(buffer, offset, length);
+        AsyncSender(final Connection nodeConnection) {
+            this.nodeConnection = nodeConnection;
+            this.sendHandler = (type, buffer, offset, length) -> nodeConnection.send(buffer, offset, length);
         }
 
-        /** Enqueues a message and returns false if the queue is full. One thread at a time. */
+        /**
+         * Enqueues a message and returns false if the queue is full. Only one thread at a time may call this method.
+         */
         boolean offer(final DirectBuffer message, final int length) {
             final boolean isAccepted = queue.write(MESSAGE_TYPE_ID, message, 0, length);
-            LockSupport.unpark(runner);
+            LockSupport.unpark(senderThread);
             return isAccepted;
         }
 
         @Override
         public void run() {
-            runner = Thread.currentThread();
-            while (link.state() != ConnectionState.CLOSED
+            senderThread = Thread.currentThread();
+            while (nodeConnection.state() != ConnectionState.CLOSED
                     && !Thread.currentThread().isInterrupted()) {
                 if (queue.read(sendHandler) > 0) {
-                    link.flush();
+                    nodeConnection.flush();
                 } else {
                     LockSupport.parkNanos(this, PARK_NS);
                 }

@@ -34,71 +34,75 @@ final class LogEntryRing {
     private long snapshotBallot;
 
     LogEntryRing(final int capacity) {
-        final int slots = capacity <= 1 ? 1 : Integer.highestOneBit(capacity - 1) << 1;
-        this.capacity = slots;
-        this.mask = slots - 1;
-        this.indexes = new long[slots];
-        this.ballots = new long[slots];
-        this.receivedBallots = new long[slots];
-        this.ackMasks = new int[slots];
-        this.lengths = new int[slots];
-        this.contents = new UnsafeBuffer[slots];
-        this.heapBytes = (long) slots * SLOT_BYTES;
-        for (int i = 0; i < slots; i++) {
+        final int slotCount = capacity <= 1 ? 1 : Integer.highestOneBit(capacity - 1) << 1;
+        this.capacity = slotCount;
+        this.mask = slotCount - 1;
+        this.indexes = new long[slotCount];
+        this.ballots = new long[slotCount];
+        this.receivedBallots = new long[slotCount];
+        this.ackMasks = new int[slotCount];
+        this.lengths = new int[slotCount];
+        this.contents = new UnsafeBuffer[slotCount];
+        this.heapBytes = (long) slotCount * SLOT_BYTES;
+        for (int i = 0; i < slotCount; i++) {
             contents[i] = new UnsafeBuffer(new byte[0]);
         }
     }
 
-    /** Returns the min number of entries that the ring holds. */
+    /** Returns the minimum number of entries that the ring holds. */
     int capacity() {
         return capacity;
     }
 
     /**
-     * Grows the ring if appending after {@code last} would overwrite {@code first}. Above {@link #MAX_RETAINED_BYTES}, shrinks it instead.
-     * Only a leader may call this, because resizing discards entries after {@code last}.
+     * Grows the ring if appending after {@code lastIndex} would overwrite the entry at {@code firstIndex}. If the ring
+     * exceeds {@link #MAX_RETAINED_BYTES}, shrinks it instead. Only a leader may call this method, because resizing
+     * discards the entries after {@code lastIndex}.
      */
-    void retain(final long first, final long last) {
+    void retain(final long firstIndex, final long lastIndex) {
         if (heapBytes > MAX_RETAINED_BYTES) {
-            shrink(last);
-        } else if (last - first >= mask) {
-            resize(2 * indexes.length, last);
+            shrink(lastIndex);
+        } else if (lastIndex - firstIndex >= mask) {
+            resize(2 * indexes.length, lastIndex);
         }
     }
 
-    /** Undoes {@link #retain}, keeping the newest entries up to {@code last}. */
-    void shrink(final long last) {
+    /** Undoes {@link #retain}, keeping the newest entries up to {@code lastIndex}. */
+    void shrink(final long lastIndex) {
         if (indexes.length > capacity) {
-            resize(capacity, last);
+            resize(capacity, lastIndex);
         }
     }
 
-    private void resize(final int slots, final long last) {
-        final LogEntryRing resized = new LogEntryRing(slots);
-        for (long index = last - slots + 1; index <= last; index++) {
+    private void resize(final int slotCount, final long lastIndex) {
+        final LogEntryRing resizedRing = new LogEntryRing(slotCount);
+        for (long index = lastIndex - slotCount + 1; index <= lastIndex; index++) {
             if (contains(index)) {
-                final int slot = resized.slot(index);
-                resized.contents[slot] = contents[slot(index)];
-                resized.heapBytes += content(index).capacity();
-                resized.claimSlot(index, ballot(index), receivedBallot(index), length(index));
-                resized.ackMasks[slot] = ackMasks[slot(index)];
+                final int slot = resizedRing.slot(index);
+                resizedRing.contents[slot] = contents[slot(index)];
+                resizedRing.heapBytes += content(index).capacity();
+                resizedRing.claimSlot(index, ballot(index), receivedBallot(index), length(index));
+                resizedRing.ackMasks[slot] = ackMasks[slot(index)];
             }
         }
-        mask = resized.mask;
-        indexes = resized.indexes;
-        ballots = resized.ballots;
-        receivedBallots = resized.receivedBallots;
-        ackMasks = resized.ackMasks;
-        lengths = resized.lengths;
-        contents = resized.contents;
-        heapBytes = resized.heapBytes;
+        mask = resizedRing.mask;
+        indexes = resizedRing.indexes;
+        ballots = resizedRing.ballots;
+        receivedBallots = resizedRing.receivedBallots;
+        ackMasks = resizedRing.ackMasks;
+        lengths = resizedRing.lengths;
+        contents = resizedRing.contents;
+        heapBytes = resizedRing.heapBytes;
     }
 
     boolean contains(final long index) {
         return index > snapshotIndex && indexes[slot(index)] == index;
     }
 
-    /** Returns the ballot of an entry, including the last one of the snapshot, or 0 if it is not in the ring. */
+    /**
+     * Returns the ballot of an entry, which may be the last entry that the snapshot covers, or 0 if the entry is not in
+     * the ring.
+     */
     long ballot(final long index) {
         return index == snapshotIndex ? snapshotBallot : contains(index) ? ballots[slot(index)] : 0;
     }
@@ -123,10 +127,10 @@ final class LogEntryRing {
     }
 
     /**
-     * Stores an entry, overwriting the one with the same index or the one a full ring earlier.
+     * Stores an entry. It overwrites the entry with the same index, or an older entry that occupies the same slot.
      *
-     * @param ballot the ballot in which it was proposed.
-     * @param leaderBallot the ballot of the leader that sent it.
+     * @param ballot the ballot in which the entry was proposed.
+     * @param leaderBallot the ballot of the leader that sent the entry.
      */
     void put(
             final long index,
@@ -205,9 +209,9 @@ final class LogEntryRing {
             final StateMachine stateMachine,
             final DirectBuffer content,
             final int length,
-            final MutableDirectBuffer reply) {
+            final MutableDirectBuffer response) {
         final long sequence = content.getLong(Long.BYTES);
-        stateMachine.execute(content.getLong(0), sequence, content, COMMAND_OFFSET, length - COMMAND_OFFSET, reply);
+        stateMachine.execute(content.getLong(0), sequence, content, COMMAND_OFFSET, length - COMMAND_OFFSET, response);
     }
 
     private int slot(final long index) {

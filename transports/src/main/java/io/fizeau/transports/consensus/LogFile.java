@@ -17,10 +17,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * corruption. An invalid record after it is a torn tail. See {@code docs/consensus.md} for the limits.
  */
 final class LogFile implements Closeable {
-    /** Magic, cluster ID, node, salt, durable length, CRC-32C. Fits into one sector, so that an update is atomic. */
+    /**
+     * The length of the file header: magic, cluster ID, node ID, salt, durable length and CRC-32C. The header fits into
+     * one sector, so an update is atomic.
+     */
     static final int FILE_HEADER_BYTES = 40;
 
-    /** Length, CRC-32C of the content, index, ballot, type, CRC-32C of the header. */
+    /**
+     * The length of a record header: content length, CRC-32C of the content, index, ballot, type and CRC-32C of the
+     * header.
+     */
     static final int RECORD_HEADER_BYTES = 32;
 
     private static final long MAGIC = 0x465a_4541_554c_4f47L; // FZEAULOG
@@ -34,7 +40,7 @@ final class LogFile implements Closeable {
 
     private final FileChannel channel;
     private final long clusterId;
-    private final int node;
+    private final int nodeId;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer fileHeader = ByteBuffer.allocateDirect(FILE_HEADER_BYTES);
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
@@ -49,14 +55,14 @@ final class LogFile implements Closeable {
     }
 
     /** Takes ownership of the channel. Call {@link #writeHeader} for a new file, or {@link #readHeader} for an existing one. */
-    LogFile(final FileChannel channel, final long clusterId, final int node) {
+    LogFile(final FileChannel channel, final long clusterId, final int nodeId) {
         this.channel = channel;
         this.clusterId = clusterId;
-        this.node = node;
+        this.nodeId = nodeId;
     }
 
     void writeHeader() throws IOException {
-        fileHeader.clear().putLong(MAGIC).putLong(clusterId).putInt(node);
+        fileHeader.clear().putLong(MAGIC).putLong(clusterId).putInt(nodeId);
         fileHeader.putLong(salt).putLong(durableBytes);
         write(fileHeader.putInt(checksum(fileHeader, 0, FILE_HEADER_CRC_OFFSET)).flip(), 0);
     }
@@ -70,10 +76,10 @@ final class LogFile implements Closeable {
             throw new IOException("its header is corrupt, or it is not a log");
         }
         final long foundClusterId = header.getLong();
-        final int foundNode = header.getInt();
-        if (foundClusterId != clusterId || foundNode != node) {
-            throw new IOException("it belongs to node " + foundNode + " of cluster " + foundClusterId + ", not to node "
-                    + node + " of cluster " + clusterId);
+        final int foundNodeId = header.getInt();
+        if (foundClusterId != clusterId || foundNodeId != nodeId) {
+            throw new IOException("it belongs to node " + foundNodeId + " of cluster " + foundClusterId
+                    + ", not to node " + nodeId + " of cluster " + clusterId);
         }
         salt = header.getLong();
         durableBytes = header.getLong();
@@ -88,23 +94,23 @@ final class LogFile implements Closeable {
 
     void append(final int type, final long index, final long ballot, final DirectBuffer content, final int length)
             throws IOException {
-        final int bytes = RECORD_HEADER_BYTES + length;
-        if (bytes > buffer.remaining()) {
+        final int recordBytes = RECORD_HEADER_BYTES + length;
+        if (recordBytes > buffer.remaining()) {
             writeBuffer();
-            if (bytes > buffer.capacity()) {
-                buffer = ByteBuffer.allocateDirect(bytes);
+            if (recordBytes > buffer.capacity()) {
+                buffer = ByteBuffer.allocateDirect(recordBytes);
                 view.wrap(buffer);
             }
         }
-        final int start = buffer.position();
-        view.putBytes(start + RECORD_HEADER_BYTES, content, 0, length);
-        view.putInt(start, length);
-        view.putInt(start + CONTENT_CRC_OFFSET, checksum(buffer, start + RECORD_HEADER_BYTES, length));
-        view.putLong(start + INDEX_OFFSET, index);
-        view.putLong(start + BALLOT_OFFSET, ballot);
-        view.putInt(start + TYPE_OFFSET, type);
-        view.putInt(start + HEADER_CRC_OFFSET, headerChecksum(buffer, start, writtenBytes + start));
-        buffer.position(start + bytes);
+        final int startOffset = buffer.position();
+        view.putBytes(startOffset + RECORD_HEADER_BYTES, content, 0, length);
+        view.putInt(startOffset, length);
+        view.putInt(startOffset + CONTENT_CRC_OFFSET, checksum(buffer, startOffset + RECORD_HEADER_BYTES, length));
+        view.putLong(startOffset + INDEX_OFFSET, index);
+        view.putLong(startOffset + BALLOT_OFFSET, ballot);
+        view.putInt(startOffset + TYPE_OFFSET, type);
+        view.putInt(startOffset + HEADER_CRC_OFFSET, headerChecksum(buffer, startOffset, writtenBytes + startOffset));
+        buffer.position(startOffset + recordBytes);
     }
 
     /** Blocks until all records are durable. The header is written afterwards, so that it never covers a torn record. */
@@ -121,24 +127,24 @@ final class LogFile implements Closeable {
         long offset = FILE_HEADER_BYTES;
         while (offset + RECORD_HEADER_BYTES <= fileBytes) {
             final ByteBuffer header = read(offset, RECORD_HEADER_BYTES);
-            final UnsafeBuffer fields = new UnsafeBuffer(header);
-            final int length = fields.getInt(0);
-            final long end = offset + RECORD_HEADER_BYTES + length;
-            if (fields.getInt(HEADER_CRC_OFFSET) != headerChecksum(header, 0, offset)
+            final UnsafeBuffer headerFields = new UnsafeBuffer(header);
+            final int length = headerFields.getInt(0);
+            final long endOffset = offset + RECORD_HEADER_BYTES + length;
+            if (headerFields.getInt(HEADER_CRC_OFFSET) != headerChecksum(header, 0, offset)
                     || length < 0
-                    || end > fileBytes) {
+                    || endOffset > fileBytes) {
                 break;
             }
             final ByteBuffer content = read(offset + RECORD_HEADER_BYTES, length);
-            if (fields.getInt(CONTENT_CRC_OFFSET) != checksum(content, 0, length)) {
+            if (headerFields.getInt(CONTENT_CRC_OFFSET) != checksum(content, 0, length)) {
                 break;
             }
             handler.onRecord(
-                    fields.getInt(TYPE_OFFSET),
-                    fields.getLong(INDEX_OFFSET),
-                    fields.getLong(BALLOT_OFFSET),
+                    headerFields.getInt(TYPE_OFFSET),
+                    headerFields.getLong(INDEX_OFFSET),
+                    headerFields.getLong(BALLOT_OFFSET),
                     new UnsafeBuffer(content));
-            offset = end;
+            offset = endOffset;
         }
         if (offset < durableBytes) {
             throw new IOException(
@@ -147,16 +153,19 @@ final class LogFile implements Closeable {
         return offset;
     }
 
-    /** Includes the salt and the offset, so that a valid record from another file or position is rejected. */
-    private int headerChecksum(final ByteBuffer bytes, final int start, final long fileOffset) {
-        return checksum(bytes, start, HEADER_CRC_OFFSET) ^ (int) SplitMix64.mix(salt + fileOffset);
+    /**
+     * Computes a record header's checksum, which includes the salt and the file offset, so that a valid record from
+     * another file or position is rejected.
+     */
+    private int headerChecksum(final ByteBuffer bytes, final int startOffset, final long fileOffset) {
+        return checksum(bytes, startOffset, HEADER_CRC_OFFSET) ^ (int) SplitMix64.mix(salt + fileOffset);
     }
 
-    private int checksum(final ByteBuffer bytes, final int start, final int length) {
+    private int checksum(final ByteBuffer bytes, final int startOffset, final int length) {
         final int position = bytes.position();
         final int limit = bytes.limit();
         crc.reset();
-        crc.update(bytes.limit(start + length).position(start));
+        crc.update(bytes.limit(startOffset + length).position(startOffset));
         bytes.limit(limit).position(position);
         return (int) crc.getValue();
     }

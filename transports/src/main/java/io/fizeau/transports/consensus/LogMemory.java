@@ -5,56 +5,63 @@ import java.util.Arrays;
 import org.agrona.BitUtil;
 
 /**
- * The reservation for the in-memory logs of a cluster. It is made when a client's command arrives, because a node cannot
- * reject an entry later. One thread at a time reserves; any thread may close.
+ * The memory budget reservation for the in-memory logs of a cluster. Memory is reserved when a client's command
+ * arrives, because a node cannot reject an entry later. One thread at a time may reserve memory; any thread may close
+ * the reservation.
  */
 sealed interface LogMemory {
     /**
      * Reserves the log entries for a command.
      *
-     * @param nodes the number of nodes in this process.
+     * @param nodeCount the number of nodes in this process.
      * @throws io.fizeau.core.memory.MemoryBudgetExceededException if the command must be rejected.
      */
-    void reserve(int commandBytes, int nodes);
+    void reserve(int commandBytes, int nodeCount);
 
     /** Releases the reservation. Idempotent. */
     void close();
 
     /** The reservation for {@link LogEntryRing}, whose slots can all grow to the longest entry and never shrink. */
     final class RingLogMemory implements LogMemory {
-        private final MemoryAccount memory = new MemoryAccount();
-        private final long slots;
-        private int slotBytes; // the reserving thread
+        private final MemoryAccount memoryAccount = new MemoryAccount();
+        private final long slotCount;
+        private int slotBytes; // reserving thread only
 
-        RingLogMemory(final int slots) {
-            this.slots = slots;
+        RingLogMemory(final int slotCount) {
+            this.slotCount = slotCount;
         }
 
         @Override
-        public void reserve(final int commandBytes, final int nodes) {
+        public void reserve(final int commandBytes, final int nodeCount) {
             if (LogEntryRing.COMMAND_OFFSET + commandBytes > slotBytes) {
                 final int grownBytes = BitUtil.findNextPositivePowerOfTwo(LogEntryRing.COMMAND_OFFSET + commandBytes);
-                memory.reserve(nodes * slots * (grownBytes - slotBytes), 0);
+                memoryAccount.reserve(nodeCount * slotCount * (grownBytes - slotBytes), 0);
                 slotBytes = grownBytes;
             }
         }
 
         @Override
         public void close() {
-            memory.close();
+            memoryAccount.close();
         }
     }
 
-    /** The reservation for MicroRaft, which retains a snapshot interval of entries and a tenth of the previous one. */
+    /**
+     * The reservation for MicroRaft, which retains the entries of the current snapshot interval and a tenth of the
+     * previous interval.
+     */
     final class CompactedLogMemory implements LogMemory {
-        private static final int SEGMENT_COMMANDS = MicroRaftReplica.COMMITS_BEFORE_SNAPSHOT / 10;
-        private static final int SEGMENTS = 12;
-        /** Short commands always pass: only further commits lead to the snapshot that frees memory. */
+        private static final int COMMANDS_PER_SEGMENT = MicroRaftReplica.COMMITS_BEFORE_SNAPSHOT / 10;
+        private static final int SEGMENT_COUNT = 12;
+        /**
+         * Commands up to this length are never rejected, because further commits are needed to trigger the snapshot
+         * that frees memory.
+         */
         private static final int UNCOUNTED_COMMAND_BYTES = 128;
 
-        private final MemoryAccount[] segments = new MemoryAccount[SEGMENTS];
-        private int current; // the reserving thread, as is the next one
-        private int commands;
+        private final MemoryAccount[] segments = new MemoryAccount[SEGMENT_COUNT];
+        private int currentSegment; // reserving thread only, as is the next field
+        private int commandCount;
         private boolean isClosed; // guarded by this
 
         CompactedLogMemory() {
@@ -62,22 +69,22 @@ sealed interface LogMemory {
         }
 
         @Override
-        public void reserve(final int commandBytes, final int nodes) {
+        public void reserve(final int commandBytes, final int nodeCount) {
             if (commandBytes > UNCOUNTED_COMMAND_BYTES) {
-                segments[current].reserve((long) nodes * commandBytes, 0);
+                segments[currentSegment].reserve((long) nodeCount * commandBytes, 0);
             }
-            commands++;
-            if (commands == SEGMENT_COMMANDS) {
+            commandCount++;
+            if (commandCount == COMMANDS_PER_SEGMENT) {
                 rotate();
             }
         }
 
         private synchronized void rotate() {
             if (!isClosed) {
-                commands = 0;
-                current = (current + 1) % SEGMENTS;
-                segments[current].close();
-                segments[current] = new MemoryAccount();
+                commandCount = 0;
+                currentSegment = (currentSegment + 1) % SEGMENT_COUNT;
+                segments[currentSegment].close();
+                segments[currentSegment] = new MemoryAccount();
             }
         }
 

@@ -49,7 +49,7 @@ public interface LogStorage extends AutoCloseable {
         return false;
     }
 
-    /** Starts to make all writes durable. May block until they are. */
+    /** Starts making all writes durable. May block until they are durable. */
     default void fsync() {}
 
     /** Returns the write position, which increases with each record. */

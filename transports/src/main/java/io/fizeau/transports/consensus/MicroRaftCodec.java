@@ -51,7 +51,10 @@ final class MicroRaftCodec {
         this.endpoints = endpoints;
     }
 
-    /** Encodes a message and returns its length. Entries that do not fit are omitted, and MicroRaft sends them next. */
+    /**
+     * Encodes a message and returns its length. Entries that do not fit are omitted, and MicroRaft sends them in a
+     * later request.
+     */
     int write(final RaftMessage message, final MutableDirectBuffer buffer) {
         buffer.putInt(SENDER_OFFSET, endpoints.indexOf(message.getSender()));
         buffer.putLong(TERM_OFFSET, message.getTerm());
@@ -91,11 +94,11 @@ final class MicroRaftCodec {
     }
 
     private static void putHeader(
-            final MutableDirectBuffer buffer, final int type, final long first, final long second, final long third) {
+            final MutableDirectBuffer buffer, final int type, final long field1, final long field2, final long field3) {
         buffer.putInt(0, type);
-        buffer.putLong(FIELD_1_OFFSET, first);
-        buffer.putLong(FIELD_2_OFFSET, second);
-        buffer.putLong(FIELD_3_OFFSET, third);
+        buffer.putLong(FIELD_1_OFFSET, field1);
+        buffer.putLong(FIELD_2_OFFSET, field2);
+        buffer.putLong(FIELD_3_OFFSET, field3);
     }
 
     private static int writeEntries(final List<LogEntry> entries, final MutableDirectBuffer buffer) {
@@ -124,9 +127,9 @@ final class MicroRaftCodec {
     RaftMessage read(final DirectBuffer buffer, final int offset, final int length) {
         final RaftEndpoint sender = endpoints.get(buffer.getInt(offset + SENDER_OFFSET));
         final int term = (int) buffer.getLong(offset + TERM_OFFSET);
-        final long first = buffer.getLong(offset + FIELD_1_OFFSET);
-        final long second = buffer.getLong(offset + FIELD_2_OFFSET);
-        final long third = buffer.getLong(offset + FIELD_3_OFFSET);
+        final long field1 = buffer.getLong(offset + FIELD_1_OFFSET);
+        final long field2 = buffer.getLong(offset + FIELD_2_OFFSET);
+        final long field3 = buffer.getLong(offset + FIELD_3_OFFSET);
         final int type = buffer.getInt(offset);
         return switch (type) {
             case APPEND ->
@@ -134,70 +137,70 @@ final class MicroRaftCodec {
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setPreviousLogTerm((int) first)
-                        .setPreviousLogIndex(second)
-                        .setCommitIndex(third)
+                        .setPreviousLogTerm((int) field1)
+                        .setPreviousLogIndex(field2)
+                        .setCommitIndex(field3)
                         .setQuerySequenceNumber(buffer.getLong(offset + FIELD_4_OFFSET))
                         .setFlowControlSequenceNumber(buffer.getLong(offset + FIELD_5_OFFSET))
-                        .setLogEntries(readEntries(buffer, offset + ENTRIES_OFFSET, offset + length, second + 1))
+                        .setLogEntries(readEntries(buffer, offset + ENTRIES_OFFSET, offset + length, field2 + 1))
                         .build();
             case APPEND_SUCCESS ->
                 factory.createAppendEntriesSuccessResponseBuilder()
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setLastLogIndex(first)
-                        .setQuerySequenceNumber(second)
-                        .setFlowControlSequenceNumber(third)
+                        .setLastLogIndex(field1)
+                        .setQuerySequenceNumber(field2)
+                        .setFlowControlSequenceNumber(field3)
                         .build();
             case APPEND_FAILURE ->
                 factory.createAppendEntriesFailureResponseBuilder()
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setExpectedNextIndex(first)
-                        .setQuerySequenceNumber(second)
-                        .setFlowControlSequenceNumber(third)
+                        .setExpectedNextIndex(field1)
+                        .setQuerySequenceNumber(field2)
+                        .setFlowControlSequenceNumber(field3)
                         .build();
             case PRE_VOTE ->
                 factory.createPreVoteRequestBuilder()
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setLastLogTerm((int) first)
-                        .setLastLogIndex(second)
+                        .setLastLogTerm((int) field1)
+                        .setLastLogIndex(field2)
                         .build();
             case PRE_VOTE_RESPONSE ->
                 factory.createPreVoteResponseBuilder()
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setGranted(first != 0)
+                        .setGranted(field1 != 0)
                         .build();
             case VOTE ->
                 factory.createVoteRequestBuilder()
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setLastLogTerm((int) first)
-                        .setLastLogIndex(second)
-                        .setSticky(third != 0)
+                        .setLastLogTerm((int) field1)
+                        .setLastLogIndex(field2)
+                        .setSticky(field3 != 0)
                         .build();
             case VOTE_RESPONSE ->
                 factory.createVoteResponseBuilder()
                         .setGroupId(groupId)
                         .setSender(sender)
                         .setTerm(term)
-                        .setGranted(first != 0)
+                        .setGranted(field1 != 0)
                         .build();
             default -> throw unsupported("type " + type);
         };
     }
 
     private List<LogEntry> readEntries(
-            final DirectBuffer buffer, final int offset, final int end, final long firstIndex) {
+            final DirectBuffer buffer, final int offset, final int endOffset, final long firstIndex) {
         final List<LogEntry> entries = new ArrayList<>();
-        for (int position = offset; position < end; ) {
+        for (int position = offset; position < endOffset; ) {
             final byte[] content = new byte[buffer.getInt(position + ENTRY_LENGTH_OFFSET)];
             buffer.getBytes(position + ENTRY_HEADER_BYTES, content);
             entries.add(factory.createLogEntryBuilder()

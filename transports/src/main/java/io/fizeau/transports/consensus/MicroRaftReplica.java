@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
  * scaled, because it configures heartbeats in whole seconds. Not thread-safe.
  */
 final class MicroRaftReplica implements Replica {
-    /** In scaled time, like the next two. */
-    private static final int HEARTBEAT_TIMEOUT_S = 10;
+    /** The leader heartbeat timeout, on the scaled clock. The next two constants also use the scaled clock. */
+    private static final int HEARTBEAT_TIMEOUT_SECONDS = 10;
 
-    private static final int HEARTBEAT_S = 2;
-    private static final int ELECTION_MS = 1_000;
+    private static final int HEARTBEAT_PERIOD_SECONDS = 2;
+    private static final int ELECTION_TIMEOUT_MS = 1_000;
     static final int COMMITS_BEFORE_SNAPSHOT = 50_000;
     private static final String GROUP_ID = "fizeau";
 
@@ -50,15 +50,15 @@ final class MicroRaftReplica implements Replica {
     private final double clockSpeed; // scaled time per real time
     private final List<MicroRaftEndpoint> endpoints;
     private final MicroRaftCodec codec;
-    private final UnsafeBuffer out;
+    private final UnsafeBuffer sendBuffer;
     private final TaskExecutor executor = new TaskExecutor();
     private final RaftNode raftNode;
-    private final ExpandableArrayBuffer noReply = new ExpandableArrayBuffer();
-    private final long startedNs;
+    private final ExpandableArrayBuffer discardedResponse = new ExpandableArrayBuffer();
+    private final long startNs;
     private long nowNs;
     private long clockOffsetNs;
     private long leaderBallot = -1;
-    private int inFlight;
+    private int inFlightCount;
 
     /** The endpoint of a cluster node. */
     record MicroRaftEndpoint(int nodeId) implements RaftEndpoint {
@@ -70,23 +70,23 @@ final class MicroRaftReplica implements Replica {
 
     MicroRaftReplica(final ClusterNode clusterNode, final long nowNs) {
         this.clusterNode = clusterNode;
-        this.startedNs = nowNs;
+        this.startNs = nowNs;
         this.nowNs = nowNs;
         final ClusterSettings settings = clusterNode.settings();
-        this.clockSpeed = (double) TimeUnit.SECONDS.toNanos(HEARTBEAT_TIMEOUT_S) / settings.electionTimeoutNs();
+        this.clockSpeed = (double) TimeUnit.SECONDS.toNanos(HEARTBEAT_TIMEOUT_SECONDS) / settings.electionTimeoutNs();
         this.endpoints = IntStream.range(0, settings.nodeCount())
                 .mapToObj(MicroRaftEndpoint::new)
                 .toList();
         this.codec = new MicroRaftCodec(GROUP_ID, endpoints);
-        this.out = new UnsafeBuffer(new byte[settings.maxMessageBytes()]);
+        this.sendBuffer = new UnsafeBuffer(new byte[settings.maxMessageBytes()]);
         this.raftNode = RaftNode.newBuilder()
                 .setGroupId(GROUP_ID)
-                .setLocalEndpoint(endpoints.get(clusterNode.self()))
+                .setLocalEndpoint(endpoints.get(clusterNode.nodeId()))
                 .setInitialGroupMembers(List.copyOf(endpoints))
                 .setConfig(RaftConfig.newBuilder()
-                        .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_S)
-                        .setLeaderHeartbeatPeriodSecs(HEARTBEAT_S)
-                        .setLeaderElectionTimeoutMillis(ELECTION_MS)
+                        .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
+                        .setLeaderHeartbeatPeriodSecs(HEARTBEAT_PERIOD_SECONDS)
+                        .setLeaderElectionTimeoutMillis(ELECTION_TIMEOUT_MS)
                         .setMaxPendingLogEntryCount(settings.window())
                         .setAppendEntriesRequestBatchSize(settings.window())
                         .setCommitCountToTakeSnapshot(COMMITS_BEFORE_SNAPSHOT)
@@ -95,13 +95,13 @@ final class MicroRaftReplica implements Replica {
                 .setTransport(new TransportAdapter())
                 .setStateMachine(new StateMachineAdapter())
                 .setRaftNodeReportListener(this::onReport)
-                .setRandom(new Random(clusterNode.seed() + clusterNode.self()))
+                .setRandom(new Random(clusterNode.seed() + clusterNode.nodeId()))
                 .setClock(new ScaledClock())
                 .build();
-        final CompletableFuture<?> started = raftNode.start();
+        final CompletableFuture<?> startFuture = raftNode.start();
         executor.run();
-        if (started.isCompletedExceptionally()) {
-            started.join();
+        if (startFuture.isCompletedExceptionally()) {
+            startFuture.join();
         }
     }
 
@@ -114,40 +114,41 @@ final class MicroRaftReplica implements Replica {
 
     @Override
     public ProposalStatus propose(
-            final long client, final long sequence, final DirectBuffer command, final int offset, final int length) {
+            final long clientId, final long sequence, final DirectBuffer command, final int offset, final int length) {
         if (leaderBallot < 0) {
             return ProposalStatus.NOT_LEADER;
         }
-        if (inFlight >= clusterNode.settings().window()) {
+        if (inFlightCount >= clusterNode.settings().window()) {
             return ProposalStatus.BUSY;
         }
         final byte[] entry = new byte[LogEntryRing.COMMAND_OFFSET + length];
         final UnsafeBuffer content = new UnsafeBuffer(entry);
-        content.putLong(0, client);
+        content.putLong(0, clientId);
         content.putLong(Long.BYTES, sequence);
         command.getBytes(offset, entry, LogEntryRing.COMMAND_OFFSET, length);
-        final CompletableFuture<?> done = raftNode.replicate(entry);
+        final CompletableFuture<?> replicationFuture = raftNode.replicate(entry);
         executor.run();
-        if (done.isCompletedExceptionally()) {
-            return done.handle((result, thrown) -> isCausedBy(thrown, CannotReplicateException.class)
+        if (replicationFuture.isCompletedExceptionally()) {
+            return replicationFuture
+                    .handle((result, thrown) -> isCausedBy(thrown, CannotReplicateException.class)
                             ? ProposalStatus.BUSY
                             : ProposalStatus.NOT_LEADER)
                     .join();
         }
-        inFlight++;
+        inFlightCount++;
         // Free the window slot on commit or failure. A failed command is proposed again to the new leader.
-        final CompletableFuture<?> counted = done.whenComplete((result, thrown) -> {
-            inFlight--;
+        final CompletableFuture<?> completionFuture = replicationFuture.whenComplete((result, thrown) -> {
+            inFlightCount--;
             if (isCausedBy(thrown, NotLeaderException.class)) {
                 leaderBallot = -1;
             }
         });
-        assert counted != done;
+        assert completionFuture != replicationFuture;
         return ProposalStatus.ACCEPTED;
     }
 
-    private static boolean isCausedBy(final @Nullable Throwable thrown, final Class<?> kind) {
-        return kind.isInstance(thrown) || (thrown != null && kind.isInstance(thrown.getCause()));
+    private static boolean isCausedBy(final @Nullable Throwable thrown, final Class<?> exceptionType) {
+        return exceptionType.isInstance(thrown) || (thrown != null && exceptionType.isInstance(thrown.getCause()));
     }
 
     @Override
@@ -173,8 +174,8 @@ final class MicroRaftReplica implements Replica {
 
     /** Runs MicroRaft's tasks on the node's thread. */
     private final class TaskExecutor implements RaftNodeExecutor {
-        private final Queue<Runnable> ready = new ArrayDeque<>();
-        private final PriorityQueue<ScheduledTask> scheduled =
+        private final Queue<Runnable> readyTasks = new ArrayDeque<>();
+        private final PriorityQueue<ScheduledTask> scheduledTasks =
                 new PriorityQueue<>(Comparator.comparingLong(ScheduledTask::timeNs));
         private boolean isRunning;
 
@@ -183,17 +184,17 @@ final class MicroRaftReplica implements Replica {
 
         @Override
         public void execute(final Runnable task) {
-            ready.add(task);
+            readyTasks.add(task);
         }
 
         @Override
         public void submit(final Runnable task) {
-            ready.add(task);
+            readyTasks.add(task);
         }
 
         @Override
         public void schedule(final Runnable task, final long delay, final TimeUnit unit) {
-            scheduled.add(new ScheduledTask(nowNs + (long) (unit.toNanos(delay) / clockSpeed), task));
+            scheduledTasks.add(new ScheduledTask(nowNs + (long) (unit.toNanos(delay) / clockSpeed), task));
         }
 
         void run() {
@@ -201,10 +202,10 @@ final class MicroRaftReplica implements Replica {
                 return; // re-entered by a task that sent to this node
             }
             isRunning = true;
-            while (!scheduled.isEmpty() && scheduled.peek().timeNs <= nowNs) {
-                ready.add(scheduled.remove().task);
+            while (!scheduledTasks.isEmpty() && scheduledTasks.peek().timeNs <= nowNs) {
+                readyTasks.add(scheduledTasks.remove().task);
             }
-            for (Runnable task = ready.poll(); task != null; task = ready.poll()) {
+            for (Runnable task = readyTasks.poll(); task != null; task = readyTasks.poll()) {
                 task.run();
             }
             isRunning = false;
@@ -212,11 +213,12 @@ final class MicroRaftReplica implements Replica {
     }
 
     private final class TransportAdapter implements Transport {
-        /** Sends a message, retrying on back pressure. MicroRaft resends the entries that do not fit. */
+        /** Sends a message, retrying on back pressure. MicroRaft retransmits the entries that do not fit. */
         @Override
         public void send(final RaftEndpoint target, final RaftMessage message) {
-            final int length = codec.write(message, out);
-            final boolean isAccepted = clusterNode.output().send(((MicroRaftEndpoint) target).nodeId(), out, length);
+            final int length = codec.write(message, sendBuffer);
+            final boolean isAccepted =
+                    clusterNode.output().send(((MicroRaftEndpoint) target).nodeId(), sendBuffer, length);
             if (!isAccepted) {
                 executor.schedule(() -> send(target, message), 1, TimeUnit.MILLISECONDS);
             }
@@ -232,7 +234,8 @@ final class MicroRaftReplica implements Replica {
         @Override
         public Object runOperation(final long commitIndex, final @Nullable Object operation) {
             if (operation instanceof byte[] entry && entry.length >= LogEntryRing.COMMAND_OFFSET) {
-                LogEntryRing.execute(clusterNode.stateMachine(), new UnsafeBuffer(entry), entry.length, noReply);
+                LogEntryRing.execute(
+                        clusterNode.stateMachine(), new UnsafeBuffer(entry), entry.length, discardedResponse);
             }
             return GROUP_ID;
         }
@@ -267,7 +270,7 @@ final class MicroRaftReplica implements Replica {
 
         @Override
         public long millis() {
-            return (long) ((nowNs - startedNs) * clockSpeed / TimeUnit.MILLISECONDS.toNanos(1));
+            return (long) ((nowNs - startNs) * clockSpeed / TimeUnit.MILLISECONDS.toNanos(1));
         }
 
         @Override

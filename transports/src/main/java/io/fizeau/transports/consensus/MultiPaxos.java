@@ -29,9 +29,9 @@ public final class MultiPaxos extends ReplicatedLog {
 
     /** Returns the next ballot that is congruent to this node's ID, so that no two nodes share a ballot. */
     @Override
-    long nextBallotAbove(final long other) {
+    long nextBallotAbove(final long otherBallot) {
         final int nodeCount = settings.nodeCount();
-        return other + 1 + Math.floorMod(self - other - 1, (long) nodeCount);
+        return otherBallot + 1 + Math.floorMod(self - otherBallot - 1, (long) nodeCount);
     }
 
     @Override
@@ -40,12 +40,12 @@ public final class MultiPaxos extends ReplicatedLog {
     }
 
     @Override
-    void appendAcceptedEntries(final long first) {
-        if (first <= lastIndex && first <= commitIndex && !entries.contains(first)) {
+    void appendAcceptedEntries(final long firstIndex) {
+        if (firstIndex <= lastIndex && firstIndex <= commitIndex && !entries.contains(firstIndex)) {
             out.setFlag(ConsensusPacket.CANDIDATE_BEHIND);
             return;
         }
-        for (long index = first; index <= lastIndex && out.hasRoomFor(lengthOf(index)); index++) {
+        for (long index = firstIndex; index <= lastIndex && out.hasRoomFor(lengthOf(index)); index++) {
             out.addEntry(entries.ballot(index), entries.content(index), lengthOf(index));
         }
     }
@@ -68,7 +68,7 @@ public final class MultiPaxos extends ReplicatedLog {
                         index,
                         received.entryBallot(position),
                         received.entryBallot(position),
-                        received.bytes,
+                        received.buffer,
                         position + ConsensusPacket.ENTRY_HEADER_BYTES,
                         length);
                 lastIndex = Math.max(lastIndex, index);
@@ -89,7 +89,7 @@ public final class MultiPaxos extends ReplicatedLog {
             if (entries.contains(index)) {
                 entries.setBallot(index, ballot);
             } else {
-                entries.put(index, ballot, ballot, out.bytes, 0, 0);
+                entries.put(index, ballot, ballot, out.buffer, 0, 0);
             }
             persistEntry(index);
         }
@@ -98,7 +98,7 @@ public final class MultiPaxos extends ReplicatedLog {
     @Override
     boolean accept(final long index, final long entryBallot, final int position, final int length) {
         if (entries.receivedBallot(index) != ballot) {
-            entries.put(index, ballot, ballot, received.bytes, position, length);
+            entries.put(index, ballot, ballot, received.buffer, position, length);
             lastIndex = Math.max(lastIndex, index);
             persistEntry(index);
         }
@@ -108,10 +108,10 @@ public final class MultiPaxos extends ReplicatedLog {
 
     @Override
     long computeCommitIndex() {
-        long committed = commitIndex;
-        while (committed < lastIndex && replicaCount(committed + 1) >= settings.commitQuorum()) {
-            committed++;
+        long newCommitIndex = commitIndex;
+        while (newCommitIndex < lastIndex && replicaCount(newCommitIndex + 1) >= settings.commitQuorum()) {
+            newCommitIndex++;
         }
-        return committed;
+        return newCommitIndex;
     }
 }

@@ -22,9 +22,9 @@ public final class NodeFault {
     private final long endNs;
     private int nodeId = NO_NODE; // cluster thread only
     // Written by the cluster thread; 0 until the event occurs.
-    private volatile long detectedNs;
-    private volatile long electedNs;
-    private volatile long committedNs;
+    private volatile long detectionTimestampNs;
+    private volatile long electionTimestampNs;
+    private volatile long commitTimestampNs;
 
     private NodeFault(final NodeFaultKind kind, final Duration duration) {
         this.kind = kind;
@@ -41,8 +41,8 @@ public final class NodeFault {
 
     /** Returns the active fault, or null. */
     static @Nullable NodeFault current(final long nowNs) {
-        final NodeFault last = current;
-        return last == null || nowNs - last.endNs >= 0 ? null : last;
+        final NodeFault latestFault = current;
+        return latestFault == null || nowNs - latestFault.endNs >= 0 ? null : latestFault;
     }
 
     /** Returns the time interval of the fault. */
@@ -52,61 +52,61 @@ public final class NodeFault {
 
     /** Returns the time from the start of the fault until another node started an election, or empty if none did. */
     public OptionalLong detectionNs() {
-        return between(startNs, detectedNs);
+        return elapsedNs(startNs, detectionTimestampNs);
     }
 
     /** Returns the time from detection until another node became leader, or empty if none did. */
     public OptionalLong electionNs() {
-        return between(detectedNs, electedNs);
+        return elapsedNs(detectionTimestampNs, electionTimestampNs);
     }
 
     /** Returns the time from the election until the new leader committed a command, or empty if it did not. */
     public OptionalLong commitNs() {
-        return between(electedNs, committedNs);
+        return elapsedNs(electionTimestampNs, commitTimestampNs);
     }
 
-    private static OptionalLong between(final long fromNs, final long untilNs) {
-        return untilNs == 0 ? OptionalLong.empty() : OptionalLong.of(untilNs - fromNs);
+    private static OptionalLong elapsedNs(final long startTimestampNs, final long endTimestampNs) {
+        return endTimestampNs == 0 ? OptionalLong.empty() : OptionalLong.of(endTimestampNs - startTimestampNs);
     }
 
     /** Selects the target node once there is a leader, and records the times of detection and election. */
-    void observe(final @Nullable Replica[] replicas, final int leader, final long nowNs) {
+    void observe(final @Nullable Replica[] replicas, final int leaderId, final long nowNs) {
         if (nodeId == NO_NODE) {
-            if (leader < 0) {
+            if (leaderId < 0) {
                 return;
             }
-            nodeId = kind.targetsLeader() ? leader : (leader + 1) % replicas.length;
+            nodeId = kind.targetsLeader() ? leaderId : (leaderId + 1) % replicas.length;
         }
-        if (!kind.targetsLeader() || electedNs != 0) {
+        if (!kind.targetsLeader() || electionTimestampNs != 0) {
             return;
         }
-        final boolean isNewLeader = leader >= 0 && leader != nodeId;
-        for (int other = 0; other < replicas.length && detectedNs == 0; other++) {
-            final Replica replica = replicas[other];
-            if (replica != null && other != nodeId && (isNewLeader || replica.isCandidate())) {
-                detectedNs = nowNs;
+        final boolean isNewLeader = leaderId >= 0 && leaderId != nodeId;
+        for (int otherNodeId = 0; otherNodeId < replicas.length && detectionTimestampNs == 0; otherNodeId++) {
+            final Replica replica = replicas[otherNodeId];
+            if (replica != null && otherNodeId != nodeId && (isNewLeader || replica.isCandidate())) {
+                detectionTimestampNs = nowNs;
             }
         }
         if (isNewLeader) {
-            electedNs = nowNs;
+            electionTimestampNs = nowNs;
         }
     }
 
     void onCommitted() {
-        if (electedNs != 0 && committedNs == 0) {
-            committedNs = System.nanoTime();
+        if (electionTimestampNs != 0 && commitTimestampNs == 0) {
+            commitTimestampNs = System.nanoTime();
         }
     }
 
     /** Returns whether the node is paused now. */
-    boolean isPaused(final int node, final long nowNs) {
-        return node == nodeId
+    boolean isPaused(final int queriedNodeId, final long nowNs) {
+        return queriedNodeId == nodeId
                 && kind != NodeFaultKind.LEADER_PARTITIONED
                 && (!kind.isSlow() || (nowNs - startNs) % SLOW_PERIOD_NS < SLOW_PAUSE_NS);
     }
 
     /** Returns whether messages between the two nodes are dropped. */
-    boolean isPartitioned(final int from, final int to) {
-        return kind == NodeFaultKind.LEADER_PARTITIONED && (from == nodeId || to == nodeId);
+    boolean isPartitioned(final int sourceNodeId, final int targetNodeId) {
+        return kind == NodeFaultKind.LEADER_PARTITIONED && (sourceNodeId == nodeId || targetNodeId == nodeId);
     }
 }

@@ -2,7 +2,7 @@ package io.fizeau.transports.consensus;
 
 /** The result of proposing a command to a {@link Replica}. */
 public enum ProposalStatus {
-    /** The command is in the log or was already executed. A reply follows unless this node loses leadership. */
+    /** The command is in the log or was already executed. A response follows unless this node loses leadership. */
     ACCEPTED,
     /** This node is not the leader. */
     NOT_LEADER,

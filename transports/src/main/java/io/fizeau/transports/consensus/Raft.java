@@ -35,8 +35,8 @@ public final class Raft extends ReplicatedLog {
     }
 
     @Override
-    long nextBallotAbove(final long other) {
-        return other + 1;
+    long nextBallotAbove(final long otherBallot) {
+        return otherBallot + 1;
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class Raft extends ReplicatedLog {
     }
 
     @Override
-    void appendAcceptedEntries(final long first) {
+    void appendAcceptedEntries(final long firstIndex) {
         // The candidate already has all committed entries.
     }
 
@@ -62,7 +62,7 @@ public final class Raft extends ReplicatedLog {
     @Override
     void onElected() {
         lastIndex++;
-        entries.put(lastIndex, ballot, ballot, out.bytes, 0, 0);
+        entries.put(lastIndex, ballot, ballot, out.buffer, 0, 0);
         persistEntry(lastIndex);
     }
 
@@ -70,7 +70,7 @@ public final class Raft extends ReplicatedLog {
     boolean accept(final long index, final long entryBallot, final int position, final int length) {
         if (index == matchIndex + 1) {
             if (index > lastIndex || entries.ballot(index) != entryBallot) {
-                entries.put(index, entryBallot, ballot, received.bytes, position, length);
+                entries.put(index, entryBallot, ballot, received.buffer, position, length);
                 lastIndex = index; // truncate the conflicting suffix
                 persistEntry(index);
             }
@@ -79,8 +79,8 @@ public final class Raft extends ReplicatedLog {
             return true;
         }
         if (index > lastIndex) {
-            // Buffer it: it becomes part of the log when the gap is filled.
-            entries.put(index, entryBallot, ballot, received.bytes, position, length);
+            // Buffer the entry. It becomes part of the log when the gap is filled.
+            entries.put(index, entryBallot, ballot, received.buffer, position, length);
             return true;
         }
         return false;
@@ -92,14 +92,14 @@ public final class Raft extends ReplicatedLog {
      */
     @Override
     long computeCommitIndex() {
-        long committed = commitIndex;
+        long newCommitIndex = commitIndex;
         for (long index = commitIndex + 1;
                 index <= lastIndex && replicaCount(index) >= settings.commitQuorum();
                 index++) {
             if (entries.ballot(index) == ballot) {
-                committed = index;
+                newCommitIndex = index;
             }
         }
-        return committed;
+        return newCommitIndex;
     }
 }

@@ -15,7 +15,7 @@ public interface Replica {
     void onMessage(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Proposes a client command. The leader replies once it is committed and executed.
+     * Proposes a client command. The leader responds once the command is committed and executed.
      *
      * @param clientId the ID of the client's session. Assign IDs in ascending order: an unknown ID below an expired one
      *     counts as expired.

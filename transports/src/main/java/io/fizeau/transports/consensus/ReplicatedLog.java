@@ -5,16 +5,16 @@ import org.agrona.DirectBuffer;
 
 /**
  * One node of a replicated log, without sockets or a clock. Its inputs are messages, commands and time; its outputs are
- * messages and replies. {@link Raft} and {@link MultiPaxos} differ only in leader election and commit rule. They share
- * all other code, so that a comparison is fair (Howard and Mortier, <em>Paxos vs Raft: have we reached consensus on
- * distributed consensus?</em>, PaPoC 2020).
+ * messages to other nodes and responses to clients. {@link Raft} and {@link MultiPaxos} differ only in leader election
+ * and commit rule. They share all other code, so that a comparison is fair (Howard and Mortier, <em>Paxos vs Raft: have
+ * we reached consensus on distributed consensus?</em>, PaPoC 2020).
  *
  * <p>A <em>ballot</em> is Raft's term. An entry is <em>committed</em> once a quorum has stored it; it then never
  * changes, and every node executes it.
  *
  * <p>Unlike in the Raft paper, the leader does not search for the point at which a follower's log diverges. A
- * follower's committed prefix always matches, so the leader sends everything after it. This resends some entries after
- * an election but avoids a consistency check in each message.
+ * follower's committed prefix always matches, so the leader sends everything after that prefix. This retransmits some
+ * entries after an election but avoids a consistency check in each message.
  *
  * <p>Not thread-safe. Commits are allocation-free once the buffers have grown.
  */
@@ -22,7 +22,10 @@ public abstract class ReplicatedLog implements Replica {
     /** The ID that denotes no node. */
     public static final int NONE = -1;
 
-    /** The windows of entries that a node retains. A follower that lags further gets a snapshot. */
+    /**
+     * The number of entries that a node retains, as a multiple of the replication window. A follower that lags further
+     * receives a snapshot.
+     */
     static final int RETAINED_WINDOWS = 4;
 
     /** The role of a cluster node. */
@@ -40,9 +43,9 @@ public abstract class ReplicatedLog implements Replica {
     final ClusterSettings settings;
     final int self;
     final LogEntryRing entries;
-    /** The highest ballot seen. The node accepts nothing from a lower one. */
+    /** The highest ballot seen. The node rejects messages with a lower ballot. */
     long ballot;
-    /** The node voted for in this ballot. */
+    /** The ID of the candidate that this node voted for in the current ballot, or {@link #NONE}. */
     int votedFor = NONE;
 
     ReplicaRole role = ReplicaRole.FOLLOWER;
@@ -77,7 +80,7 @@ public abstract class ReplicatedLog implements Replica {
 
     ReplicatedLog(final ClusterNode node, final long nowNs) {
         this.settings = node.settings();
-        this.self = node.self();
+        this.self = node.nodeId();
         this.storage = node.storage();
         this.output = node.output();
         this.sessions = new ClientSessions(node.stateMachine());
@@ -101,19 +104,22 @@ public abstract class ReplicatedLog implements Replica {
     /** Returns whether an entry can be decided without the entries before it. */
     abstract boolean decidesEntriesIndependently();
 
-    /** Returns the lowest ballot above the given one that this node may use. */
-    abstract long nextBallotAbove(long other);
+    /** Returns the lowest ballot above {@code lowerBound} that this node may use. */
+    abstract long nextBallotAbove(long lowerBound);
 
     /** Returns whether a candidate with the given last entry may become leader. */
     abstract boolean isCandidateEligible(long candidateLastIndex, long candidateLastBallot);
 
-    /** Appends to the vote in {@link #out} the accepted entries that the candidate needs, from the given index. */
-    abstract void appendAcceptedEntries(long first);
+    /**
+     * Appends the accepted entries that the candidate needs to the vote in {@link #out}, starting at the given index.
+     */
+    abstract void appendAcceptedEntries(long firstIndex);
 
     /**
-     * Merges the entries of the vote in {@link #received}. Returns whether they are complete, so that the vote counts.
+     * Merges the accepted entries of the vote in {@link #received} into the log. Returns whether all of the voter's
+     * entries have arrived, in which case the vote counts.
      */
-    abstract boolean mergeAcceptedEntries(int voter);
+    abstract boolean mergeAcceptedEntries(int voterId);
 
     /** Prepares the log of a newly elected leader. */
     abstract void onElected();
@@ -121,7 +127,7 @@ public abstract class ReplicatedLog implements Replica {
     /** Handles an entry in {@link #received} with an index above {@link #matchIndex}. Returns whether it was stored. */
     abstract boolean accept(long index, long entryBallot, int position, int length);
 
-    /** Returns the highest index that the acknowledgements allow to commit. */
+    /** Returns the highest index that can be committed, given the acknowledgements received. */
     abstract long computeCommitIndex();
 
     // Inputs
@@ -134,14 +140,14 @@ public abstract class ReplicatedLog implements Replica {
             invalidMessageCount++;
             return;
         }
-        final int from = received.sender();
+        final int senderId = received.sender();
         switch (received.type()) {
-            case ConsensusPacket.REQUEST_VOTE -> onRequestVote(from);
-            case ConsensusPacket.VOTE -> onVote(from);
-            case ConsensusPacket.APPEND -> onAppend(from);
-            case ConsensusPacket.ACK -> onAck(from);
-            case ConsensusPacket.SNAPSHOT -> onSnapshot(from);
-            case ConsensusPacket.SNAPSHOT_ACK -> onSnapshotAck(from);
+            case ConsensusPacket.REQUEST_VOTE -> onRequestVote(senderId);
+            case ConsensusPacket.VOTE -> onVote(senderId);
+            case ConsensusPacket.APPEND -> onAppend(senderId);
+            case ConsensusPacket.ACK -> onAck(senderId);
+            case ConsensusPacket.SNAPSHOT -> onSnapshot(senderId);
+            case ConsensusPacket.SNAPSHOT_ACK -> onSnapshotAck(senderId);
             case ConsensusPacket.FORWARD -> onForwarded();
             default -> invalidMessageCount++;
         }
@@ -149,21 +155,21 @@ public abstract class ReplicatedLog implements Replica {
 
     @Override
     public final ProposalStatus propose(
-            final long client, final long sequence, final DirectBuffer command, final int offset, final int length) {
+            final long clientId, final long sequence, final DirectBuffer command, final int offset, final int length) {
         if (role != ReplicaRole.LEADER) {
             return ProposalStatus.NOT_LEADER;
         }
         if (length > settings.maxCommandBytes()) {
             return ProposalStatus.TOO_LONG;
         }
-        if (sessions.isExecuted(client, sequence)) {
-            reply(client, sequence);
+        if (sessions.isExecuted(clientId, sequence)) {
+            sendResponse(clientId, sequence);
             return ProposalStatus.ACCEPTED;
         }
-        if (sessions.isExpired(client)) {
+        if (sessions.isExpired(clientId)) {
             return ProposalStatus.SESSION_EXPIRED;
         }
-        if (sessions.isTooOld(client, sequence)) {
+        if (sessions.isTooOld(clientId, sequence)) {
             return ProposalStatus.TOO_OLD;
         }
         if (lastIndex - commitIndex >= settings.window()) {
@@ -171,17 +177,19 @@ public abstract class ReplicatedLog implements Replica {
         }
         replicator.retainEntries();
         lastIndex++;
-        entries.putCommand(lastIndex, ballot, client, sequence, command, offset, length);
+        entries.putCommand(lastIndex, ballot, clientId, sequence, command, offset, length);
         persistEntry(lastIndex);
         return ProposalStatus.ACCEPTED;
     }
 
-    /** Proposes a forwarded command. If it is not accepted, node 0 forwards it again. */
+    /**
+     * Proposes a command that node 0 forwarded on behalf of a client. Node 0 retries commands that are not accepted.
+     */
     private void onForwarded() {
         final ProposalStatus status = propose(
                 received.first(),
                 received.last(),
-                received.bytes,
+                received.buffer,
                 ConsensusPacket.HEADER_BYTES,
                 received.length - ConsensusPacket.HEADER_BYTES);
         assert status != ProposalStatus.TOO_LONG;
@@ -278,10 +286,10 @@ public abstract class ReplicatedLog implements Replica {
         requestMissingVotes();
     }
 
-    /** Requests the outstanding votes. The candidate's own vote takes the same path. */
+    /** Requests the outstanding votes. The candidate also sends a request to itself. */
     private void requestMissingVotes() {
         for (int nodeId = 0; nodeId < settings.nodeCount(); nodeId++) {
-            if ((voteMask & 1 << nodeId) == 0 && replicator.isOverdue(replicator.peers[nodeId])) {
+            if ((voteMask & 1 << nodeId) == 0 && replicator.isRetransmitDue(replicator.peers[nodeId])) {
                 requestVote(nodeId);
             }
         }
@@ -300,7 +308,7 @@ public abstract class ReplicatedLog implements Replica {
         sendWhenDurable(nodeId);
     }
 
-    private void onRequestVote(final int candidate) {
+    private void onRequestVote(final int candidateId) {
         final long requestedBallot = received.ballot();
         final boolean isPreVote = received.hasFlag(ConsensusPacket.PRE_VOTE);
         final boolean isCandidateEligible = isCandidateEligible(received.last(), received.stamp());
@@ -311,9 +319,10 @@ public abstract class ReplicatedLog implements Replica {
             if (requestedBallot > ballot) {
                 becomeFollower(requestedBallot, NONE);
             }
-            isGranted = requestedBallot == ballot && (votedFor == NONE || votedFor == candidate) && isCandidateEligible;
+            isGranted =
+                    requestedBallot == ballot && (votedFor == NONE || votedFor == candidateId) && isCandidateEligible;
             if (isGranted && votedFor == NONE) {
-                votedFor = candidate;
+                votedFor = candidateId;
                 storage.writePromise(ballot, votedFor);
                 resetElectionTimer();
             }
@@ -324,10 +333,10 @@ public abstract class ReplicatedLog implements Replica {
         if (isGranted && !isPreVote) {
             appendAcceptedEntries(received.first());
         }
-        sendWhenDurable(candidate);
+        sendWhenDurable(candidateId);
     }
 
-    private void onVote(final int voter) {
+    private void onVote(final int voterId) {
         if (received.stamp() > ballot) {
             becomeFollower(received.stamp(), NONE);
         }
@@ -335,11 +344,11 @@ public abstract class ReplicatedLog implements Replica {
         if (role != (isPreVote ? ReplicaRole.PRE_CANDIDATE : ReplicaRole.CANDIDATE)
                 || received.ballot() != electionBallot
                 || !received.hasFlag(ConsensusPacket.GRANTED)
-                || (!isPreVote && !mergeAcceptedEntries(voter))) {
+                || (!isPreVote && !mergeAcceptedEntries(voterId))) {
             return;
         }
-        replicator.peers[voter].matchIndex = received.commit();
-        voteMask |= 1 << voter;
+        replicator.peers[voterId].matchIndex = received.commit();
+        voteMask |= 1 << voterId;
         if (Integer.bitCount(voteMask) >= settings.electionQuorum()) {
             if (isPreVote) {
                 becomeCandidate();
@@ -354,10 +363,10 @@ public abstract class ReplicatedLog implements Replica {
     }
 
     /** Requests the rest of a voter's accepted entries. */
-    final void requestMoreEntries(final int voter, final long first) {
+    final void requestMoreEntries(final int voterId, final long firstIndex) {
         resetElectionTimer(); // the election is making progress
-        replicator.peers[voter].nextIndex = first;
-        requestVote(voter);
+        replicator.peers[voterId].nextIndex = firstIndex;
+        requestVote(voterId);
     }
 
     /** Abandons the election, so that a node with a longer log can win. */
@@ -388,12 +397,12 @@ public abstract class ReplicatedLog implements Replica {
 
     // Follower
 
-    private void onAppend(final int from) {
+    private void onAppend(final int senderId) {
         if (received.ballot() < ballot) {
-            sendAck(from, 1, 0, 0);
+            sendAck(senderId, 1, 0, 0);
             return;
         }
-        onLeaderContact(from);
+        onLeaderContact(senderId);
         long index = received.first();
         int position = ConsensusPacket.HEADER_BYTES;
         while (received.hasEntry(position)) {
@@ -411,27 +420,28 @@ public abstract class ReplicatedLog implements Replica {
             position += ConsensusPacket.ENTRY_HEADER_BYTES + length;
         }
         commitTo(Math.min(received.commit(), matchIndex));
-        sendAck(from, received.first(), index - 1, received.stamp());
+        sendAck(senderId, received.first(), index - 1, received.stamp());
     }
 
-    private void sendAck(final int to, final long first, final long accepted, final long stamp) {
+    private void sendAck(
+            final int targetNodeId, final long firstIndex, final long lastAcceptedIndex, final long stamp) {
         out.begin(ConsensusPacket.ACK, self, 0, settings.clusterTag(), ballot)
-                .withFields(first, accepted, matchIndex, stamp);
-        out.add(incarnation);
-        sendWhenDurable(to);
+                .withFields(firstIndex, lastAcceptedIndex, matchIndex, stamp);
+        out.addIncarnation(incarnation);
+        sendWhenDurable(targetNodeId);
     }
 
     /** Follows the sender, if it is a new leader, and resets the election timer. */
-    private void onLeaderContact(final int from) {
-        if (leader != from || received.ballot() > ballot) {
-            becomeFollower(received.ballot(), from);
+    private void onLeaderContact(final int senderId) {
+        if (leader != senderId || received.ballot() > ballot) {
+            becomeFollower(received.ballot(), senderId);
             advanceMatchIndex();
         }
         lastLeaderContactNs = nowNs;
         resetElectionTimer();
     }
 
-    /** Advances the match index over buffered entries whose gap has been filled. */
+    /** Advances the match index over entries that arrived out of order and are now contiguous. */
     final void advanceMatchIndex() {
         while (entries.receivedBallot(matchIndex + 1) == ballot) {
             matchIndex++;
@@ -445,8 +455,8 @@ public abstract class ReplicatedLog implements Replica {
     // All roles
 
     /**
-     * Writes an entry to storage. It also writes the commit index periodically, because recovery must fit all entries
-     * after that index in the ring, with room for new ones.
+     * Writes an entry to storage. Also writes the commit index periodically, because recovery must fit all entries
+     * after the persisted commit index into the ring buffer, with room for new entries.
      */
     final void persistEntry(final long index) {
         if (index - persistedCommitIndex > entries.capacity() / 2 && commitIndex > persistedCommitIndex) {
@@ -456,37 +466,38 @@ public abstract class ReplicatedLog implements Replica {
         storage.writeEntry(index, entries.ballot(index), entries.content(index), entries.length(index));
     }
 
-    private void commitTo(final long target) {
-        while (commitIndex < target) {
+    private void commitTo(final long targetIndex) {
+        while (commitIndex < targetIndex) {
             commitIndex++;
             final int length = entries.length(commitIndex);
             if (length >= LogEntryRing.COMMAND_OFFSET) {
                 final DirectBuffer content = entries.content(commitIndex);
-                final long client = content.getLong(0);
+                final long clientId = content.getLong(0);
                 final long sequence = content.getLong(Long.BYTES);
                 if (sessions.execute(
-                                client,
+                                clientId,
                                 sequence,
                                 content,
                                 LogEntryRing.COMMAND_OFFSET,
                                 length - LogEntryRing.COMMAND_OFFSET)
                         && role == ReplicaRole.LEADER) {
-                    reply(client, sequence);
-                } else if (role == ReplicaRole.LEADER && sessions.isExpired(client)) {
-                    output.onSessionExpired(client);
+                    sendResponse(clientId, sequence);
+                } else if (role == ReplicaRole.LEADER && sessions.isExpired(clientId)) {
+                    output.onSessionExpired(clientId);
                 }
             }
         }
     }
 
-    private void reply(final long client, final long sequence) {
-        output.reply(client, sequence, sessions.reply(client, sequence), sessions.replyBytes(client, sequence));
+    private void sendResponse(final long clientId, final long sequence) {
+        output.sendResponse(
+                clientId, sequence, sessions.response(clientId, sequence), sessions.responseBytes(clientId, sequence));
     }
 
     /** Sends {@link #out} now. */
     final boolean send(final int nodeId) {
         out.writeChecksum();
-        return output.send(nodeId, out.bytes, out.length);
+        return output.send(nodeId, out.buffer, out.length);
     }
 
     /** Sends {@link #out} once all earlier writes are durable. */
@@ -499,41 +510,41 @@ public abstract class ReplicatedLog implements Replica {
         if (nodeId == self) {
             onMessage(message, 0, length);
         } else if (!output.send(nodeId, message, length) && nodeId == leader) {
-            isAckPending = true; // a candidate retries, but a leader may have nothing more to send
+            isAckPending = true; // a candidate would retry its request, but a leader may have nothing more to send
         }
     }
 
     // Snapshots
 
-    private void onSnapshot(final int from) {
+    private void onSnapshot(final int senderId) {
         if (received.ballot() < ballot) {
-            sendAck(from, 1, 0, 0);
+            sendAck(senderId, 1, 0, 0);
             return;
         }
-        onLeaderContact(from);
+        onLeaderContact(senderId);
         final long index = received.last();
         if (index > commitIndex) {
             final int length = snapshotAssembler.add(received);
             if (length < received.commit()) {
                 out.begin(ConsensusPacket.SNAPSHOT_ACK, self, 0, settings.clusterTag(), ballot)
                         .withFields(length, index, 0, 0);
-                sendWhenDurable(from);
+                sendWhenDurable(senderId);
                 return;
             }
-            sessions.load(snapshotAssembler.state(), length);
+            sessions.loadSnapshot(snapshotAssembler.state(), length);
             installSnapshot(index, received.stamp());
             storage.writeSnapshot(index, received.stamp(), lastIndex, snapshotAssembler.state(), length);
             matchIndex = Math.max(matchIndex, index);
             advanceMatchIndex();
         }
-        sendAck(from, 1, 0, 0);
+        sendAck(senderId, 1, 0, 0);
     }
 
     /** Serializes the state after the last committed entry into a snapshot. */
     final void takeSnapshot(final LogSnapshot target) {
         target.index = commitIndex;
         target.ballot = entries.ballot(commitIndex);
-        target.length = sessions.save(target.state);
+        target.length = sessions.takeSnapshot(target.state);
     }
 
     /** Moves the log to a snapshot's index. Later entries stay unless they conflict with the snapshot. */
@@ -574,7 +585,7 @@ public abstract class ReplicatedLog implements Replica {
                 final long lastLogIndex,
                 final DirectBuffer state,
                 final int length) {
-            sessions.load(state, length);
+            sessions.loadSnapshot(state, length);
             installSnapshot(index, entryBallot);
         }
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transport node whose listeners are clusters. Its outbound connections are ordinary ones with a lower max message
- * length.
+ * A transport node whose listeners are replicated clusters. Its outbound connections are those of the underlying
+ * transport, with a lower maximum message length.
  */
 final class ReplicatedNode implements Node {
     final ReplicationLayer layer;
@@ -67,20 +67,20 @@ final class ReplicatedNode implements Node {
     /**
      * Runs one node of a cluster whose clients connect to another process.
      *
-     * @param storage the node's log, which this node closes.
+     * @param storage the log of the cluster node; closed when this transport node closes.
      * @param localAddress the address to listen on.
-     * @param peerAddresses the addresses of the nodes with lower IDs.
-     * @return the actual listen address.
+     * @param peerAddresses the addresses of the cluster nodes with lower IDs.
+     * @return the bound listen address.
      */
     Address join(
-            final int self, final LogStorage storage, final Address localAddress, final List<Address> peerAddresses) {
+            final int nodeId, final LogStorage storage, final Address localAddress, final List<Address> peerAddresses) {
         final LocalClusterNodes localNodes =
                 new LocalClusterNodes(clusterSettings, guarantees, delegate, context, null);
-        for (int other = 0; other < self; other++) {
-            localNodes.setPeerAddress(self, other, peerAddresses.get(other));
+        for (int peerId = 0; peerId < nodeId; peerId++) {
+            localNodes.setPeerAddress(nodeId, peerId, peerAddresses.get(peerId));
         }
         joinedNodes = localNodes;
-        return localNodes.start(layer, self, storage, localAddress);
+        return localNodes.startNode(layer, nodeId, storage, localAddress);
     }
 
     @Override

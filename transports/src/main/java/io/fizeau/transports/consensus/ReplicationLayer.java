@@ -19,14 +19,16 @@ import java.util.regex.Pattern;
 
 /**
  * A layer that replaces the server with a replicated cluster. A message reaches the handler once a quorum has stored
- * it, so it survives the loss of the other nodes. The nodes communicate over the same transport and share the polling
- * thread. Clients are unchanged.
+ * it, so the message survives the failure of the nodes outside that quorum. The cluster nodes communicate over the
+ * underlying transport and share the polling thread. Clients are unchanged.
  *
  * <p>Comparing {@code tcp-nio+raft} with {@code tcp-nio} shows the cost of consensus.
  */
 public abstract class ReplicationLayer implements Layer {
     static final Option<String> NODES = Option.text(
-            "nodes", "3", "number of cluster nodes, 1 to 9; process or 5:process runs each in its own process");
+            "nodes",
+            "3",
+            "number of cluster nodes, 1 to 9; use 'process' or a count such as '5:process' to run each node in its own process");
     static final Option<LogStorageMode> STORAGE = Option.choice(
             "storage", LogStorageMode.class, LogStorageMode.MEMORY, "log storage: memory, or a file with fsync");
     static final Option<Duration> ELECTION_TIMEOUT = Option.duration(
@@ -41,8 +43,8 @@ public abstract class ReplicationLayer implements Layer {
             List.of(NODES, STORAGE, ELECTION_TIMEOUT, ELECTION_QUORUM, COMMIT_QUORUM);
     private static final String PROCESS = "process";
     private static final Pattern NODES_PATTERN = Pattern.compile("([1-9])(:" + PROCESS + ")?");
-    private static final Set<String> NAMES = Set.of("raft", "multi-paxos", "copies", "microraft");
-    /** The message length cap, because each node retains thousands of messages. */
+    private static final Set<String> LAYER_NAMES = Set.of("raft", "multi-paxos", "copies", "microraft");
+    /** The upper limit of the message length. It is low because each node retains thousands of messages. */
     private static final int MAX_MESSAGE_BYTES = 16 << 10;
 
     private final String name;
@@ -74,7 +76,7 @@ public abstract class ReplicationLayer implements Layer {
         return replicaFactory.open(node, nowNs);
     }
 
-    /** Returns the layer's guarantees, apart from the max message length. */
+    /** Returns the guarantees of this layer over the underlying ones. The caller sets the maximum message length. */
     Guarantees adaptGuarantees(final Guarantees underlying) {
         return underlying;
     }
@@ -105,10 +107,10 @@ public abstract class ReplicationLayer implements Layer {
             throw TransportException.badRequest("layer " + name()
                     + " does not support storage=file, electionQuorum or commitQuorum: use raft or multi-paxos");
         }
-        for (final Guarantee needed : List.of(Guarantee.KEEPS_BOUNDARIES, Guarantee.DUPLEX)) {
-            if (!underlying.has(needed)) {
+        for (final Guarantee requiredGuarantee : List.of(Guarantee.KEEPS_BOUNDARIES, Guarantee.DUPLEX)) {
+            if (!underlying.has(requiredGuarantee)) {
                 throw TransportException.badRequest(
-                        "layer " + name() + " needs a transport that guarantees " + needed.label());
+                        "layer " + name() + " needs a transport that guarantees " + requiredGuarantee.label());
             }
         }
         if (isProcessPerNode(settings) && !isBuiltInConsensus()) {
@@ -138,7 +140,7 @@ public abstract class ReplicationLayer implements Layer {
 
     /** Returns whether the name is that of a replication layer. */
     static boolean isReplicationLayer(final String name) {
-        return NAMES.contains(name);
+        return LAYER_NAMES.contains(name);
     }
 
     /** Returns whether all nodes except node 0 run in child processes. */

@@ -9,7 +9,10 @@ final class SnapshotAssembler {
     private long index;
     private int length;
 
-    /** Appends a chunk if it is the next one, and returns the bytes received so far. A chunk of another snapshot resets the buffer. */
+    /**
+     * Appends a chunk if it is the next one in sequence, and returns the number of bytes received so far. A chunk of a
+     * different snapshot resets the buffer.
+     */
     int add(final ConsensusPacket chunk) {
         if (chunk.last() != index) {
             index = chunk.last();
@@ -17,7 +20,7 @@ final class SnapshotAssembler {
         }
         if (chunk.first() == length) {
             state.putBytes(
-                    length, chunk.bytes, ConsensusPacket.HEADER_BYTES, chunk.length - ConsensusPacket.HEADER_BYTES);
+                    length, chunk.buffer, ConsensusPacket.HEADER_BYTES, chunk.length - ConsensusPacket.HEADER_BYTES);
             length += chunk.length - ConsensusPacket.HEADER_BYTES;
         }
         return length;

@@ -10,19 +10,23 @@ import org.agrona.MutableDirectBuffer;
 @FunctionalInterface
 public interface StateMachine {
     /**
-     * Executes a command and returns the length of the reply.
+     * Executes a command and returns the length of the response.
      *
      * @param sequence the sequence number of the client's command.
-     * @param command valid only during the call.
-     * @param reply an expandable buffer for the reply.
+     * @param command the buffer that holds the command; valid only during the call.
+     * @param response an expandable buffer for the response.
      */
-    int execute(long clientId, long sequence, DirectBuffer command, int offset, int length, MutableDirectBuffer reply);
+    int execute(
+            long clientId, long sequence, DirectBuffer command, int offset, int length, MutableDirectBuffer response);
 
-    /** Serializes the state into an expandable buffer and returns its length. The default has no state. */
-    default int save(final MutableDirectBuffer buffer, final int offset) {
+    /**
+     * Serializes the state into an expandable buffer and returns the number of bytes written. The default writes
+     * nothing.
+     */
+    default int takeSnapshot(final MutableDirectBuffer buffer, final int offset) {
         return 0;
     }
 
-    /** Replaces the state with one written by {@link #save}. The buffer is valid only during the call. */
-    default void load(final DirectBuffer buffer, final int offset, final int length) {}
+    /** Replaces the state with a snapshot written by {@link #takeSnapshot}. The buffer is valid only during the call. */
+    default void loadSnapshot(final DirectBuffer buffer, final int offset, final int length) {}
 }

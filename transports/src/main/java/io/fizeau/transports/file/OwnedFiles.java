@@ -9,7 +9,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Cleanup for the directories of transports. It is not recursive and does not follow symbolic links. Thread-safe. */
+/**
+ * Deletes the files and directories that transports create. Deletion is not recursive and does not follow symbolic
+ * links. Thread-safe.
+ */
 public final class OwnedFiles {
     private OwnedFiles() {}
 
@@ -17,7 +20,7 @@ public final class OwnedFiles {
      * Deletes the matching regular files of a directory that Fizeau created, then the directory if it is empty. Keeps
      * all other entries. Does nothing if the path is missing or is not a directory.
      *
-     * @param glob the names of the files that the transport creates.
+     * @param glob the pattern that matches the names of the files that the transport creates.
      * @throws IOException if a matching file cannot be deleted.
      */
     public static void delete(final Path directory, final String glob) throws IOException {

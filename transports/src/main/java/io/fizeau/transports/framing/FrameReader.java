@@ -16,8 +16,8 @@ public final class FrameReader implements MessageReader {
     private final ConnectionLifecycle lifecycle;
     private final int maxMessageBytes;
     private final byte[] expectedPreface;
-    private boolean awaitsPreface;
-    private ReadResult outcome = ReadResult.INCOMPLETE;
+    private boolean isAwaitingPreface;
+    private ReadResult lastResult = ReadResult.INCOMPLETE;
 
     /**
      * Creates a reader that expects no preface.
@@ -25,7 +25,7 @@ public final class FrameReader implements MessageReader {
      * @param connection the connection passed to the handler.
      * @param handler receives the messages.
      * @param lifecycle the connection's lifecycle.
-     * @param maxMessageBytes the max valid message length.
+     * @param maxMessageBytes the maximum valid message length.
      */
     public FrameReader(
             final Connection connection,
@@ -47,19 +47,19 @@ public final class FrameReader implements MessageReader {
         this.lifecycle = lifecycle;
         this.maxMessageBytes = maxMessageBytes;
         this.expectedPreface = expectedPreface;
-        this.awaitsPreface = expectedPreface.length > 0;
+        this.isAwaitingPreface = expectedPreface.length > 0;
     }
 
     @Override
-    public boolean awaitsPreface() {
-        return awaitsPreface;
+    public boolean isAwaitingPreface() {
+        return isAwaitingPreface;
     }
 
     @Override
     public PrefaceStatus readPreface(final ReceiveBuffer in) {
         final PrefaceStatus status = Framing.checkPreface(in, expectedPreface);
         if (status == PrefaceStatus.VALID) {
-            awaitsPreface = false;
+            isAwaitingPreface = false;
         }
         return status;
     }
@@ -69,9 +69,9 @@ public final class FrameReader implements MessageReader {
         final UnsafeBuffer buffer = in.view();
         final int end = in.position() + in.available();
         int position = in.position();
-        int delivered = 0;
+        int deliveredCount = 0;
         ReadResult result = ReadResult.LIMIT_REACHED;
-        while (delivered < limit) {
+        while (deliveredCount < limit) {
             final int bodyBytes = end - position - Framing.HEADER_BYTES;
             if (bodyBytes < 0) {
                 result = ReadResult.INCOMPLETE;
@@ -88,20 +88,20 @@ public final class FrameReader implements MessageReader {
                 break;
             }
             position = offset + length;
-            delivered++;
+            deliveredCount++;
             if (!lifecycle.isOpen()) {
                 result = ReadResult.CLOSED;
                 break;
             }
         }
         in.position(position);
-        outcome = result;
-        return delivered;
+        lastResult = result;
+        return deliveredCount;
     }
 
     @Override
     public ReadResult lastResult() {
-        return outcome;
+        return lastResult;
     }
 
     /**
@@ -125,6 +125,6 @@ public final class FrameReader implements MessageReader {
 
     @Override
     public int requiredBytes(final ReceiveBuffer in) {
-        return awaitsPreface ? expectedPreface.length : frameBytes(in);
+        return isAwaitingPreface ? expectedPreface.length : frameBytes(in);
     }
 }

@@ -132,12 +132,13 @@ public final class FrameWriter extends GrowableBuffer implements MessageWriter {
         if (capacity - tail >= additionalBytes) {
             return;
         }
-        final int needed = Math.max(INITIAL_CAPACITY_BYTES, Math.max(tail + additionalBytes, 2 * capacity));
-        final int targetBytes = tail + additionalBytes <= batchBytes ? Math.min(needed, batchBytes) : needed;
-        final int grownBytes =
+        final int requiredBytes = Math.max(INITIAL_CAPACITY_BYTES, Math.max(tail + additionalBytes, 2 * capacity));
+        final int targetBytes =
+                tail + additionalBytes <= batchBytes ? Math.min(requiredBytes, batchBytes) : requiredBytes;
+        final int newCapacity =
                 targetBytes == batchBytes ? targetBytes : BitUtil.findNextPositivePowerOfTwo(targetBytes);
-        final ByteBuffer grown = allocate(grownBytes);
-        view.getBytes(0, grown, 0, tail);
-        replace(grown);
+        final ByteBuffer newBuffer = allocate(newCapacity);
+        view.getBytes(0, newBuffer, 0, tail);
+        replace(newBuffer);
     }
 }

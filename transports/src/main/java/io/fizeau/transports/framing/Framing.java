@@ -7,13 +7,13 @@ import java.nio.ByteOrder;
  * The length-prefixed wire format. The client sends a connection preface once, then both sides send frames:
  *
  * <pre>{@code
- *  preface, 8 bytes:       'F' 'I' 'Z'  version (1 byte)   max message length (4 bytes, little-endian)
- *  frame:                  message length (4 bytes, little-endian, 0 to the max)   payload
+ *  preface, 8 bytes:       'F' 'I' 'Z'  version (1 byte)   maximum message length (4 bytes, little-endian)
+ *  frame:                  message length (4 bytes, little-endian, 0 to the maximum)   payload
  * }</pre>
  *
- * The preface lets a server reject an invalid peer (a port scanner, a browser, a misconfigured client) by its first
- * bytes, even if they look like a valid length. It has no per-message cost. Both sides must use the same max message
- * length. Little-endian is the native byte order, so reading the length is one load.
+ * <p>The preface lets a server reject an invalid peer (a port scanner, a browser, a misconfigured client) by its first
+ * bytes, even if they look like a valid length. The preface has no per-message cost. Both sides must use the same
+ * maximum message length. Little-endian is the native byte order, so reading the length takes a single load.
  */
 public final class Framing {
     /** The size of the length prefix. */

@@ -42,15 +42,15 @@ abstract class GrowableBuffer {
 
     /** Switches to a new buffer. The old one is released, or becomes the idle buffer if it is small. */
     final void replace(final ByteBuffer newBytes) {
-        final ByteBuffer old = bytes;
+        final ByteBuffer oldBuffer = bytes;
         wrap(newBytes);
-        if (lease == null || old.capacity() <= idleBuffer.capacity()) {
+        if (lease == null || oldBuffer.capacity() <= idleBuffer.capacity()) {
             return;
         }
-        if (old.capacity() > BufferLease.UNCOUNTED_BYTES) {
-            lease.release(old);
+        if (oldBuffer.capacity() > BufferLease.UNCOUNTED_BYTES) {
+            lease.release(oldBuffer);
         } else {
-            idleBuffer = old;
+            idleBuffer = oldBuffer;
         }
     }
 
@@ -60,16 +60,19 @@ abstract class GrowableBuffer {
         idleBuffer = bytes;
     }
 
-    /** Offers the empty buffer for reuse if it is large or memory is scarce. */
+    /**
+     * Switches back to the idle buffer and keeps the current one as a spare, if it is large or memory is scarce. The
+     * buffer must be empty.
+     */
     final void shrinkIfWorthwhile() {
         final BufferLease currentLease = lease;
         if (capacity > BufferLease.UNCOUNTED_BYTES
                 && capacity > idleBuffer.capacity()
                 && currentLease != null
                 && currentLease.shouldReleaseWhenIdle(capacity)) {
-            final ByteBuffer grown = bytes;
+            final ByteBuffer grownBuffer = bytes;
             wrap(idleBuffer);
-            currentLease.cacheSpare(grown);
+            currentLease.cacheSpare(grownBuffer);
         }
     }
 

@@ -7,7 +7,7 @@ import io.fizeau.core.transport.ConnectionHandler;
 /**
  * Length-prefixed framing with a client connection preface; see {@link Framing}.
  *
- * @param maxMessageBytes the max message length; must match the peer.
+ * @param maxMessageBytes the maximum message length; must match the peer.
  * @param batchBytes the batch size, or 0 for no batching.
  */
 public record LengthPrefixFraming(int maxMessageBytes, int batchBytes) implements StreamFraming {

@@ -9,7 +9,7 @@ import io.fizeau.core.connection.ConnectionLifecycle;
 public interface MessageReader {
 
     /** Returns whether the peer's connection preface is still outstanding. Always false if none is expected. */
-    boolean awaitsPreface();
+    boolean isAwaitingPreface();
 
     /** Checks the peer's connection preface, and consumes it if it is {@link PrefaceStatus#VALID}. */
     PrefaceStatus readPreface(ReceiveBuffer in);
@@ -20,7 +20,7 @@ public interface MessageReader {
      * and {@link ConnectionLifecycle#endDelivery()}.
      *
      * @param in the received bytes; consumed messages are removed.
-     * @param limit the max number of messages.
+     * @param limit the maximum number of messages.
      * @return the number of consumed messages.
      */
     int deliver(ReceiveBuffer in, int limit);
@@ -29,16 +29,16 @@ public interface MessageReader {
     ReadResult lastResult();
 
     /**
-     * Returns how many contiguous bytes the next delivery needs, as far as is known. The result exceeds the
-     * readable bytes unless a message is complete, and is bounded by the max message length.
+     * Returns the number of contiguous bytes that the next delivery is known to need. The result exceeds the number of
+     * readable bytes unless a message is complete, and is bounded by the maximum message length.
      *
      * @param in the received bytes, which {@link #deliver} has not found malformed.
      */
     int requiredBytes(ReceiveBuffer in);
 
     /**
-     * Returns whether a peer may still read after its end of stream, so that pending output is sent before the
-     * close. The default is false.
+     * Returns whether a peer may still read after it has sent end of stream. If so, pending output is sent before the
+     * connection closes. The default is false.
      */
     default boolean supportsHalfClose() {
         return false;

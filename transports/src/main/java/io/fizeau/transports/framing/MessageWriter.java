@@ -43,8 +43,8 @@ public interface MessageWriter {
     boolean onWritten(int count);
 
     /**
-     * Returns whether the peer acknowledges the data that it has consumed. If not, only its end of stream confirms
-     * delivery. The default is false.
+     * Returns whether the peer acknowledges the data that it has consumed. If not, only the peer's end of stream
+     * confirms delivery. The default is false.
      */
     default boolean hasAcknowledgements() {
         return false;

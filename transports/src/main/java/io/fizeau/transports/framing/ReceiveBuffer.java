@@ -9,7 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * in {@link #release()} and {@link #shrinkIfEmpty()}. Confined to the delivering thread.
  */
 public final class ReceiveBuffer extends GrowableBuffer {
-    /** A read is worth its system call if an eighth of the buffer is free. With less, the buffer grows first. */
+    /**
+     * A read justifies its system call if more than an eighth of the buffer is free. Otherwise the buffer grows first.
+     */
     private static final int MIN_FREE_FRACTION_SHIFT = 3;
 
     private int position;
@@ -69,8 +71,8 @@ public final class ReceiveBuffer extends GrowableBuffer {
     }
 
     /**
-     * Reverts to the small idle buffer if this buffer is empty, and is large or memory is scarce. Does not shrink
-     * without a budget.
+     * Reverts to the small idle buffer if this buffer is empty and either it is large or memory is scarce. Only a
+     * {@link #budgeted()} buffer shrinks.
      */
     public void shrinkIfEmpty() {
         if (position == limit) {
@@ -105,24 +107,25 @@ public final class ReceiveBuffer extends GrowableBuffer {
             position = 0;
             limit = available;
         } else {
-            final int needed = Math.addExact(available, additionalBytes);
-            grow(Math.max(needed, Math.min(maxCapacityBytes, BitUtil.findNextPositivePowerOfTwo(needed))));
+            final int requiredBytes = Math.addExact(available, additionalBytes);
+            grow(Math.max(
+                    requiredBytes, Math.min(maxCapacityBytes, BitUtil.findNextPositivePowerOfTwo(requiredBytes))));
         }
     }
 
     /**
-     * Makes some or all of an announced length writable, growing to at most twice the readable bytes. Memory use thus
-     * follows the bytes actually received, not the length that a peer claims.
+     * Makes room for some or all of the outstanding bytes of a message, growing to at most twice the number of readable
+     * bytes. Memory use thus follows the bytes actually received, not the length that a peer claims.
      *
      * @param additionalBytes the number of outstanding bytes, at least 1. At least one byte is writable afterwards.
      */
-    public void growTowards(final int additionalBytes) {
+    public void ensureWritableUpTo(final int additionalBytes) {
         final int available = limit - position;
-        final int free = capacity - available;
-        if (free >= additionalBytes) {
+        final int freeBytes = capacity - available;
+        if (freeBytes >= additionalBytes) {
             ensureWritable(additionalBytes);
-        } else if (free > capacity >> MIN_FREE_FRACTION_SHIFT) {
-            ensureWritable(free);
+        } else if (freeBytes > capacity >> MIN_FREE_FRACTION_SHIFT) {
+            ensureWritable(freeBytes);
         } else {
             final int fullCapacity = BitUtil.findNextPositivePowerOfTwo(Math.addExact(available, additionalBytes));
             grow(Math.min(fullCapacity, Math.max(2 * available, 1)));
@@ -131,9 +134,9 @@ public final class ReceiveBuffer extends GrowableBuffer {
 
     private void grow(final int capacityBytes) {
         final int available = limit - position;
-        final ByteBuffer grown = allocate(capacityBytes);
-        view.getBytes(position, grown, 0, available);
-        replace(grown);
+        final ByteBuffer newBuffer = allocate(capacityBytes);
+        view.getBytes(position, newBuffer, 0, available);
+        replace(newBuffer);
         position = 0;
         limit = available;
     }

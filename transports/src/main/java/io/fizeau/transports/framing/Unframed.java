@@ -9,7 +9,7 @@ import io.fizeau.core.transport.Delivery;
  * A raw byte stream without framing: each read is delivered as one message, regardless of how the peer sent it. The
  * peer can be any socket program.
  *
- * @param maxMessageBytes the max length of one delivered chunk.
+ * @param maxMessageBytes the maximum length of one delivered chunk.
  * @param batchBytes the batch size, or 0 for no batching.
  */
 public record Unframed(int maxMessageBytes, int batchBytes) implements StreamFraming {
@@ -24,13 +24,13 @@ public record Unframed(int maxMessageBytes, int batchBytes) implements StreamFra
                 FrameWriter.direct(batchBytes).unframed().budgeted());
     }
 
-    /** Delivers the received bytes in chunks of at most the max message length. */
+    /** Delivers the received bytes in chunks of at most the maximum message length. */
     private static final class ChunkReader implements MessageReader {
         private final Connection connection;
         private final ConnectionHandler handler;
         private final ConnectionLifecycle lifecycle;
         private final int maxMessageBytes;
-        private ReadResult outcome = ReadResult.INCOMPLETE;
+        private ReadResult lastResult = ReadResult.INCOMPLETE;
 
         ChunkReader(
                 final Connection connection,
@@ -44,7 +44,7 @@ public record Unframed(int maxMessageBytes, int batchBytes) implements StreamFra
         }
 
         @Override
-        public boolean awaitsPreface() {
+        public boolean isAwaitingPreface() {
             return false;
         }
 
@@ -55,31 +55,31 @@ public record Unframed(int maxMessageBytes, int batchBytes) implements StreamFra
 
         @Override
         public int deliver(final ReceiveBuffer in, final int limit) {
-            int delivered = 0;
-            outcome = ReadResult.LIMIT_REACHED;
-            while (delivered < limit) {
+            int deliveredCount = 0;
+            lastResult = ReadResult.LIMIT_REACHED;
+            while (deliveredCount < limit) {
                 final int length = Math.min(in.available(), maxMessageBytes);
                 if (length == 0) {
-                    outcome = ReadResult.INCOMPLETE;
+                    lastResult = ReadResult.INCOMPLETE;
                     break;
                 }
                 if (handler.onMessage(connection, in.view(), in.position(), length) != Delivery.CONSUMED) {
-                    outcome = ReadResult.RETRY;
+                    lastResult = ReadResult.RETRY;
                     break;
                 }
                 in.skip(length);
-                delivered++;
+                deliveredCount++;
                 if (!lifecycle.isOpen()) {
-                    outcome = ReadResult.CLOSED;
+                    lastResult = ReadResult.CLOSED;
                     break;
                 }
             }
-            return delivered;
+            return deliveredCount;
         }
 
         @Override
         public ReadResult lastResult() {
-            return outcome;
+            return lastResult;
         }
 
         @Override

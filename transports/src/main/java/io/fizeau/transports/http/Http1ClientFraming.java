@@ -40,8 +40,8 @@ final class Http1ClientFraming implements StreamFraming {
     }
 
     /**
-     * Encodes messages into request bodies. Messages sent while a request is in flight form the next request. The head
-     * is written first, with space reserved for the content length.
+     * Encodes messages into request bodies. Messages sent while a request is in flight form the next request. The
+     * request head (request line and headers) is written first, with space reserved for the content length.
      */
     private static final class RequestWriter implements MessageWriter {
         private static final int LENGTH_DIGITS = 10;
@@ -57,9 +57,9 @@ final class Http1ClientFraming implements StreamFraming {
         private volatile boolean isPollDue; // written by the polling and sending threads
 
         /**
-         * Creates a writer that holds the request that opens the session.
+         * Creates a writer that already contains the request to open the session.
          *
-         * @param authority host and port for the {@code Host} header.
+         * @param authority the host and port for the {@code Host} header.
          * @param preface the body of the opening request.
          */
         RequestWriter(
@@ -78,7 +78,7 @@ final class Http1ClientFraming implements StreamFraming {
             this.inFlightRequest = FrameWriter.direct(headBytes + options.maxBodyBytes());
             inFlightRequest.appendRaw(openHead);
             inFlightRequest.appendRaw(preface);
-            writeLength(inFlightRequest, openHead.length);
+            writeContentLength(inFlightRequest, openHead.length);
             exchange.onRequestSent();
         }
 
@@ -168,17 +168,17 @@ final class Http1ClientFraming implements StreamFraming {
             exchange.onRequestSent();
             if (exchange.requiresEmptyBody() || !hasPendingMessages) {
                 inFlightRequest.appendRaw(head);
-                writeLength(inFlightRequest, head.length);
+                writeContentLength(inFlightRequest, head.length);
                 return;
             }
-            final FrameWriter full = pendingRequest;
+            final FrameWriter completedRequest = pendingRequest;
             pendingRequest = inFlightRequest;
-            inFlightRequest = full;
+            inFlightRequest = completedRequest;
             hasPendingMessages = false;
-            writeLength(inFlightRequest, head.length);
+            writeContentLength(inFlightRequest, head.length);
         }
 
-        /** Writes the request head into the pending buffer if that is empty. */
+        /** Writes the request head into the pending buffer if the buffer is empty. */
         private void ensureHead() {
             if (head.length == 0) {
                 head = head(HttpSessionProtocol.SESSION_PATH_PREFIX
@@ -189,15 +189,15 @@ final class Http1ClientFraming implements StreamFraming {
             }
         }
 
-        private static void writeLength(final FrameWriter request, final int headBytes) {
+        private static void writeContentLength(final FrameWriter request, final int headBytes) {
             final ByteBuffer bytes = request.unwritten();
-            int remaining = request.unwrittenBytes() - headBytes;
+            int remainingValue = request.unwrittenBytes() - headBytes;
             int index = bytes.position() + headBytes - END_OF_HEAD.length;
             for (int i = 0; i < LENGTH_DIGITS; i++) {
                 index--;
-                final boolean isDigit = remaining > 0 || i == 0;
-                bytes.put(index, (byte) (isDigit ? '0' + remaining % 10 : ' '));
-                remaining /= 10;
+                final boolean isDigit = remainingValue > 0 || i == 0;
+                bytes.put(index, (byte) (isDigit ? '0' + remainingValue % 10 : ' '));
+                remainingValue /= 10;
             }
         }
     }

@@ -13,7 +13,8 @@ import io.fizeau.transports.nio.NioWaitStrategy;
 
 /**
  * Carries messages in HTTP/1.1 request and response bodies, with a Jetty server and either the JDK client or a minimal
- * NIO client. Each session has one request in flight; see {@link io.fizeau.transports.http.HttpSessionProtocol}.
+ * NIO client ({@code client=plain}). Each session has one request in flight; see
+ * {@link io.fizeau.transports.http.HttpSessionProtocol}.
  *
  * <p>With the JDK client, one thread polls and another may send. The plain client has the threading of {@code tcp-nio}.
  */

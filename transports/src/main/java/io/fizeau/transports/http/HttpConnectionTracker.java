@@ -19,13 +19,13 @@ import org.eclipse.jetty.server.internal.HttpConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the TCP connections of one listener and enforces their timeouts. It closes a connection that sends no valid
- * request within the connect timeout, even if it trickles bytes, and one that stays idle for too long afterwards.
- * Thread-safe.
+ * Tracks the TCP connections of one listener and enforces their timeouts. A connection is closed if it sends no valid
+ * request within the connect timeout, even if it trickles bytes, or if it later stays idle for several liveness
+ * timeouts. Thread-safe.
  */
 final class HttpConnectionTracker {
     private static final int IDLE_TIMEOUT_FACTOR = 3;
-    /** An estimate for Jetty's connection, parser and header cache. */
+    /** The estimated heap size of Jetty's connection, parser and header cache. */
     private static final int STATE_BYTES = 16 << 10;
 
     private final HttpOptions options;
@@ -39,26 +39,26 @@ final class HttpConnectionTracker {
     }
 
     void onOpened(final EndPoint endPoint) {
-        final TrackedHttpConnection tracked = new TrackedHttpConnection(endPoint);
-        connections.put(endPoint, tracked);
+        final TrackedHttpConnection trackedConnection = new TrackedHttpConnection(endPoint);
+        connections.put(endPoint, trackedConnection);
         if (openCount.incrementAndGet() > options.maxConnections()) {
-            tracked.reject("the limit of maxConnections=" + options.maxConnections() + " is reached");
+            trackedConnection.reject("the limit of maxConnections=" + options.maxConnections() + " is reached");
             endPoint.close();
             return;
         }
         try {
-            tracked.memory.admit(STATE_BYTES, 0);
+            trackedConnection.memory.admit(STATE_BYTES, 0);
         } catch (final MemoryBudgetExceededException e) {
-            tracked.reject(String.valueOf(e.getMessage()));
+            trackedConnection.reject(String.valueOf(e.getMessage()));
             endPoint.close();
         }
     }
 
     void onClosed(final EndPoint endPoint) {
         openCount.decrementAndGet();
-        final TrackedHttpConnection tracked = connections.get(endPoint);
-        if (tracked != null) {
-            tracked.onConnectionClosed();
+        final TrackedHttpConnection trackedConnection = connections.get(endPoint);
+        if (trackedConnection != null) {
+            trackedConnection.onConnectionClosed();
         }
     }
 
@@ -76,16 +76,16 @@ final class HttpConnectionTracker {
     }
 
     private static EndPoint unwrapToNetwork(final EndPoint endPoint) {
-        EndPoint network = endPoint;
-        while (network instanceof EndPoint.Wrapper wrapper) {
-            network = wrapper.unwrap();
+        EndPoint networkEndPoint = endPoint;
+        while (networkEndPoint instanceof EndPoint.Wrapper wrapper) {
+            networkEndPoint = wrapper.unwrap();
         }
-        return network;
+        return networkEndPoint;
     }
 
     void checkTimeouts(final long nowNs) {
         connections.values().removeIf(TrackedHttpConnection::sweepIfClosed);
-        connections.values().forEach(tracked -> tracked.checkTimeouts(nowNs));
+        connections.values().forEach(trackedConnection -> trackedConnection.checkTimeouts(nowNs));
     }
 
     /** The state of one TCP connection. */
@@ -117,7 +117,7 @@ final class HttpConnectionTracker {
 
         /** Binds a session, so that it closes with this connection. */
         void bind(final HttpServerSession session) {
-            boundSessions.removeIf(each -> each.closeReason() != null);
+            boundSessions.removeIf(boundSession -> boundSession.closeReason() != null);
             boundSessions.add(session);
             if (!endPoint.isOpen()) {
                 session.closeWith(CloseReason.PEER_CLOSED);
@@ -155,7 +155,9 @@ final class HttpConnectionTracker {
             endPoint.close();
         }
 
-        /** Returns whether every sweep during the request timeout has found the same header incomplete. */
+        /**
+         * Returns whether the same request header has been incomplete at every timeout check for the request timeout.
+         */
         private boolean isHeaderTimedOut(final long nowNs) {
             final HttpParser parser = parser();
             final boolean isInHeader = parser != null && !parser.isIdle() && parser.inHeaderState();
@@ -189,8 +191,8 @@ final class HttpConnectionTracker {
         }
 
         /**
-         * Returns whether the entry can be removed. It waits one sweep after the close, so that a more specific
-         * rejection is reported first.
+         * Returns whether this connection can be removed from the tracker. Removal is delayed by one timeout check
+         * after the close, so that a more specific rejection can be reported first.
          */
         private boolean sweepIfClosed() {
             if (!isClosed || !wasClosed) {

@@ -26,7 +26,9 @@ final class HttpExchangeState {
         return canSendRequest;
     }
 
-    /** Returns whether only an empty body may be sent, because the server has not consumed the previous one. */
+    /**
+     * Returns whether the next request must have an empty body, because the server has not consumed the previous body.
+     */
     boolean requiresEmptyBody() {
         return requiresEmptyBody;
     }
@@ -46,9 +48,14 @@ final class HttpExchangeState {
         lastTransitionNs = System.nanoTime();
     }
 
-    /** Allows the next request after the response has been consumed. */
-    void onResponseConsumed(final boolean isConsumed, final boolean hadMessages) {
-        requiresEmptyBody = !isConsumed;
+    /**
+     * Allows the next request after the response has been consumed.
+     *
+     * @param wasRequestConsumed whether the server has consumed all messages of the previous request.
+     * @param hadMessages whether the response contained messages, which resets the poll interval.
+     */
+    void onResponseConsumed(final boolean wasRequestConsumed, final boolean hadMessages) {
+        requiresEmptyBody = !wasRequestConsumed;
         lastTransitionNs = System.nanoTime();
         if (hadMessages) {
             pollIntervalNs = options.pollIntervalNs();

@@ -2,7 +2,7 @@ package io.fizeau.transports.http;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A listener backed by a Jetty server, whose threads run the sessions. Thread-safe.
  *
- * @implNote It binds its own channel, so that bind errors match those of the other transports. One timer thread checks
- *     the timeouts of all sessions and connections.
+ * @implNote The listener binds its own channel, so that bind errors are reported as in the other transports. One timer
+ *     thread checks the timeouts of all sessions and connections.
  */
 final class HttpListener implements Listener {
     private static final long MAX_SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -37,7 +37,7 @@ final class HttpListener implements Listener {
     private final HostPort address;
     private final HttpRejectionReporter rejections;
     private final HttpSessionRegistry sessions;
-    private final NodeThreadFactory threads;
+    private final NodeThreadFactory threadFactory;
     private final ScheduledThreadPoolExecutor timer;
     private final ScheduledFuture<?> sweepTask;
     private final Server server;
@@ -53,14 +53,14 @@ final class HttpListener implements Listener {
         this.options = options;
         this.context = context;
         this.address = HostPort.of((InetSocketAddress) channel.getLocalAddress());
-        this.rejections = new HttpRejectionReporter(context, options.transport(), address.text());
+        this.rejections = new HttpRejectionReporter(context, options.transportName(), address.text());
         this.sessions = new HttpSessionRegistry(options, handler, context);
-        this.threads = new NodeThreadFactory(context);
-        this.timer = new ScheduledThreadPoolExecutor(1, threads);
+        this.threadFactory = new NodeThreadFactory(context);
+        this.timer = new ScheduledThreadPoolExecutor(1, threadFactory);
         final HttpConnectionTracker connectionTracker = new HttpConnectionTracker(options, rejections);
         final HttpRequestHandler requestHandler =
                 new HttpRequestHandler(options, sessions, connectionTracker, rejections, timer);
-        this.server = JettyServerFactory.newServer(threads, timer, requestHandler);
+        this.server = JettyServerFactory.newServer(threadFactory, timer, requestHandler);
         this.connector = JettyServerFactory.newConnector(server, options, tls, connectionTracker);
         connector.open(channel);
         server.addConnector(connector);
@@ -117,8 +117,8 @@ final class HttpListener implements Listener {
         } catch (final Exception e) {
             shutdown();
             throw new TransportException(
-                    NextStep.FAIL_RUN,
-                    options.transport() + ": cannot start Jetty at " + address.text() + ": " + e.getMessage(),
+                    RecoveryAction.FAIL_BENCHMARK,
+                    options.transportName() + ": cannot start Jetty at " + address.text() + ": " + e.getMessage(),
                     e);
         }
     }
@@ -127,7 +127,7 @@ final class HttpListener implements Listener {
         try {
             final long nowNs = System.nanoTime();
             sessions.checkTimeouts(nowNs);
-            requestHandler.inFlight.forEach(request -> request.checkTimeout(nowNs));
+            requestHandler.inFlightRequests.forEach(request -> request.checkTimeout(nowNs));
             connectionTracker.checkTimeouts(nowNs);
         } catch (final RuntimeException e) {
             context.errors().onError(e);
@@ -174,11 +174,11 @@ final class HttpListener implements Listener {
         }
         sweepTask.cancel(false);
         timer.shutdownNow();
-        threads.join();
+        threadFactory.join();
     }
 
     @Override
     public String toString() {
-        return options.transport() + " listener at " + address.text();
+        return options.transportName() + " listener at " + address.text();
     }
 }

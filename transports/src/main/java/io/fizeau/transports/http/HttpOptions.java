@@ -16,23 +16,23 @@ import java.util.List;
  * request, or no response, arrives within that timeout. The plain client binds its session to its TCP connection, so a
  * disconnect is detected immediately.
  *
- * @param transport the transport's name, for error messages.
+ * @param transportName the transport's name, for error messages.
  * @param isHttp2 whether HTTP/2 is required.
- * @param maxMessageBytes the max message length.
- * @param batchBytes the max size of a request body with several messages; 0 for no batching.
+ * @param maxMessageBytes the maximum message length.
+ * @param batchBytes the maximum size of a request body with several messages; 0 for no batching.
  * @param connectTimeoutNs the timeout for opening a session, and for a connection's first request.
  * @param livenessTimeoutNs the timeout that detects a dead peer.
  * @param pollIntervalNs the idle time after which the client polls with an empty request.
  * @param requestTimeoutNs the timeout for receiving a complete request.
- * @param maxHeaderBytes the max length of request line and headers.
- * @param maxConnections the max number of connections per listener.
- * @param maxSessions the max number of sessions per listener.
+ * @param maxHeaderBytes the maximum length of request line and headers.
+ * @param maxConnections the maximum number of connections per listener.
+ * @param maxSessions the maximum number of sessions per listener.
  * @param sendBufferBytes {@code SO_SNDBUF}, or 0 for the system default.
  * @param receiveBufferBytes {@code SO_RCVBUF}, or 0 for the system default.
  * @param backlog the accept backlog.
  */
 record HttpOptions(
-        String transport,
+        String transportName,
         boolean isHttp2,
         int maxMessageBytes,
         int batchBytes,
@@ -54,7 +54,7 @@ record HttpOptions(
             Duration.ofMillis(20),
             Duration.ofMillis(1),
             Duration.ofMinutes(1),
-            "idle time after which the client polls the server with an empty request; doubles up to a quarter of liveness");
+            "idle time after which the client polls the server with an empty request; doubles while idle, up to a quarter of the liveness timeout");
 
     static final Option<Duration> REQUEST_TIMEOUT = Option.duration(
             "requestTimeout",
@@ -63,14 +63,14 @@ record HttpOptions(
             Duration.ofMinutes(5),
             "timeout for receiving a complete request");
 
-    static final Option<Integer> MAX_HEADER =
-            Option.bytes("maxHeader", 8 << 10, 1 << 10, 64 << 10, "max length of request line and headers in bytes");
+    static final Option<Integer> MAX_HEADER = Option.bytes(
+            "maxHeader", 8 << 10, 1 << 10, 64 << 10, "maximum length of the request line and headers in bytes");
 
     static final Option<Integer> MAX_CONNECTIONS =
-            Option.integer("maxConnections", 16_384, 1, 1 << 20, "max number of connections per listener");
+            Option.integer("maxConnections", 16_384, 1, 1 << 20, "maximum number of connections per listener");
 
     static final Option<Integer> MAX_SESSIONS =
-            Option.integer("maxSessions", 16_384, 1, 1 << 20, "max number of sessions per listener");
+            Option.integer("maxSessions", 16_384, 1, 1 << 20, "maximum number of sessions per listener");
 
     private static final List<Option<?>> ALL = List.of(
             SocketOptions.MAX_MESSAGE,
@@ -97,9 +97,9 @@ record HttpOptions(
      *
      * @param settings values for {@link #all()} and the common options.
      */
-    static HttpOptions of(final String transport, final boolean isHttp2, final Settings settings) {
+    static HttpOptions of(final String transportName, final boolean isHttp2, final Settings settings) {
         return new HttpOptions(
-                transport,
+                transportName,
                 isHttp2,
                 settings.get(SocketOptions.MAX_MESSAGE),
                 batchBytesOf(settings),
@@ -131,14 +131,14 @@ record HttpOptions(
         return isBatching() && pendingBytes > 0 && pendingBytes + Integer.BYTES + messageBytes > batchBytes;
     }
 
-    /** Returns the max length of a request or response body. */
+    /** Returns the maximum length of a request or response body. */
     int maxBodyBytes() {
         return HttpSessionProtocol.maxBodyBytes(maxMessageBytes);
     }
 
     /**
-     * Returns the max interval between client requests. It is also how long the server waits for its handler before it
-     * responds that messages are unconsumed.
+     * Returns the maximum interval between client requests. This is also how long the server waits for its handler
+     * before it responds with {@link HttpSessionProtocol#NOT_CONSUMED}.
      */
     long heartbeatIntervalNs() {
         return livenessTimeoutNs / HEARTBEATS_PER_TIMEOUT;

@@ -1,7 +1,7 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
 import java.net.InetSocketAddress;
@@ -18,22 +18,22 @@ final class HttpRejectionReporter {
     private static final long MIN_REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final NodeContext context;
-    private final String transport;
+    private final String transportName;
     private final String listenAddress;
     private final AtomicLong count = new AtomicLong();
     private final AtomicLong suppressedCount = new AtomicLong();
     private final AtomicLong lastReportNs = new AtomicLong(System.nanoTime() - MIN_REPORT_INTERVAL_NS);
 
-    HttpRejectionReporter(final NodeContext context, final String transport, final String listenAddress) {
+    HttpRejectionReporter(final NodeContext context, final String transportName, final String listenAddress) {
         this.context = context;
-        this.transport = transport;
+        this.transportName = transportName;
         this.listenAddress = listenAddress;
     }
 
     /**
      * Counts a rejection and reports it unless rate-limited.
      *
-     * @param reason the reason, including the value and the limit.
+     * @param reason the reason, including the offending value and the limit that it exceeds.
      */
     void report(final @Nullable SocketAddress peer, final String reason) {
         count.incrementAndGet();
@@ -46,8 +46,8 @@ final class HttpRejectionReporter {
         final long suppressed = suppressedCount.getAndSet(0);
         context.errors()
                 .onError(new TransportException(
-                        NextStep.CONTINUE,
-                        transport + " refused " + formatPeer(peer) + " at " + listenAddress + ": " + reason
+                        RecoveryAction.CONTINUE,
+                        transportName + " refused " + formatPeer(peer) + " at " + listenAddress + ": " + reason
                                 + (suppressed == 0 ? "" : " (and " + suppressed + " more since the last report)")));
     }
 

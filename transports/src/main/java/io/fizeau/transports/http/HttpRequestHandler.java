@@ -42,7 +42,7 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
     private final ScheduledExecutorService timer;
 
     /** The requests in flight, tracked for timeouts even after their session has closed. Thread-safe. */
-    final Set<TimedRequest> inFlight = ConcurrentHashMap.newKeySet();
+    final Set<TimedRequest> inFlightRequests = ConcurrentHashMap.newKeySet();
 
     private final byte[] preface;
 
@@ -122,13 +122,16 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
     }
 
     private void onValidRequest(final Request request) {
-        final HttpConnectionTracker.TrackedHttpConnection tracked = connectionTracker.find(request);
-        if (tracked != null) {
-            tracked.onValidRequest();
+        final HttpConnectionTracker.TrackedHttpConnection trackedConnection = connectionTracker.find(request);
+        if (trackedConnection != null) {
+            trackedConnection.onValidRequest();
         }
     }
 
-    /** Counts and reports a rejected request and responds with the status. Closes an HTTP/1.1 connection. */
+    /**
+     * Counts and reports a rejected request and responds with the given status. With HTTP/1.1, also closes the
+     * connection.
+     */
     void reject(final Response response, final Callback callback, final int status, final String reason) {
         recordRejection(response.getRequest(), reason);
         response.setStatus(status);
@@ -150,11 +153,11 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
     }
 
     private void recordRejection(final Request request, final String reason) {
-        final HttpConnectionTracker.@Nullable TrackedHttpConnection tracked = connectionTracker.find(request);
-        if (tracked == null) {
+        final HttpConnectionTracker.@Nullable TrackedHttpConnection trackedConnection = connectionTracker.find(request);
+        if (trackedConnection == null) {
             rejections.report(request.getConnectionMetaData().getRemoteSocketAddress(), reason);
         } else {
-            tracked.reject(reason);
+            trackedConnection.reject(reason);
         }
     }
 
@@ -177,7 +180,7 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
 
     /**
      * A request that opens a session. Its body is the connection preface; the response holds the session ID and any
-     * messages sent on open.
+     * messages that the handler sent when the session opened.
      */
     private final class OpenSessionRequest extends TimedRequest {
         private final boolean isBound;
@@ -197,10 +200,10 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
                                 + options.maxMessageBytes());
                 return;
             }
-            final HttpConnectionTracker.TrackedHttpConnection tracked = connectionTracker.find(request);
+            final HttpConnectionTracker.TrackedHttpConnection trackedConnection = connectionTracker.find(request);
             final HttpServerSession session;
             try {
-                session = tracked == null
+                session = trackedConnection == null
                         ? null
                         : sessions.add(HostPort.of((InetSocketAddress) Objects.requireNonNull(
                                 request.getConnectionMetaData().getRemoteSocketAddress())));
@@ -208,7 +211,7 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
                 reject(HttpSessionProtocol.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
                 return;
             }
-            if (tracked == null || session == null) {
+            if (trackedConnection == null || session == null) {
                 reject(
                         HttpSessionProtocol.SERVICE_UNAVAILABLE,
                         sessions.isAccepting()
@@ -216,10 +219,10 @@ final class HttpRequestHandler extends Handler.Abstract.NonBlocking {
                                 : "the listener is closed");
                 return;
             }
-            tracked.onValidRequest();
+            trackedConnection.onValidRequest();
             session.open();
             if (isBound) {
-                tracked.bind(session);
+                trackedConnection.bind(session);
             }
             final ByteBuffer initialMessages = session.endRequest();
             final ByteBuffer responseBody =

@@ -25,7 +25,7 @@ final class HttpServerSession extends BaseConnection {
     private final HttpOptions options;
     private final String id;
     private final FrameReader reader;
-    private final ResponseBuffer outgoing;
+    private final ResponseBuffer responseBuffer;
     final MemoryAccount memory = new MemoryAccount();
     private final ReceiveBuffer in = ReceiveBuffer.onHeap(0).budgeted();
     private final BufferTrimmer trimmer =
@@ -46,7 +46,7 @@ final class HttpServerSession extends BaseConnection {
         this.options = options;
         this.id = id;
         this.reader = new FrameReader(this, handler, lifecycle, options.maxMessageBytes());
-        this.outgoing = new ResponseBuffer(options.maxBodyBytes());
+        this.responseBuffer = new ResponseBuffer(options.maxBodyBytes());
         this.lastActivityNs = System.nanoTime();
     }
 
@@ -96,33 +96,33 @@ final class HttpServerSession extends BaseConnection {
             return HttpSessionProtocol.OK;
         }
         if (reader.lastResult() == ReadResult.RETRY) {
-            return outgoing.isEmpty() ? 0 : HttpSessionProtocol.NOT_CONSUMED;
+            return responseBuffer.isEmpty() ? 0 : HttpSessionProtocol.NOT_CONSUMED;
         }
         return -1;
     }
 
-    /** Runs the task once the previous response has been written, immediately if it already has. */
+    /** Runs the task once the previous response has been written, or immediately if no response is in flight. */
     void afterResponseWritten(final Runnable task) {
-        outgoing.afterResponseWritten(task);
+        responseBuffer.afterResponseWritten(task);
     }
 
     /** Returns the response body and allows the next request. The previous response must have been written. */
     ByteBuffer endRequest() {
         lastActivityNs = System.nanoTime();
-        final boolean shouldTrim = trimmer.shouldTrim(Math.max(requestBytes, outgoing.size()));
+        final boolean shouldTrim = trimmer.shouldTrim(Math.max(requestBytes, responseBuffer.size()));
         requestBytes = 0;
         if (shouldTrim && in.available() == 0) {
             in.release();
         }
-        hasUnacknowledged = true; // set first, so that a thread that finds the buffer empty sees it
-        final ByteBuffer response = outgoing.take(shouldTrim);
+        hasUnacknowledged = true; // set before take, so that a thread that finds the buffer empty also sees this flag
+        final ByteBuffer response = responseBuffer.take(shouldTrim);
         hasUnacknowledged = response.hasRemaining();
         isRequestActive.set(false);
         return response;
     }
 
     void onResponseWritten(final ByteBuffer response) {
-        outgoing.onResponseWritten(response);
+        responseBuffer.onResponseWritten(response);
     }
 
     /** Closes the session if it has been idle for the liveness timeout. */
@@ -140,7 +140,7 @@ final class HttpServerSession extends BaseConnection {
     protected void release() {
         memory.close();
         in.close();
-        outgoing.close();
+        responseBuffer.close();
         sessions.remove(this, lifecycle.closeReason());
     }
 
@@ -152,16 +152,16 @@ final class HttpServerSession extends BaseConnection {
         if (length > maxMessageBytes()) {
             return SendStatus.TOO_LONG;
         }
-        return outgoing.add(buffer, offset, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        return responseBuffer.add(buffer, offset, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
-    /** Does not write: messages are sent with the next response. */
+    /** Writes nothing, because messages can only be sent with the next response. */
     @Override
     public SendStatus flush() {
         if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
         }
-        return outgoing.isEmpty() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        return responseBuffer.isEmpty() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
     /** Completes when the next request confirms that the peer's handler has consumed the last response's messages. */
@@ -170,7 +170,7 @@ final class HttpServerSession extends BaseConnection {
         if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
         }
-        return outgoing.isEmpty() && !hasUnacknowledged ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        return responseBuffer.isEmpty() && !hasUnacknowledged ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
     @Override
@@ -179,11 +179,11 @@ final class HttpServerSession extends BaseConnection {
     }
 
     /**
-     * Decides when to release buffers that a large body has grown. It waits for several small requests, because large
-     * bodies tend to repeat. Confined to the request thread.
+     * Decides when to release buffers that have grown to hold a large body. Release is delayed until several small
+     * requests have passed, because large bodies tend to repeat. Confined to the request thread.
      */
     static final class BufferTrimmer {
-        /** The size that a session may retain: the initial capacity of its send buffer. */
+        /** The buffer size that a session always retains, which is the initial capacity of its send buffer. */
         static final int RETAINED_BYTES = 4 << 10;
 
         /** The number of consecutive small requests before trimming. */
@@ -268,16 +268,16 @@ final class HttpServerSession extends BaseConnection {
         /**
          * Returns the pending bytes, which stay valid until {@link #onResponseWritten}. No response may be in flight.
          *
-         * @param releasesMemory whether to release the buffers afterwards.
+         * @param shouldReleaseMemory whether to release the buffers afterwards.
          */
-        synchronized ByteBuffer take(final boolean releasesMemory) {
-            isReleasing = releasesMemory;
-            if (releasesMemory) {
+        synchronized ByteBuffer take(final boolean shouldReleaseMemory) {
+            isReleasing = shouldReleaseMemory;
+            if (shouldReleaseMemory) {
                 inFlight.close();
             }
-            final FrameWriter next = releasesMemory ? newWriter() : inFlight;
+            final FrameWriter nextWriter = shouldReleaseMemory ? newWriter() : inFlight;
             inFlight = pending;
-            pending = next;
+            pending = nextWriter;
             inFlightBytes = inFlight.unwritten();
             return inFlightBytes;
         }

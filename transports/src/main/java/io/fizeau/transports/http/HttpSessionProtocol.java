@@ -60,7 +60,7 @@ final class HttpSessionProtocol {
 
     private HttpSessionProtocol() {}
 
-    /** Returns the max body length, which holds at least one frame of the max message length. */
+    /** Returns the maximum body length, which is enough for at least one frame of the maximum message length. */
     static int maxBodyBytes(final int maxMessageBytes) {
         return Math.max(MIN_BODY_LIMIT_BYTES, maxMessageBytes + Integer.BYTES);
     }

@@ -15,11 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions of one listener by their unguessable IDs. Thread-safe. */
+/** The sessions of one listener, indexed by their cryptographically random IDs. Thread-safe. */
 final class HttpSessionRegistry {
     private static final int ID_RANDOM_BYTES = 16;
     private static final int MAX_CLOSED_IDS = 1024;
-    /** An estimate for a session and its initial receive buffer. */
+    /** The estimated heap size of a session and its initial receive buffer. */
     private static final int STATE_BYTES = 6 << 10;
 
     private final HttpOptions options;

@@ -52,16 +52,16 @@ abstract class HttpTransport extends BaseTransport {
                 concatOptions(List.of(specificOptions), List.of(TLS), TlsContexts.options(), HttpOptions.all()));
     }
 
-    /** Returns the guarantees of both HTTP transports plus the given ones. */
-    static Guarantees commonGuarantees(final Settings settings, final Guarantee... additional) {
-        final Guarantees guarantees = reliable(
+    /** Returns the guarantees that both HTTP transports share, plus the given ones. */
+    static Guarantees commonGuarantees(final Settings settings, final Guarantee... additionalGuarantees) {
+        final Guarantees guarantees = reliableGuarantees(
                         settings.get(SocketOptions.MAX_MESSAGE),
                         settings.get(HttpOptions.LIVENESS).toNanos(),
                         Guarantee.CROSSES_PROCESSES,
                         Guarantee.CROSSES_HOSTS,
                         Guarantee.REJECTS_GARBAGE,
                         Guarantee.ALLOCATES)
-                .with(additional);
+                .with(additionalGuarantees);
         return settings.get(TLS) ? guarantees.with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED) : guarantees;
     }
 
@@ -95,8 +95,8 @@ abstract class HttpTransport extends BaseTransport {
         final TlsContexts tls = tls(settings);
         final ThreadingMode threadingMode = PLAIN_THREADING.clientMode(settings.get(CommonOptions.THREADING));
         final NioStack stack = new NioStack(
-                options.transport(),
-                new InetFamily(options.transport(), socketOptions(options)),
+                options.transportName(),
+                new InetFamily(options.transportName(), socketOptions(options)),
                 tls == null ? ChannelFactory.PLAIN : new TlsChannelFactory(tls, threadingMode == ThreadingMode.CALLER),
                 new Http1ClientFraming(options),
                 waitStrategy,
@@ -113,7 +113,9 @@ abstract class HttpTransport extends BaseTransport {
         return new EffectiveSettings(settings, HttpOptions.batchBytesOf(settings));
     }
 
-    /** Returns the socket options. Missing responses detect a dead host, so TCP keep-alive stays at its default. */
+    /**
+     * Returns the socket options. A dead host is detected by the response timeout, so TCP keep-alive keeps its default.
+     */
     private static SocketOptions socketOptions(final HttpOptions options) {
         return new SocketOptions(
                 options.maxMessageBytes(),
@@ -128,7 +130,7 @@ abstract class HttpTransport extends BaseTransport {
 
     /**
      * A node with one Jetty server per listener and one lazily created client. Any thread may listen and close; the
-     * client defines the threading of the other methods.
+     * threading rules of the other methods depend on the client implementation.
      */
     private static final class HttpNode implements Node {
         private final HttpOptions options;
@@ -153,7 +155,7 @@ abstract class HttpTransport extends BaseTransport {
 
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
-            final HostPort bindAddress = SocketErrors.requireHostPort(options.transport(), address);
+            final HostPort bindAddress = SocketErrors.requireHostPort(options.transportName(), address);
             requireOpen();
             final HttpListener listener = HttpListener.listen(bindAddress, handler, options, tls, context);
             synchronized (lock) {
@@ -168,18 +170,18 @@ abstract class HttpTransport extends BaseTransport {
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
-            return client().connect(SocketErrors.requireHostPort(options.transport(), address), handler);
+            return client().connect(SocketErrors.requireHostPort(options.transportName(), address), handler);
         }
 
         private Node client() {
             synchronized (lock) {
                 requireOpen();
-                Node current = client;
-                if (current == null) {
-                    current = clientFactory.get();
-                    client = current;
+                Node currentClient = client;
+                if (currentClient == null) {
+                    currentClient = clientFactory.get();
+                    client = currentClient;
                 }
-                return current;
+                return currentClient;
             }
         }
 
@@ -191,8 +193,8 @@ abstract class HttpTransport extends BaseTransport {
 
         @Override
         public int poll(final int limit) {
-            final Node current = client;
-            return current == null || isClosed ? 0 : current.poll(limit);
+            final Node currentClient = client;
+            return currentClient == null || isClosed ? 0 : currentClient.poll(limit);
         }
 
         @Override

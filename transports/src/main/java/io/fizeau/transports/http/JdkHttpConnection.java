@@ -2,7 +2,7 @@ package io.fizeau.transports.http;
 
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.connection.BaseConnection;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client side of a session on the JDK's HTTP client. One request is in flight while the next body accumulates. The
- * connection's monitor guards the state shared by the sending, polling and worker threads; callbacks run without it.
+ * connection's monitor guards the state shared by the sending, polling and worker threads; callbacks run without
+ * holding the monitor.
  */
 final class JdkHttpConnection extends BaseConnection {
     private static final long READ_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -74,7 +75,7 @@ final class JdkHttpConnection extends BaseConnection {
         this.pollIntervalNs = options.pollIntervalNs();
     }
 
-    /** Requests a session after the initial probe, or fails if the probe failed. */
+    /** Requests a session after the initial GET request (the probe) has completed, or fails if the probe failed. */
     synchronized void requestSession(final @Nullable Throwable probeFailure) {
         if (probeFailure != null) {
             onResponse(null, probeFailure);
@@ -85,24 +86,26 @@ final class JdkHttpConnection extends BaseConnection {
         }
     }
 
-    /** Sends the pending body or an empty request. Requires the monitor and no request in flight. */
+    /**
+     * Sends the pending body or an empty request. The caller must hold the monitor, and no request may be in flight.
+     */
     private void sendRequest() {
-        final URI to = sessionUri;
-        if (to == null) {
+        final URI uri = sessionUri;
+        if (uri == null) {
             return;
         }
         canSendRequest = false;
         if (pendingBody.isEmpty() || status == HttpSessionProtocol.NOT_CONSUMED) {
-            post(to, HttpRequest.BodyPublishers.noBody());
+            post(uri, HttpRequest.BodyPublishers.noBody());
             return;
         }
-        final FrameWriter full = pendingBody;
+        final FrameWriter body = pendingBody;
         pendingBody = inFlightBody;
-        inFlightBody = full;
+        inFlightBody = body;
         post(
-                to,
+                uri,
                 HttpRequest.BodyPublishers.ofByteArray(
-                        full.unwritten().array(), full.unwrittenOffset(), full.unwrittenBytes()));
+                        body.unwritten().array(), body.unwrittenOffset(), body.unwrittenBytes()));
     }
 
     private void post(final URI uri, final HttpRequest.BodyPublisher body) {
@@ -116,8 +119,9 @@ final class JdkHttpConnection extends BaseConnection {
     }
 
     /**
-     * Blocks a pooled worker until the response arrives; an interrupt cancels the request. {@code sendAsync} would complete on
-     * {@code CompletableFuture}'s default executor, which starts a thread per task on JDK 17 with at most two CPUs.
+     * Sends the request and blocks a pooled worker until the response arrives; an interrupt cancels the request.
+     * {@code sendAsync} is avoided because it completes on {@code CompletableFuture}'s default executor, which on JDK
+     * 17 starts a thread per task if there are at most two CPUs.
      */
     private void exchange(final HttpRequest request) {
         try {
@@ -253,7 +257,8 @@ final class JdkHttpConnection extends BaseConnection {
         node.context
                 .errors()
                 .onError(new TransportException(
-                        NextStep.FAIL_RUN, options.transport() + " refused " + remote.text() + ": " + reason));
+                        RecoveryAction.FAIL_BENCHMARK,
+                        options.transportName() + " refused " + remote.text() + ": " + reason));
         return closeWith(CloseReason.PROTOCOL_ERROR);
     }
 
@@ -263,11 +268,11 @@ final class JdkHttpConnection extends BaseConnection {
     }
 
     private void onSessionOpened() {
-        final byte[] name = new byte[HttpSessionProtocol.SESSION_ID_BYTES];
-        in.read(name);
+        final byte[] sessionId = new byte[HttpSessionProtocol.SESSION_ID_BYTES];
+        in.read(sessionId);
         synchronized (this) {
             sessionUri = node.uri(
-                    remote, HttpSessionProtocol.SESSION_PATH_PREFIX + new String(name, StandardCharsets.US_ASCII));
+                    remote, HttpSessionProtocol.SESSION_PATH_PREFIX + new String(sessionId, StandardCharsets.US_ASCII));
             status = HttpSessionProtocol.OK;
         }
         lifecycle.open();
@@ -278,36 +283,36 @@ final class JdkHttpConnection extends BaseConnection {
         if (!lifecycle.beginDelivery()) {
             return 0;
         }
-        int messages = 0;
+        int messageCount = 0;
         try {
-            messages = reader.deliver(in, limit);
+            messageCount = reader.deliver(in, limit);
         } catch (final Throwable t) {
             lifecycle.fail(t);
         }
         lifecycle.endDelivery();
         if (!lifecycle.isOpen()) {
-            return messages;
+            return messageCount;
         }
         if (in.available() == 0) {
             isConsuming = false;
             in.clear();
-            onConsumed(messages);
+            onConsumed(messageCount);
         } else if (reader.lastResult() == ReadResult.RETRY) {
             isRetrying = true;
         } else if (reader.lastResult() != ReadResult.LIMIT_REACHED) {
             closeWithProtocolError("the response body is not a sequence of frames of at most maxMessage="
                     + options.maxMessageBytes() + " bytes");
         }
-        return messages;
+        return messageCount;
     }
 
     /** Allows the next request after the response has been consumed. */
-    private void onConsumed(final int messages) {
+    private void onConsumed(final int messageCount) {
         final boolean isGone;
         synchronized (this) {
             isGone = status == HttpSessionProtocol.GONE;
             canSendRequest = !isGone;
-            if (messages > 0) {
+            if (messageCount > 0) {
                 pollIntervalNs = options.pollIntervalNs();
             }
             if (canSendRequest && (status == HttpSessionProtocol.NOT_CONSUMED || !pendingBody.isEmpty())) {
@@ -321,7 +326,10 @@ final class JdkHttpConnection extends BaseConnection {
         }
     }
 
-    /** Sends a due poll request and checks the response timeout. Called by the polling thread. */
+    /**
+     * Sends an empty HTTP request if the poll interval has elapsed, and closes the connection if the response has timed
+     * out. Called by the polling thread.
+     */
     void checkTimers(final long nowNs) {
         boolean isTimedOut = false;
         synchronized (this) {

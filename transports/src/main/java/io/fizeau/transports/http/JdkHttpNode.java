@@ -2,7 +2,7 @@ package io.fizeau.transports.http;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -43,13 +43,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class JdkHttpNode implements Node {
     private static final long READ_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long TICK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CLOSE_TIMEOUT_MS = 500;
 
     private final HttpOptions options;
     final NodeContext context;
-    private final CloseableHttpClient http;
+    private final CloseableHttpClient httpClient;
     private final String scheme;
     private final Map<HostPort, CompletableFuture<?>> probes = new ConcurrentHashMap<>();
     private final Set<JdkHttpConnection> connections = ConcurrentHashMap.newKeySet();
@@ -58,7 +58,7 @@ final class JdkHttpNode implements Node {
     private final ArrayDeque<JdkHttpConnection> retryConnections =
             new ArrayDeque<>(); // this and the next field are confined to the polling thread
     private long lastTickNs = System.nanoTime();
-    private volatile @Nullable Thread waiter; // written by the polling thread
+    private volatile @Nullable Thread waitingThread; // written by the polling thread
     private volatile boolean isClosed; // written by close
 
     /**
@@ -71,7 +71,7 @@ final class JdkHttpNode implements Node {
         this.options = options;
         this.context = context;
         this.scheme = tls == null ? "http://" : "https://";
-        this.http = new CloseableHttpClient(options, tls, context);
+        this.httpClient = new CloseableHttpClient(options, tls, context);
     }
 
     @Override
@@ -84,7 +84,7 @@ final class JdkHttpNode implements Node {
         if (isClosed) {
             throw SocketErrors.nodeClosed(context.name());
         }
-        final HostPort remote = SocketErrors.requireHostPort(options.transport(), address);
+        final HostPort remote = SocketErrors.requireHostPort(options.transportName(), address);
         remote.resolve();
         final JdkHttpConnection connection = new JdkHttpConnection(this, options, remote, handler);
         connections.add(connection);
@@ -94,8 +94,8 @@ final class JdkHttpNode implements Node {
     }
 
     /**
-     * Probes the server with a GET, serialized per address. For HTTP/2 this negotiates the protocol and keeps all
-     * sessions on one connection, which a POST cannot do.
+     * Probes the server with a GET request, one at a time per address. For HTTP/2 this negotiates the protocol and
+     * keeps all sessions on one connection, which a POST cannot do.
      */
     private CompletableFuture<?> probe(final HostPort address) {
         if (!options.isHttp2()) {
@@ -106,14 +106,14 @@ final class JdkHttpNode implements Node {
                 .build();
         return probes.compute(
                 address,
-                (key, before) -> afterCompletion(before)
+                (key, previousProbe) -> afterCompletion(previousProbe)
                         .thenCompose(ignored -> client().sendAsync(request, HttpResponse.BodyHandlers.discarding())));
     }
 
-    private static CompletableFuture<?> afterCompletion(final @Nullable CompletableFuture<?> before) {
-        return before == null
+    private static CompletableFuture<?> afterCompletion(final @Nullable CompletableFuture<?> previousFuture) {
+        return previousFuture == null
                 ? CompletableFuture.completedFuture(null)
-                : before.handle((response, failure) -> Boolean.TRUE);
+                : previousFuture.handle((response, failure) -> Boolean.TRUE);
     }
 
     URI uri(final HostPort address, final String path) {
@@ -121,7 +121,7 @@ final class JdkHttpNode implements Node {
     }
 
     HttpClient client() {
-        return http.client;
+        return httpClient.client;
     }
 
     /** Queues a connection for the polling thread and wakes that thread. Thread-safe. */
@@ -129,60 +129,60 @@ final class JdkHttpNode implements Node {
         if (connection.markQueued()) {
             readyConnections.add(connection);
         }
-        LockSupport.unpark(waiter);
+        LockSupport.unpark(waitingThread);
     }
 
     /** Sends the DELETE request that closes a session. */
     @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
-    void sendClose(final URI session) {
+    void sendClose(final URI sessionUri) {
         if (isClosed && closeRequests.size() > options.maxSessions()) {
             return;
         }
         final CompletableFuture<?> closeRequest = client().sendAsync(
-                        HttpRequest.newBuilder(session).DELETE().build(), HttpResponse.BodyHandlers.discarding());
-        closeRequests.put(session, closeRequest);
+                        HttpRequest.newBuilder(sessionUri).DELETE().build(), HttpResponse.BodyHandlers.discarding());
+        closeRequests.put(sessionUri, closeRequest);
         final CompletableFuture<?> unused =
-                closeRequest.whenComplete((response, failure) -> closeRequests.remove(session));
+                closeRequest.whenComplete((response, failure) -> closeRequests.remove(sessionUri));
     }
 
     ExecutorService workers() {
-        return http.workers;
+        return httpClient.workers;
     }
 
     void remove(final JdkHttpConnection connection) {
         connections.remove(connection);
-        LockSupport.unpark(waiter);
+        LockSupport.unpark(waitingThread);
     }
 
     /** Delivers the messages of all connections, blocking briefly if there are none. */
     @Override
     public int poll(final int limit) {
-        final int workCount = serve(limit);
+        final int workCount = processResponses(limit);
         if (workCount > 0 || isClosed) {
             tick(System.nanoTime()); // a busy node must still run the timers of idle connections
             return workCount;
         }
-        await(retryConnections.isEmpty() ? READ_TIMEOUT_NS : RETRY_NS, () -> !readyConnections.isEmpty());
-        return serve(limit);
+        await(retryConnections.isEmpty() ? READ_TIMEOUT_NS : RETRY_INTERVAL_NS, () -> !readyConnections.isEmpty());
+        return processResponses(limit);
     }
 
-    private int serve(final int limit) {
+    private int processResponses(final int limit) {
         int workCount = 0;
-        final int retries = retryConnections.size();
+        final int retryCount = retryConnections.size();
         while (workCount < limit && !readyConnections.isEmpty()) {
-            workCount += serve(readyConnections.remove(), limit - workCount);
+            workCount += processResponses(readyConnections.remove(), limit - workCount);
         }
-        for (int i = 0; i < retries && workCount < limit; i++) {
-            workCount += serve(retryConnections.remove(), limit - workCount);
+        for (int i = 0; i < retryCount && workCount < limit; i++) {
+            workCount += processResponses(retryConnections.remove(), limit - workCount);
         }
         return workCount;
     }
 
-    private int serve(final JdkHttpConnection connection, final int limit) {
+    private int processResponses(final JdkHttpConnection connection, final int limit) {
         connection.clearQueued();
-        final ConnectionState before = connection.state();
-        final int messages = connection.processResponse(limit);
-        final int workCount = messages == 0 && connection.state() != before ? 1 : messages;
+        final ConnectionState previousState = connection.state();
+        final int messageCount = connection.processResponse(limit);
+        final int workCount = messageCount == 0 && connection.state() != previousState ? 1 : messageCount;
         if (connection.hasUndelivered() && connection.markQueued()) {
             (connection.isRetrying() ? retryConnections : readyConnections).add(connection);
         }
@@ -194,7 +194,7 @@ final class JdkHttpNode implements Node {
      */
     void await(final long timeoutNs, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
-        waiter = Thread.currentThread();
+        waitingThread = Thread.currentThread();
         while (!condition.getAsBoolean() && !isClosed) {
             final long nowNs = System.nanoTime();
             tick(nowNs);
@@ -202,14 +202,14 @@ final class JdkHttpNode implements Node {
             if (remainingNs <= 0 || Thread.currentThread().isInterrupted()) {
                 break;
             }
-            LockSupport.parkNanos(this, Math.min(remainingNs, connections.isEmpty() ? remainingNs : TICK_NS));
+            LockSupport.parkNanos(this, Math.min(remainingNs, connections.isEmpty() ? remainingNs : TICK_INTERVAL_NS));
         }
-        waiter = null;
+        waitingThread = null;
     }
 
     /** Runs the timers of all connections, at most once per tick. Called by the polling thread. */
     void tick(final long nowNs) {
-        if (nowNs - lastTickNs >= TICK_NS) {
+        if (nowNs - lastTickNs >= TICK_INTERVAL_NS) {
             lastTickNs = nowNs;
             connections.forEach(connection -> connection.checkTimers(nowNs));
         }
@@ -222,10 +222,10 @@ final class JdkHttpNode implements Node {
         }
         isClosed = true;
         List.copyOf(connections).forEach(JdkHttpConnection::close);
-        LockSupport.unpark(waiter);
+        LockSupport.unpark(waitingThread);
         awaitCloseRequests();
         List.copyOf(closeRequests.values()).forEach(closeRequest -> closeRequest.cancel(true));
-        http.close();
+        httpClient.close();
     }
 
     private void awaitCloseRequests() {
@@ -243,22 +243,21 @@ final class JdkHttpNode implements Node {
      * A JDK HTTP client that can be closed. Thread-safe.
      *
      * @implNote Before JDK 21 the client has no close method: its selector thread exits on interrupt or after garbage
-     *     collection. The client is therefore built in a dedicated thread group, through which that thread is
-     *     interrupted.
+     *     collection. The client is therefore built in a dedicated thread group, and closing interrupts that group.
      */
     private static final class CloseableHttpClient {
         private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
         private final NodeContext context;
-        private final NodeThreadFactory threads;
+        private final NodeThreadFactory threadFactory;
         private final ExecutorService workers;
         private final ThreadGroup group = new ThreadGroup("fizeau-http");
         private final HttpClient client;
 
         CloseableHttpClient(final HttpOptions options, final @Nullable TlsContexts tls, final NodeContext context) {
             this.context = context;
-            this.threads = new NodeThreadFactory(context);
-            this.workers = Executors.newCachedThreadPool(threads);
+            this.threadFactory = new NodeThreadFactory(context);
+            this.workers = Executors.newCachedThreadPool(threadFactory);
             final HttpClient.Builder builder = HttpClient.newBuilder()
                     .version(options.isHttp2() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1)
                     .followRedirects(HttpClient.Redirect.NEVER)
@@ -274,7 +273,7 @@ final class JdkHttpNode implements Node {
         private HttpClient buildInGroup(final ThreadGroup threadGroup, final HttpClient.Builder builder) {
             try {
                 return CompletableFuture.supplyAsync(builder::build, task -> {
-                            final Thread builderThread = new Thread(threadGroup, task, "fizeau-http-maker");
+                            final Thread builderThread = new Thread(threadGroup, task, "fizeau-http-builder");
                             builderThread.setDaemon(true);
                             builderThread.start();
                         })
@@ -283,7 +282,9 @@ final class JdkHttpNode implements Node {
                 workers.shutdownNow();
                 final Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
                 throw new TransportException(
-                        NextStep.FAIL_RUN, "cannot create the JDK's HTTP client: " + cause.getMessage(), cause);
+                        RecoveryAction.FAIL_BENCHMARK,
+                        "cannot create the JDK's HTTP client: " + cause.getMessage(),
+                        cause);
             }
         }
 
@@ -296,7 +297,7 @@ final class JdkHttpNode implements Node {
             for (int i = 0; i < count; i++) {
                 join(groupThreads[i]);
             }
-            threads.join();
+            threadFactory.join();
         }
 
         private void join(final Thread thread) {
@@ -312,7 +313,7 @@ final class JdkHttpNode implements Node {
             if (thread.isAlive()) {
                 context.errors()
                         .onError(new TransportException(
-                                NextStep.FAIL_RUN,
+                                RecoveryAction.FAIL_BENCHMARK,
                                 "node " + context.name() + ": the JDK's HTTP client did not stop its thread "
                                         + thread.getName()));
             }

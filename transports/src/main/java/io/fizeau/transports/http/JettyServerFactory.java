@@ -50,11 +50,11 @@ final class JettyServerFactory {
     private JettyServerFactory() {}
 
     static Server newServer(
-            final ThreadFactory threads,
+            final ThreadFactory threadFactory,
             final ScheduledExecutorService timer,
             final HttpRequestHandler requestHandler) {
         final QueuedThreadPool pool =
-                new QueuedThreadPool(MAX_THREADS, MIN_THREADS, THREAD_IDLE_TIMEOUT_MS, 0, null, null, threads);
+                new QueuedThreadPool(MAX_THREADS, MIN_THREADS, THREAD_IDLE_TIMEOUT_MS, 0, null, null, threadFactory);
         pool.setStopTimeout(STOP_TIMEOUT_MS);
         final Server server = new Server(pool, new ScheduledExecutorScheduler(timer), null);
         server.setStopTimeout(0);
@@ -94,10 +94,10 @@ final class JettyServerFactory {
                 /** Counts and reports the failure. */
                 @Override
                 public void handshakeFailed(final Event event, final Throwable failure) {
-                    final HttpConnectionTracker.TrackedHttpConnection tracked =
+                    final HttpConnectionTracker.TrackedHttpConnection trackedConnection =
                             connectionTracker.find(event.getEndPoint());
-                    if (tracked != null) {
-                        tracked.reject(TlsErrors.reason(failure));
+                    if (trackedConnection != null) {
+                        trackedConnection.reject(TlsErrors.reason(failure));
                     }
                 }
             });
@@ -156,7 +156,7 @@ final class JettyServerFactory {
 
     private static SslContextFactory.Server sslContext(final TlsContexts tls) {
         final SslContextFactory.Server factory = new SslContextFactory.Server() {
-            /** Applies the TLS parameters of the other transports instead of Jetty's defaults. */
+            /** Applies the TLS parameters that the other transports use, instead of Jetty's defaults. */
             @Override
             public void customize(final SSLEngine engine) {
                 engine.setSSLParameters(tls.serverParameters());
@@ -188,9 +188,9 @@ final class JettyServerFactory {
         @Override
         public void onFailure(final Session session, final Throwable failure, final Callback callback) {
             final String message = String.valueOf(failure.getMessage());
-            final HttpConnectionTracker.TrackedHttpConnection tracked = connectionTracker.find(endPoint);
-            if (tracked != null && isProtocolError(message)) {
-                tracked.reject("HTTP/2 protocol error: " + message);
+            final HttpConnectionTracker.TrackedHttpConnection trackedConnection = connectionTracker.find(endPoint);
+            if (trackedConnection != null && isProtocolError(message)) {
+                trackedConnection.reject("HTTP/2 protocol error: " + message);
             }
             delegate.onFailure(session, failure, callback);
         }

@@ -22,11 +22,11 @@ final class ResponseReader implements MessageReader {
     private final int maxMessageBytes;
     private final int maxBodyBytes;
     private final ResponseHead head;
-    private boolean awaitsPreface = true;
+    private boolean isAwaitingPreface = true;
     private boolean isInBody;
     private int remainingBodyBytes;
-    private int delivered;
-    private ReadResult outcome = ReadResult.INCOMPLETE;
+    private int responseMessageCount;
+    private ReadResult lastResult = ReadResult.INCOMPLETE;
 
     ResponseReader(
             final Connection connection,
@@ -44,8 +44,8 @@ final class ResponseReader implements MessageReader {
     }
 
     @Override
-    public boolean awaitsPreface() {
-        return awaitsPreface;
+    public boolean isAwaitingPreface() {
+        return isAwaitingPreface;
     }
 
     /** Reads the response to the opening request, whose body starts with the session ID. */
@@ -77,7 +77,7 @@ final class ResponseReader implements MessageReader {
         final byte[] sessionId = new byte[HttpSessionProtocol.SESSION_ID_BYTES];
         in.read(sessionId);
         exchange.onSessionOpened(sessionId);
-        awaitsPreface = false;
+        isAwaitingPreface = false;
         remainingBodyBytes = head.bodyBytes() - HttpSessionProtocol.SESSION_ID_BYTES;
         if (remainingBodyBytes == 0) {
             completeResponse();
@@ -88,7 +88,7 @@ final class ResponseReader implements MessageReader {
     @Override
     public int deliver(final ReceiveBuffer in, final int limit) {
         int count = 0;
-        outcome = ReadResult.LIMIT_REACHED;
+        lastResult = ReadResult.LIMIT_REACHED;
         while (count < limit) {
             if (!isInBody && !readHead(in)) {
                 break;
@@ -103,12 +103,12 @@ final class ResponseReader implements MessageReader {
                 break;
             }
             count++;
-            delivered++;
+            responseMessageCount++;
             if (remainingBodyBytes == 0) {
                 completeResponse();
             }
             if (!lifecycle.isOpen()) {
-                outcome = ReadResult.CLOSED;
+                lastResult = ReadResult.CLOSED;
                 break;
             }
         }
@@ -118,29 +118,30 @@ final class ResponseReader implements MessageReader {
     /** Reads the head of the next response. Returns false if it is incomplete, invalid or ends the session. */
     private boolean readHead(final ReceiveBuffer in) {
         if (in.available() == 0) {
-            outcome = ReadResult.INCOMPLETE;
+            lastResult = ReadResult.INCOMPLETE;
             return false;
         }
         final ResponseHead.ParseResult parseResult =
                 exchange.canSendRequest() ? ResponseHead.ParseResult.INVALID : head.parse(in);
         if (parseResult != ResponseHead.ParseResult.COMPLETE) {
-            outcome = parseResult == ResponseHead.ParseResult.INCOMPLETE ? ReadResult.INCOMPLETE : ReadResult.MALFORMED;
+            lastResult =
+                    parseResult == ResponseHead.ParseResult.INCOMPLETE ? ReadResult.INCOMPLETE : ReadResult.MALFORMED;
             return false;
         }
         switch (head.status()) {
             case HttpSessionProtocol.OK, HttpSessionProtocol.NOT_CONSUMED, HttpSessionProtocol.GONE -> {
                 isInBody = true;
                 remainingBodyBytes = head.bodyBytes();
-                delivered = 0;
+                responseMessageCount = 0;
             }
             case HttpSessionProtocol.NOT_FOUND, HttpSessionProtocol.SERVICE_UNAVAILABLE -> {
                 lifecycle.close(CloseReason.PEER_LOST);
-                outcome = ReadResult.CLOSED;
+                lastResult = ReadResult.CLOSED;
             }
-            default -> outcome = ReadResult.MALFORMED;
+            default -> lastResult = ReadResult.MALFORMED;
         }
         if (isInBody && remainingBodyBytes > maxBodyBytes) {
-            outcome = ReadResult.MALFORMED;
+            lastResult = ReadResult.MALFORMED;
             isInBody = false;
         }
         return isInBody;
@@ -149,21 +150,21 @@ final class ResponseReader implements MessageReader {
     private boolean deliverOne(final ReceiveBuffer in) {
         final int available = Math.min(in.available(), remainingBodyBytes);
         if (available < Framing.HEADER_BYTES) {
-            outcome = remainingBodyBytes < Framing.HEADER_BYTES ? ReadResult.MALFORMED : ReadResult.INCOMPLETE;
+            lastResult = remainingBodyBytes < Framing.HEADER_BYTES ? ReadResult.MALFORMED : ReadResult.INCOMPLETE;
             return false;
         }
         final int length = in.view().getInt(in.position(), ByteOrder.LITTLE_ENDIAN);
         if (length < 0 || length > maxMessageBytes || length > remainingBodyBytes - Framing.HEADER_BYTES) {
-            outcome = ReadResult.MALFORMED;
+            lastResult = ReadResult.MALFORMED;
             return false;
         }
         if (length > available - Framing.HEADER_BYTES) {
-            outcome = ReadResult.INCOMPLETE;
+            lastResult = ReadResult.INCOMPLETE;
             return false;
         }
         if (handler.onMessage(connection, in.view(), in.position() + Framing.HEADER_BYTES, length)
                 != Delivery.CONSUMED) {
-            outcome = ReadResult.RETRY;
+            lastResult = ReadResult.RETRY;
             return false;
         }
         in.skip(Framing.HEADER_BYTES + length);
@@ -171,34 +172,34 @@ final class ResponseReader implements MessageReader {
         return true;
     }
 
-    /** Completes the response. Returns false if it closed the session. */
+    /** Completes the response. Returns false if the response closed the session. */
     private boolean completeResponse() {
         isInBody = false;
         if (head.status() == HttpSessionProtocol.GONE) {
             lifecycle.close(CloseReason.PEER_CLOSED);
-            outcome = ReadResult.CLOSED;
+            lastResult = ReadResult.CLOSED;
             return false;
         }
-        exchange.onResponseConsumed(head.status() != HttpSessionProtocol.NOT_CONSUMED, delivered > 0);
+        exchange.onResponseConsumed(head.status() != HttpSessionProtocol.NOT_CONSUMED, responseMessageCount > 0);
         return true;
     }
 
     @Override
     public ReadResult lastResult() {
-        return outcome;
+        return lastResult;
     }
 
     @Override
     public int requiredBytes(final ReceiveBuffer in) {
-        if (!isInBody || awaitsPreface || in.available() < Framing.HEADER_BYTES) {
+        if (!isInBody || isAwaitingPreface || in.available() < Framing.HEADER_BYTES) {
             return in.available() + 1;
         }
         return Framing.HEADER_BYTES + in.view().getInt(in.position(), ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
-     * Parses the status and content length of a response head. It supports only what Fizeau's server sends:
-     * {@code Content-Length} without chunked encoding. Not thread-safe.
+     * Parses the status and content length of a response head (status line and headers). Supports only what Fizeau's
+     * server sends: {@code Content-Length} without chunked encoding. Not thread-safe.
      */
     private static final class ResponseHead {
         private static final byte[] VERSION = "HTTP/1.1 ".getBytes(StandardCharsets.US_ASCII);
@@ -206,7 +207,7 @@ final class ResponseReader implements MessageReader {
         private static final byte[] TRANSFER_ENCODING = "transfer-encoding:".getBytes(StandardCharsets.US_ASCII);
         private static final int STATUS_DIGITS = 3;
         private static final int NO_NUMBER = -1;
-        private static final int TO_LOWER = 0x20;
+        private static final int LOWER_CASE_OFFSET = 0x20;
 
         private final int maxHeadBytes;
         private int status;
@@ -295,7 +296,7 @@ final class ResponseReader implements MessageReader {
             }
             for (int i = 0; i < name.length; i++) {
                 final int character = in.peek(start + i);
-                final int lower = character >= 'A' && character <= 'Z' ? character + TO_LOWER : character;
+                final int lower = character >= 'A' && character <= 'Z' ? character + LOWER_CASE_OFFSET : character;
                 if (lower != name[i]) {
                     return false;
                 }

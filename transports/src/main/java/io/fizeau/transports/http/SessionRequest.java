@@ -14,11 +14,11 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * One request of a session: reads the body, delivers its messages, and responds with the session's outgoing messages.
- * If the handler asks for redelivery, it retries every millisecond until the message is consumed, outgoing messages are
- * pending, or a heartbeat response is due.
+ * If the handler asks for redelivery, delivery is retried every millisecond until the message is consumed, outgoing
+ * messages are pending, or a heartbeat response is due.
  */
 final class SessionRequest extends TimedRequest {
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final HttpServerSession session;
 
@@ -46,7 +46,7 @@ final class SessionRequest extends TimedRequest {
         }
     }
 
-    /** Also closes the session, because it violated the protocol. */
+    /** Rejects the request and also closes the session, because the peer violated the protocol. */
     @Override
     void reject(final int status, final String reason) {
         session.closeWith(CloseReason.PROTOCOL_ERROR);
@@ -68,7 +68,7 @@ final class SessionRequest extends TimedRequest {
                     "the request body is not a sequence of frames of at most maxMessage="
                             + requestHandler.options.maxMessageBytes() + " bytes");
         } else if (System.nanoTime() - deadlineNs < 0) {
-            requestHandler.schedule(RETRY_NS, () -> tryDeliver(deadlineNs));
+            requestHandler.schedule(RETRY_INTERVAL_NS, () -> tryDeliver(deadlineNs));
         } else {
             respondInOrder(HttpSessionProtocol.NOT_CONSUMED);
         }
@@ -87,7 +87,8 @@ final class SessionRequest extends TimedRequest {
     }
 
     /**
-     * Responds after the previous response has been written, so at most one is in flight to a peer that does not read.
+     * Responds after the previous response has been written, so that at most one response is in flight to a peer that
+     * does not read.
      */
     private void respondInOrder(final int status) {
         session.afterResponseWritten(() -> write(status));

@@ -47,7 +47,7 @@ abstract class TimedRequest implements Runnable {
         this.requestHandler = requestHandler;
         this.request = request;
         this.response = response;
-        this.callback = Callback.from(() -> requestHandler.inFlight.remove(this), callback);
+        this.callback = Callback.from(() -> requestHandler.inFlightRequests.remove(this), callback);
         this.in = in;
     }
 
@@ -63,11 +63,11 @@ abstract class TimedRequest implements Runnable {
     /** Reads the body. Rejects the request if the body is too long or the memory budget is exhausted. */
     final void readBody(final int maxBytes) {
         limitBytes = maxBytes;
-        requestHandler.inFlight.add(this);
+        requestHandler.inFlightRequests.add(this);
         run();
     }
 
-    /** Copies the available chunks and demands a callback for more. */
+    /** Copies the available chunks and asks Jetty to call this method again when more arrive. */
     @Override
     public final void run() {
         while (true) {
@@ -81,16 +81,16 @@ abstract class TimedRequest implements Runnable {
                 return;
             }
             final boolean isLast = chunk.isLast();
-            final boolean fits;
+            final boolean isWithinLimit;
             try {
-                fits = copy(chunk.getByteBuffer());
+                isWithinLimit = copy(chunk.getByteBuffer());
             } catch (final MemoryBudgetExceededException e) {
                 reject(HttpSessionProtocol.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
                 return;
             } finally {
                 chunk.release();
             }
-            if (!fits) {
+            if (!isWithinLimit) {
                 reject(PAYLOAD_TOO_LARGE_413, bodyTooLongMessage());
                 return;
             }
@@ -160,7 +160,7 @@ abstract class TimedRequest implements Runnable {
         }
     }
 
-    private static long toMillis(final long ns) {
-        return TimeUnit.NANOSECONDS.toMillis(ns);
+    private static long toMillis(final long durationNs) {
+        return TimeUnit.NANOSECONDS.toMillis(durationNs);
     }
 }

@@ -47,7 +47,10 @@ final class InprocConnection extends PolledConnection {
         return outbound.write(MESSAGE_TYPE, buffer, offset, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
-    /** Messages in the ring remain available to the peer, unless it has closed. */
+    /**
+     * Returns {@link SendStatus#CLOSED} if the peer closed before it read all messages. Otherwise the messages in the
+     * ring buffer remain available to the peer.
+     */
     @Override
     public SendStatus shutdownOutput() {
         return link.isPeerClosed(isServer) && outbound.size() > 0 ? SendStatus.CLOSED : flush();
@@ -73,9 +76,9 @@ final class InprocConnection extends PolledConnection {
         // Read the flag before the ring, so that messages sent before the peer closed are not missed.
         final boolean isPeerClosed = link.isPeerClosed(isServer);
         isRetrying = false;
-        int messages = 0;
+        int messageCount = 0;
         try {
-            messages = inbound.controlledRead(onMessage, limit);
+            messageCount = inbound.controlledRead(onMessage, limit);
         } catch (final Throwable t) {
             lifecycle.fail(t);
         }
@@ -84,15 +87,15 @@ final class InprocConnection extends PolledConnection {
             lifecycle.endDelivery();
         }
         // A read that stops at the wrap point returns 0, although more messages may follow at the start of the ring.
-        if (isPeerClosed && messages == 0 && (isRetrying || inbound.size() == 0)) {
-            onPeerGone(CloseReason.PEER_CLOSED);
+        if (isPeerClosed && messageCount == 0 && (isRetrying || inbound.size() == 0)) {
+            onPeerDisconnected(CloseReason.PEER_CLOSED);
         }
-        return messages;
+        return messageCount;
     }
 
     private ControlledMessageHandler.Action onMessage(
             final int type, final MutableDirectBuffer buffer, final int offset, final int length) {
-        // Enter on the first message only, so that an empty poll writes no shared state.
+        // Begin the delivery only at the first message, so that an empty poll writes no shared state.
         if (!isDelivering) {
             if (!lifecycle.beginDelivery()) {
                 return ControlledMessageHandler.Action.ABORT;

@@ -20,14 +20,21 @@ final class InprocLink {
     private volatile boolean isServerClosed; // written by the server
     private volatile boolean isClientClosed; // written by the client
 
-    /** Creates the link of a connection that never opens. Its rings are minimal and are not counted. */
+    /**
+     * Creates the link of a connection that never opens. Its ring buffers are minimal and are not charged to the memory
+     * budget.
+     */
     InprocLink(final Channel address) {
         this.address = address;
         this.toServer = newRing(Long.BYTES);
         this.toClient = toServer;
     }
 
-    /** Throws {@link io.fizeau.core.memory.MemoryBudgetExceededException} if the budget cannot hold the rings. */
+    /**
+     * Creates a link and charges its ring buffers to the memory budget.
+     *
+     * @throws io.fizeau.core.memory.MemoryBudgetExceededException if the budget is exhausted.
+     */
     InprocLink(final Channel address, final int maxMessageBytes) {
         memory.admit(0, 2L * ringBytes(maxMessageBytes));
         this.address = address;

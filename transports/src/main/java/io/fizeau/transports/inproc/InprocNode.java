@@ -2,7 +2,7 @@ package io.fizeau.transports.inproc;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.settings.ThreadingMode;
@@ -67,12 +67,14 @@ final class InprocNode extends PollingNode {
     @Override
     protected int pollPendingConnects() {
         int count = 0;
-        for (PendingConnect next = pendingConnects.poll(); next != null; next = pendingConnects.poll()) {
+        for (PendingConnect pendingConnect = pendingConnects.poll();
+                pendingConnect != null;
+                pendingConnect = pendingConnects.poll()) {
             count++;
-            if (next.isReachable) {
-                next.connection.open();
+            if (pendingConnect.isReachable) {
+                pendingConnect.connection.open();
             } else {
-                next.connection.closeUnreachable();
+                pendingConnect.connection.closeUnreachable();
             }
         }
         return count;
@@ -104,15 +106,16 @@ final class InprocNode extends PollingNode {
             final InprocListener listener = new InprocListener(node, address, handler);
             if (LISTENERS.putIfAbsent(address, listener) != null) {
                 throw new TransportException(
-                        NextStep.RETRY, "address " + address.text() + " is taken: choose another name or stream");
+                        RecoveryAction.RETRY, "address " + address.text() + " is taken: choose another name or stream");
             }
             return listener;
         }
 
         /**
-         * Queues a new link at the listener.
+         * Creates a link and adds it to the accept queue of the listener at the given address.
          *
-         * @return the link, or null if no listener there has the same maxMessage, or the memory budget is exhausted.
+         * @return the link, or null if there is no listener, its {@code maxMessage} differs, or the memory budget is
+         *     exhausted.
          */
         static @Nullable InprocLink connect(final Channel address, final int maxMessageBytes) {
             final InprocListener listener = LISTENERS.get(address);
@@ -128,7 +131,7 @@ final class InprocNode extends PollingNode {
                         .context()
                         .errors()
                         .onError(new TransportException(
-                                NextStep.CONTINUE,
+                                RecoveryAction.CONTINUE,
                                 "inproc refused a peer at " + address.text() + ": " + e.getMessage()));
                 return null;
             }

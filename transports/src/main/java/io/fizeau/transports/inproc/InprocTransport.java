@@ -22,11 +22,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * connection opens as soon as a listener exists, before the server accepts it.
  */
 public final class InprocTransport extends BaseTransport {
-    /** The max message length. */
+    /** The maximum message length. */
     static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(64 << 10, 64, 16 << 20);
 
-    /** A node polls at least every 100 ms and then sees the peer's closed flag. Doubled for slow hosts. */
-    private static final long LIVENESS_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    /**
+     * A node polls at least every 100 ms and then sees the peer's closed flag. The timeout is twice that, to allow for
+     * slow hosts.
+     */
+    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final AtomicInteger ADDRESS_COUNTER = new AtomicInteger();
 
@@ -40,7 +43,8 @@ public final class InprocTransport extends BaseTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return reliable(settings.get(MAX_MESSAGE), LIVENESS_NS, Guarantee.DUPLEX, Guarantee.CONCURRENT_SEND);
+        return reliableGuarantees(
+                settings.get(MAX_MESSAGE), LIVENESS_TIMEOUT_NS, Guarantee.DUPLEX, Guarantee.CONCURRENT_SEND);
     }
 
     @Override

@@ -7,6 +7,6 @@ package io.fizeau.transports.keys;
  * @param validDays the length of the period in days.
  */
 record CertificateValidity(int startsInDays, int validDays) {
-    /** One year. It starts yesterday, because the clock of another host can be behind. */
+    /** A validity of one year. The period starts yesterday, because the clock of another host can be behind. */
     static final CertificateValidity DEFAULT = new CertificateValidity(-1, 366);
 }

@@ -26,11 +26,11 @@ import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory of keys, created on first use. Both sides of a connection either have a copy of it, or each has its own
- * and lists the other's certificate in {@value KeyFiles#PEERS_FILE}.
+ * A directory of keys, created on first use. Either both sides of a connection have a copy of the same directory, or
+ * each side has its own and lists the other's certificate in {@value KeyFiles#PEERS_FILE}.
  *
  * <p>As with ssh, the directory and its files must be accessible to their owner only; otherwise nothing is read. No
- * secret appears in a message, in {@link #toString()} or in a name.
+ * secret appears in an error message, in {@link #toString()} or in a file name.
  *
  * <p>Immutable and thread-safe. Methods that read files block, so call them once when a node opens.
  */
@@ -43,7 +43,7 @@ public final class KeyDirectory {
     public static final String ENVIRONMENT_VARIABLE = "FIZEAU_KEYS";
 
     private static final String OWN_CERTIFICATE_ALIAS = "own";
-    private static final String RECREATE_ADVICE = "delete the directory, and the next use creates new keys";
+    private static final String RECREATE_ADVICE = "delete the directory to regenerate the keys";
 
     private final Path path;
 
@@ -58,8 +58,10 @@ public final class KeyDirectory {
      * @throws TransportException if no directory is configured and HOME is not set.
      */
     public static Path resolvePath(final Settings settings) {
-        final String configured = settings.get(KEYS);
-        return configured.isEmpty() ? defaultPath() : Path.of(configured).toAbsolutePath();
+        final String configuredPath = settings.get(KEYS);
+        return configuredPath.isEmpty()
+                ? defaultPath()
+                : Path.of(configuredPath).toAbsolutePath();
     }
 
     /**
@@ -69,9 +71,9 @@ public final class KeyDirectory {
      * @throws TransportException if neither variable is set.
      */
     public static Path defaultPath() {
-        final String override = System.getenv(ENVIRONMENT_VARIABLE);
-        if (override != null && !override.isEmpty()) {
-            return Path.of(override).toAbsolutePath();
+        final String overridePath = System.getenv(ENVIRONMENT_VARIABLE);
+        if (overridePath != null && !overridePath.isEmpty()) {
+            return Path.of(overridePath).toAbsolutePath();
         }
         final String home = System.getenv("HOME");
         if (home == null || home.isEmpty()) {
@@ -82,7 +84,7 @@ public final class KeyDirectory {
     }
 
     /**
-     * Checks that the keys of a spec are usable or can be created. Creates nothing.
+     * Checks that the configured keys are usable or can be created. Creates nothing.
      *
      * @param settings values for {@link #KEYS}.
      */
@@ -112,7 +114,7 @@ public final class KeyDirectory {
     }
 
     /**
-     * Opens the directory of a spec, and creates the keys if they do not exist.
+     * Opens the configured directory, and creates the keys if they do not exist.
      *
      * @param settings values for {@link #KEYS}.
      * @throws TransportException if the keys cannot be created, are incomplete, or are accessible to other users.
@@ -134,11 +136,13 @@ public final class KeyDirectory {
                     .getNotAfter()
                     .toInstant();
             if (notAfter.isBefore(Instant.now())) {
-                throw unusable(
-                        KeyFiles.IDENTITY_FILE, "it expired on " + LocalDate.ofInstant(notAfter, ZoneOffset.UTC), null);
+                throw unusableFileError(
+                        KeyFiles.IDENTITY_FILE,
+                        "the certificate expired on " + LocalDate.ofInstant(notAfter, ZoneOffset.UTC),
+                        null);
             }
         } catch (final GeneralSecurityException e) {
-            throw unusable(KeyFiles.IDENTITY_FILE, "its certificate cannot be read", e);
+            throw unusableFileError(KeyFiles.IDENTITY_FILE, "its certificate cannot be read", e);
         }
     }
 
@@ -156,13 +160,13 @@ public final class KeyDirectory {
                 new String[] {KeyFiles.IDENTITY_FILE, KeyFiles.PASSWORD_FILE, KeyFiles.PRE_SHARED_KEY_FILE}) {
             if (!Files.isRegularFile(directory.resolve(name))) {
                 throw TransportException.badRequest("the keys in " + directory + " are not complete, " + name
-                        + " is missing: if it holds nothing else, " + RECREATE_ADVICE);
+                        + " is missing: if the directory holds nothing else, " + RECREATE_ADVICE);
             }
             OwnerOnlyFiles.requireOwnerOnly(directory.resolve(name));
         }
-        final Path peers = directory.resolve(KeyFiles.PEERS_FILE);
-        if (Files.exists(peers, LinkOption.NOFOLLOW_LINKS)) {
-            OwnerOnlyFiles.requireOwnerOnly(peers);
+        final Path peersFile = directory.resolve(KeyFiles.PEERS_FILE);
+        if (Files.exists(peersFile, LinkOption.NOFOLLOW_LINKS)) {
+            OwnerOnlyFiles.requireOwnerOnly(peersFile);
         }
         return new KeyDirectory(directory);
     }
@@ -182,7 +186,7 @@ public final class KeyDirectory {
     public byte[] preSharedKey() {
         final byte[] key = read(KeyFiles.PRE_SHARED_KEY_FILE);
         if (key.length != KeyFiles.PRE_SHARED_KEY_BYTES) {
-            throw unusable(
+            throw unusableFileError(
                     KeyFiles.PRE_SHARED_KEY_FILE,
                     "it has " + key.length + " bytes and must have " + KeyFiles.PRE_SHARED_KEY_BYTES,
                     null);
@@ -199,10 +203,10 @@ public final class KeyDirectory {
         final char[] password = password();
         try {
             final KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            factory.init(identity(password), password);
+            factory.init(loadIdentityStore(password), password);
             return factory.getKeyManagers();
         } catch (final GeneralSecurityException e) {
-            throw unusable(KeyFiles.IDENTITY_FILE, "its private key cannot be loaded", e);
+            throw unusableFileError(KeyFiles.IDENTITY_FILE, "its private key cannot be loaded", e);
         } finally {
             Arrays.fill(password, '\0');
         }
@@ -218,25 +222,26 @@ public final class KeyDirectory {
         try {
             final KeyStore trustStore = KeyStore.getInstance(KeyFiles.STORE_TYPE);
             trustStore.load(null, null);
-            final Certificate ownCertificate = identity(password).getCertificate(KeyFiles.ALIAS);
+            final Certificate ownCertificate = loadIdentityStore(password).getCertificate(KeyFiles.ALIAS);
             if (ownCertificate == null) {
-                throw unusable(KeyFiles.IDENTITY_FILE, "it holds no certificate named " + KeyFiles.ALIAS, null);
+                throw unusableFileError(
+                        KeyFiles.IDENTITY_FILE, "it holds no certificate named " + KeyFiles.ALIAS, null);
             }
             trustStore.setCertificateEntry(OWN_CERTIFICATE_ALIAS, ownCertificate);
             int count = 0;
-            for (final Certificate peer : peers()) {
+            for (final Certificate peer : peerCertificates()) {
                 trustStore.setCertificateEntry("peer-" + count, peer);
                 count++;
             }
             return trustStore;
         } catch (final GeneralSecurityException | IOException e) {
-            throw unusable(KeyFiles.IDENTITY_FILE, "its certificate cannot be loaded", e);
+            throw unusableFileError(KeyFiles.IDENTITY_FILE, "its certificate cannot be loaded", e);
         } finally {
             Arrays.fill(password, '\0');
         }
     }
 
-    private Collection<? extends Certificate> peers() {
+    private Collection<? extends Certificate> peerCertificates() {
         if (!Files.exists(path.resolve(KeyFiles.PEERS_FILE))) {
             return List.of();
         }
@@ -244,19 +249,19 @@ public final class KeyDirectory {
         try (InputStream in = Files.newInputStream(path.resolve(KeyFiles.PEERS_FILE))) {
             return CertificateFactory.getInstance("X.509").generateCertificates(in);
         } catch (final GeneralSecurityException | IOException e) {
-            throw unusable(
+            throw unusableFileError(
                     KeyFiles.PEERS_FILE, "it must contain PEM certificates like " + KeyFiles.CERTIFICATE_FILE, e);
         }
     }
 
-    private KeyStore identity(final char[] password) {
+    private KeyStore loadIdentityStore(final char[] password) {
         OwnerOnlyFiles.requireOwnerOnly(path.resolve(KeyFiles.IDENTITY_FILE));
         try (InputStream in = Files.newInputStream(path.resolve(KeyFiles.IDENTITY_FILE))) {
-            final KeyStore identity = KeyStore.getInstance(KeyFiles.STORE_TYPE);
-            identity.load(in, password);
-            return identity;
+            final KeyStore identityStore = KeyStore.getInstance(KeyFiles.STORE_TYPE);
+            identityStore.load(in, password);
+            return identityStore;
         } catch (final GeneralSecurityException | IOException e) {
-            throw unusable(
+            throw unusableFileError(
                     KeyFiles.IDENTITY_FILE, "it is corrupt, or " + KeyFiles.PASSWORD_FILE + " does not match it", e);
         }
     }
@@ -270,18 +275,19 @@ public final class KeyDirectory {
         }
     }
 
-    private byte[] read(final String name) {
-        final Path file = path.resolve(name);
+    private byte[] read(final String fileName) {
+        final Path file = path.resolve(fileName);
         OwnerOnlyFiles.requireOwnerOnly(file);
         try {
             return Files.readAllBytes(file);
         } catch (final IOException e) {
-            throw unusable(name, "it cannot be read", e);
+            throw unusableFileError(fileName, "it cannot be read", e);
         }
     }
 
-    private TransportException unusable(final String name, final String reason, final @Nullable Exception cause) {
-        final String message = path.resolve(name) + " cannot be used: " + reason + "; " + RECREATE_ADVICE;
+    private TransportException unusableFileError(
+            final String fileName, final String reason, final @Nullable Exception cause) {
+        final String message = path.resolve(fileName) + " cannot be used: " + reason + "; " + RECREATE_ADVICE;
         return TransportException.badRequest(message, cause);
     }
 

@@ -25,16 +25,19 @@ import java.util.stream.Stream;
  */
 public final class KeyDirectoryGenerator {
     private static final int PASSWORD_BYTES = 24;
-    private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
+    private static final Base64.Encoder PEM_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
-    /** For other programs. Fizeau verifies the certificate itself, not the host name. */
+    /**
+     * Subject alternative names for other programs that use the certificate. Fizeau verifies the certificate itself,
+     * not the host name.
+     */
     private static final String LOOPBACK_NAMES = "san=dns:localhost,ip:127.0.0.1,ip:::1";
 
     private KeyDirectoryGenerator() {}
 
     /**
-     * Creates keys unless the directory already has content. Takes about a second. If several processes race, all end up
-     * with the keys of one of them.
+     * Creates keys unless the directory already has content. Takes about a second. If several processes race, one of
+     * them creates the keys and all use them.
      *
      * @param directory the directory. Missing parents are created, also owner-only.
      * @return whether this call created the keys.
@@ -88,7 +91,7 @@ public final class KeyDirectoryGenerator {
         final String password = Base64.getUrlEncoder().encodeToString(secret);
         final Path passwordFile = directory.resolve(KeyFiles.PASSWORD_FILE);
         OwnerOnlyFiles.write(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
-        final Path identity = directory.resolve(KeyFiles.IDENTITY_FILE);
+        final Path identityFile = directory.resolve(KeyFiles.IDENTITY_FILE);
         // Pass the password in a file, because any user can read process arguments.
         final List<String> command = new ArrayList<>(List.of(keytool(), "-genkeypair"));
         final String sign = validity.startsInDays() < 0 ? "" : "+";
@@ -96,12 +99,12 @@ public final class KeyDirectoryGenerator {
                         + KeyFiles.ALIAS + " -storetype " + KeyFiles.STORE_TYPE + " -startdate " + sign
                         + validity.startsInDays() + "d -validity " + validity.validDays())
                 .split(" ", -1)));
-        command.addAll(List.of("-ext", LOOPBACK_NAMES, "-keystore", identity.toString()));
+        command.addAll(List.of("-ext", LOOPBACK_NAMES, "-keystore", identityFile.toString()));
         command.addAll(List.of("-storepass:file", passwordFile.toString()));
         SystemCommand.runChecked(command);
-        OwnerOnlyFiles.restrictToOwner(identity);
+        OwnerOnlyFiles.restrictToOwner(identityFile);
         OwnerOnlyFiles.write(
-                directory.resolve(KeyFiles.CERTIFICATE_FILE), certificatePem(identity, password.toCharArray()));
+                directory.resolve(KeyFiles.CERTIFICATE_FILE), certificatePem(identityFile, password.toCharArray()));
         final byte[] preSharedKey = new byte[KeyFiles.PRE_SHARED_KEY_BYTES];
         random.nextBytes(preSharedKey);
         OwnerOnlyFiles.write(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE), preSharedKey);
@@ -109,14 +112,14 @@ public final class KeyDirectoryGenerator {
         OwnerOnlyFiles.write(directory.resolve(".gitignore"), "*\n".getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static byte[] certificatePem(final Path identity, final char[] password)
+    private static byte[] certificatePem(final Path identityFile, final char[] password)
             throws IOException, GeneralSecurityException {
         final KeyStore store = KeyStore.getInstance(KeyFiles.STORE_TYPE);
-        try (InputStream in = Files.newInputStream(identity)) {
+        try (InputStream in = Files.newInputStream(identityFile)) {
             store.load(in, password);
         }
         final Certificate certificate = store.getCertificate(KeyFiles.ALIAS);
-        final String text = "-----BEGIN CERTIFICATE-----\n" + PEM.encodeToString(certificate.getEncoded())
+        final String text = "-----BEGIN CERTIFICATE-----\n" + PEM_ENCODER.encodeToString(certificate.getEncoded())
                 + "\n-----END CERTIFICATE-----\n";
         return text.getBytes(StandardCharsets.US_ASCII);
     }

@@ -5,7 +5,10 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
 import org.agrona.DirectBuffer;
 
-/** The cipher state of one direction of a connection, with one key per epoch. Not thread-safe. */
+/**
+ * The cipher state of one direction of a connection. An <em>epoch</em> is a range of sequence numbers that share one
+ * key; see {@link AeadLimits}. Not thread-safe.
+ */
 abstract class AeadCipherState {
     private static final int MIN_BUFFER_BYTES = 256;
 

@@ -5,8 +5,9 @@ package io.fizeau.transports.layer;
  *
  * @param suite the cipher suite.
  * @param limits the key usage limits.
- * @param isReliable whether the underlying transport is reliable, so that a decryption failure closes the
+ * @param isReliable whether the underlying transport is reliable, in which case a decryption failure closes the
  *     connection.
- * @param isOrdered whether it is also ordered, so that each message can be bound to its position.
+ * @param isOrdered whether the underlying transport is also ordered, in which case each message is bound to its
+ *     position.
  */
 record AeadConfig(AeadCipherSuite suite, AeadLimits limits, boolean isReliable, boolean isOrdered) {}

@@ -79,29 +79,29 @@ final class AeadDecryptor extends AeadCipherState {
                 2 * SIZE / Long.SIZE; // larger than the window, so that a block can be cleared before reuse
         private static final long NONE = -1;
 
-        private final long[] seen = new long[BLOCKS];
-        private long highest = NONE;
+        private final long[] bitmap = new long[BLOCKS];
+        private long highestSequence = NONE;
 
         /** Returns whether the sequence number was seen or is older than the window. */
         boolean isSeen(final long sequence) {
-            if (sequence > highest) {
+            if (sequence > highestSequence) {
                 return false;
             }
-            return highest - sequence >= SIZE || (seen[blockOf(sequence)] & bitOf(sequence)) != 0;
+            return highestSequence - sequence >= SIZE || (bitmap[blockOf(sequence)] & bitOf(sequence)) != 0;
         }
 
         /** Records a new sequence number. */
         void markSeen(final long sequence) {
-            if (sequence > highest) {
-                final long from = highest >> 6;
-                final long to = sequence >> 6;
-                final long blocks = Math.min(to - from, BLOCKS);
-                for (long i = 1; i <= blocks; i++) {
-                    seen[(int) ((from + i) & (BLOCKS - 1))] = 0;
+            if (sequence > highestSequence) {
+                final long highestBlock = highestSequence >> 6;
+                final long newBlock = sequence >> 6;
+                final long blocksToClear = Math.min(newBlock - highestBlock, BLOCKS);
+                for (long i = 1; i <= blocksToClear; i++) {
+                    bitmap[(int) ((highestBlock + i) & (BLOCKS - 1))] = 0;
                 }
-                highest = sequence;
+                highestSequence = sequence;
             }
-            seen[blockOf(sequence)] |= bitOf(sequence);
+            bitmap[blockOf(sequence)] |= bitOf(sequence);
         }
 
         private static int blockOf(final long sequence) {

@@ -1,6 +1,6 @@
 package io.fizeau.transports.layer;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryAccount;
 import java.security.GeneralSecurityException;
@@ -24,7 +24,7 @@ final class AeadEncryptor extends AeadCipherState {
         final long sequence = nextSequence;
         if (sequence > limits.maxSequence()) {
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "this connection has reached its limit of " + sequence + " encrypted messages: open a new one");
         }
         nextSequence = sequence + 1;
@@ -38,7 +38,8 @@ final class AeadEncryptor extends AeadCipherState {
             return AeadWireFormat.HEADER_BYTES
                     + runCipher(key, header, message, offset, length, target.byteArray(), start);
         } catch (final GeneralSecurityException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot encrypt a message of " + length + " bytes", e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "cannot encrypt a message of " + length + " bytes", e);
         }
     }
 

@@ -10,14 +10,16 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handshake of the AEAD layers. Each side contributes 32 random bytes and proves possession of the pre-shared key. Each
- * connection thus has its own keys, which prevents replays across connections. The client sends HELLO,
- * the server sends REPLY, and the client sends FINISH.
+ * The handshake of the AEAD layers. Each side contributes 32 random bytes and proves possession of the pre-shared key.
+ * Each connection thus has its own keys, which prevents replays across connections. The client sends HELLO, the server
+ * responds with REPLY, and the client sends FINISH. The <em>transcript</em> is HELLO followed by REPLY without its
+ * HMAC.
  *
  * <ul>
- *   <li>HELLO: header, version, suite, 6 zero bytes, client random, and an HMAC with a key derived from the pre-shared key
+ *   <li>HELLO: header, version, suite, 6 zero bytes, client random, and an HMAC with a key derived from the pre-shared
+ *       key
  *   <li>REPLY: header, server random, and an HMAC with a key derived from the pre-shared key and the transcript
- *   <li>FINISH: header, and an HMAC with a second transcript-bound key
+ *   <li>FINISH: header, and an HMAC with a second key derived from the pre-shared key and the transcript
  * </ul>
  *
  * <p>Not thread-safe.
@@ -106,7 +108,7 @@ abstract class AeadHandshake implements LayerHandshake {
 
     HandshakeAction rejectUnauthenticated() {
         return reject(
-                "the handshake was tampered with, or the peer has another key: use the same key directory on both sides");
+                "the handshake was tampered with, or the peer has a different key: use the same key directory on both sides");
     }
 
     HandshakeAction rejectUnexpected() {
@@ -163,9 +165,9 @@ abstract class AeadHandshake implements LayerHandshake {
         return secrets.deriveConnectionSecrets(transcript);
     }
 
-    void installKeys(final byte[] outgoingSecret, final AeadDecryptor incoming) {
+    void installKeys(final byte[] outgoingSecret, final AeadDecryptor newDecryptor) {
         encryptor = new AeadEncryptor(config, outgoingSecret, memory);
-        decryptor = incoming;
+        decryptor = newDecryptor;
     }
 
     /** Writes the HMAC into the last bytes of the message and returns the message. */

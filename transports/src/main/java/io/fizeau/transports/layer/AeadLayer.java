@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts each message with an AEAD cipher, which protects against eavesdropping, tampering, forgery and replay. Any
- * holder of the pre-shared key is a valid peer; there are no other identities and no forward secrecy. A connection
- * close is only as authentic as the underlying transport makes it.
+ * holder of the pre-shared key is a valid peer; there are no other identities and no forward secrecy. The layer does
+ * not authenticate the closing of a connection.
  */
 abstract class AeadLayer extends NamedLayer implements TransformLayer {
-    private static final Option<Duration> OPEN_TIMEOUT = Option.duration(
+    private static final Option<Duration> HANDSHAKE_TIMEOUT = Option.duration(
             "handshakeTimeout",
             Duration.ofSeconds(5),
             Duration.ofMillis(10),
@@ -38,7 +38,7 @@ abstract class AeadLayer extends NamedLayer implements TransformLayer {
     private final AeadLimits limits;
 
     AeadLayer(final String name, final String description, final AeadCipherSuite suite, final AeadLimits limits) {
-        super(name, description, KeyDirectory.KEYS, OPEN_TIMEOUT);
+        super(name, description, KeyDirectory.KEYS, HANDSHAKE_TIMEOUT);
         this.suite = suite;
         this.limits = limits;
     }
@@ -59,25 +59,26 @@ abstract class AeadLayer extends NamedLayer implements TransformLayer {
     }
 
     @Override
-    public final Guarantees guarantees(final Settings settings, final Guarantees below) {
-        final Guarantees guarantees = TransformLayer.super.guarantees(settings, below);
-        if (below.maxMessageBytes() < AeadHandshake.MAX_MESSAGE_BYTES) {
+    public final Guarantees guarantees(final Settings settings, final Guarantees underlying) {
+        final Guarantees guarantees = TransformLayer.super.guarantees(settings, underlying);
+        if (underlying.maxMessageBytes() < AeadHandshake.MAX_MESSAGE_BYTES) {
             throw TransportException.badRequest("layer " + name()
                     + " cannot be used: its handshake needs messages of " + AeadHandshake.MAX_MESSAGE_BYTES
-                    + " bytes, but the underlying transport allows " + below.maxMessageBytes());
+                    + " bytes, but the underlying transport allows " + underlying.maxMessageBytes());
         }
         return guarantees;
     }
 
     @Override
-    public final TransformSource source(final Settings settings, final Guarantees below) {
+    public final TransformSource source(final Settings settings, final Guarantees underlying) {
         final byte[] key = KeyDirectory.openOrCreate(settings).preSharedKey();
         final NodeSecrets secrets = new NodeSecrets(key);
         Arrays.fill(key, (byte) 0);
-        final boolean isReliable = below.has(Guarantee.RELIABLE);
-        final AeadConfig config = new AeadConfig(suite, limits, isReliable, isReliable && below.has(Guarantee.ORDERED));
+        final boolean isReliable = underlying.has(Guarantee.RELIABLE);
+        final AeadConfig config =
+                new AeadConfig(suite, limits, isReliable, isReliable && underlying.has(Guarantee.ORDERED));
         return new AeadTransformSource(
-                secrets, config, settings.get(OPEN_TIMEOUT).toNanos());
+                secrets, config, settings.get(HANDSHAKE_TIMEOUT).toNanos());
     }
 
     /** Creates the transforms of a node's connections. */
@@ -112,19 +113,21 @@ abstract class AeadLayer extends NamedLayer implements TransformLayer {
             if (type != AeadWireFormat.REPLY || message.length != REPLY_BYTES) {
                 return rejectUnexpected();
             }
-            final ConnectionSecrets established = connectionSecrets;
-            if (established != null) { // FINISH was lost, or REPLY was replayed
-                return hasValidMac(message, established.replyKey) && isUnreliable()
+            final ConnectionSecrets establishedSecrets = connectionSecrets;
+            if (establishedSecrets != null) { // FINISH was lost, or REPLY was replayed
+                return hasValidMac(message, establishedSecrets.replyKey) && isUnreliable()
                         ? HandshakeAction.SEND
                         : rejectUnexpected();
             }
-            final ConnectionSecrets derived = deriveSecrets(message);
-            if (!hasValidMac(message, derived.replyKey)) {
+            final ConnectionSecrets derivedSecrets = deriveSecrets(message);
+            if (!hasValidMac(message, derivedSecrets.replyKey)) {
                 return rejectUnauthenticated();
             }
-            connectionSecrets = derived;
-            installKeys(derived.clientToServer, new AeadDecryptor(config, derived.serverToClient, memory));
-            setOutgoing(withMac(newFinish(), derived.finishKey));
+            connectionSecrets = derivedSecrets;
+            installKeys(
+                    derivedSecrets.clientTrafficSecret,
+                    new AeadDecryptor(config, derivedSecrets.serverTrafficSecret, memory));
+            setOutgoing(withMac(newFinish(), derivedSecrets.finishKey));
             return HandshakeAction.SEND_AND_OPEN;
         }
     }
@@ -200,11 +203,11 @@ abstract class AeadLayer extends NamedLayer implements TransformLayer {
          * datagrams.
          */
         private DecodeResult rejectReplay() {
-            final DecodeResult decoded = reject("the message was replayed");
+            final DecodeResult result = reject("the message was replayed");
             if (!isReliable) {
                 rejectionReason = null;
             }
-            return decoded;
+            return result;
         }
     }
 }

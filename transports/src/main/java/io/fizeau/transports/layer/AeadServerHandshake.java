@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * cannot lock out the real client.
  */
 final class AeadServerHandshake extends AeadHandshake {
-    private @Nullable Candidate latest; // set by the first HELLO; after confirmation, the confirmed candidate
-    private @Nullable Candidate previous;
+    private @Nullable Candidate latestCandidate; // set by the first HELLO; after confirmation, the confirmed candidate
+    private @Nullable Candidate previousCandidate;
     private boolean isFinished;
 
     AeadServerHandshake(final NodeSecrets secrets, final AeadConfig config) {
@@ -26,16 +26,16 @@ final class AeadServerHandshake extends AeadHandshake {
         if (type == AeadWireFormat.HELLO) {
             return onHello(message);
         }
-        if (latest == null
+        if (latestCandidate == null
                 || type != AeadWireFormat.FINISH
                 || message.length != FINISH_BYTES
                 || (isFinished && !isUnreliable())) {
             return rejectUnexpected();
         }
-        if (isValidFinish(latest, message)) {
-            confirm(latest);
-        } else if (previous != null && isValidFinish(previous, message)) {
-            confirm(previous);
+        if (isValidFinish(latestCandidate, message)) {
+            confirm(latestCandidate);
+        } else if (previousCandidate != null && isValidFinish(previousCandidate, message)) {
+            confirm(previousCandidate);
         } else {
             return rejectUnauthenticated();
         }
@@ -52,11 +52,12 @@ final class AeadServerHandshake extends AeadHandshake {
             final int offset,
             final int length,
             final DirectBuffer message) {
-        if (hasKeys() || latest == null) {
+        if (hasKeys() || latestCandidate == null) {
             return super.decrypt(header, encoded, offset, length, message);
         }
-        for (final Candidate candidate :
-                previous == null ? new Candidate[] {latest} : new Candidate[] {latest, previous}) {
+        for (final Candidate candidate : previousCandidate == null
+                ? new Candidate[] {latestCandidate}
+                : new Candidate[] {latestCandidate, previousCandidate}) {
             final AeadDecryptor decryptor = candidate.decryptor(config, memory);
             if (decryptor.decrypt(header, encoded, offset, length, message) == DecryptResult.DECRYPTED) {
                 confirm(candidate);
@@ -70,7 +71,7 @@ final class AeadServerHandshake extends AeadHandshake {
         if (isUnreliable() && selectKnownCandidate(hello)) {
             return hasKeys() ? HandshakeAction.IGNORE : HandshakeAction.SEND;
         }
-        if (hasKeys() || (latest != null && !isUnreliable())) {
+        if (hasKeys() || (latestCandidate != null && !isUnreliable())) {
             return rejectUnexpected();
         }
         if (!isAuthenticHello(hello)) {
@@ -81,24 +82,24 @@ final class AeadServerHandshake extends AeadHandshake {
         }
         addHelloToTranscript(hello);
         final byte[] reply = newReply();
-        final ConnectionSecrets derived = deriveSecrets(reply);
-        previous = latest;
-        latest = new Candidate(hello, withMac(reply, derived.replyKey), derived);
-        setOutgoing(latest.reply);
+        final ConnectionSecrets derivedSecrets = deriveSecrets(reply);
+        previousCandidate = latestCandidate;
+        latestCandidate = new Candidate(hello, withMac(reply, derivedSecrets.replyKey), derivedSecrets);
+        setOutgoing(latestCandidate.reply);
         return HandshakeAction.SEND;
     }
 
     /** Returns whether the HELLO matches a candidate, and if so selects its REPLY for sending. */
     private boolean selectKnownCandidate(final byte[] hello) {
-        if (previous != null && previous.matchesHello(hello)) {
-            final Candidate before = latest;
-            latest = previous;
-            previous = before;
+        if (previousCandidate != null && previousCandidate.matchesHello(hello)) {
+            final Candidate formerLatest = latestCandidate;
+            latestCandidate = previousCandidate;
+            previousCandidate = formerLatest;
         }
-        if (latest == null || !latest.matchesHello(hello)) {
+        if (latestCandidate == null || !latestCandidate.matchesHello(hello)) {
             return false;
         }
-        setOutgoing(latest.reply);
+        setOutgoing(latestCandidate.reply);
         return true;
     }
 
@@ -110,10 +111,10 @@ final class AeadServerHandshake extends AeadHandshake {
         if (hasKeys()) {
             return;
         }
-        latest = candidate;
-        previous = null;
+        latestCandidate = candidate;
+        previousCandidate = null;
         setOutgoing(candidate.reply);
-        installKeys(candidate.secrets.serverToClient, candidate.decryptor(config, memory));
+        installKeys(candidate.secrets.serverTrafficSecret, candidate.decryptor(config, memory));
     }
 
     /**
@@ -138,10 +139,10 @@ final class AeadServerHandshake extends AeadHandshake {
 
         /** Returns the decryptor for this candidate's messages, creating it on first use. */
         AeadDecryptor decryptor(final AeadConfig config, final MemoryAccount memory) {
-            final AeadDecryptor current =
-                    decryptor == null ? new AeadDecryptor(config, secrets.clientToServer, memory) : decryptor;
-            decryptor = current;
-            return current;
+            final AeadDecryptor currentDecryptor =
+                    decryptor == null ? new AeadDecryptor(config, secrets.clientTrafficSecret, memory) : decryptor;
+            decryptor = currentDecryptor;
+            return currentDecryptor;
         }
     }
 }

@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 /** The {@code aes-gcm} layer, which encrypts messages with AES-256-GCM. */
 public final class AesGcmLayer extends AeadLayer {
-    /** Found by the service loader. */
+    /** For the service loader. */
     public AesGcmLayer() {
         this(AeadLimits.DEFAULT);
     }

@@ -45,54 +45,57 @@ public final class BatchLayer extends NamedLayer {
             Duration.ofNanos(50_000),
             Duration.ZERO,
             Duration.ofSeconds(1),
-            "max time that a message waits for its batch to fill");
+            "maximum time that a message waits for its batch to fill");
     /** The batch size that triggers a send. */
     public static final Option<Integer> BYTES =
             Option.integer("bytes", 8 << 10, 64, 1 << 20, "batch size in bytes that triggers a send");
 
     private static final int LENGTH_BYTES = Integer.BYTES;
 
-    /** Found by the service loader. */
+    /** For the service loader. */
     public BatchLayer() {
         super("batch", "coalesces messages into batches by size and delay", DELAY, BYTES);
     }
 
     @Override
-    public Guarantees guarantees(final Settings settings, final Guarantees below) {
-        if (!below.has(Guarantee.KEEPS_BOUNDARIES) || below.maxMessageBytes() <= LENGTH_BYTES) {
+    public Guarantees guarantees(final Settings settings, final Guarantees underlying) {
+        if (!underlying.has(Guarantee.KEEPS_BOUNDARIES) || underlying.maxMessageBytes() <= LENGTH_BYTES) {
             throw TransportException.badRequest(
                     "layer batch needs a transport that preserves message boundaries and carries more than "
                             + LENGTH_BYTES + " bytes");
         }
-        return below.withMaxMessageBytes(below.maxMessageBytes() - LENGTH_BYTES);
+        return underlying.withMaxMessageBytes(underlying.maxMessageBytes() - LENGTH_BYTES);
     }
 
     @Override
     public EffectiveSettings effectiveSettings(
-            final Settings settings, final Guarantees guarantees, final EffectiveSettings below) {
+            final Settings settings, final Guarantees guarantees, final EffectiveSettings underlying) {
         return new EffectiveSettings(
-                settings, Math.max(batchBytes(settings, guarantees), below.batchBytes()), below.driverMode());
+                settings, Math.max(batchBytes(settings, guarantees), underlying.batchBytes()), underlying.driverMode());
     }
 
-    private static int batchBytes(final Settings settings, final Guarantees below) {
-        return Math.min(settings.get(BYTES), below.maxMessageBytes());
+    private static int batchBytes(final Settings settings, final Guarantees underlying) {
+        return Math.min(settings.get(BYTES), underlying.maxMessageBytes());
     }
 
     @Override
     public Node wrap(
-            final Settings settings, final Guarantees guarantees, final Node below, final NodeContext context) {
-        return new BatchNode(settings, guarantees, below, context);
+            final Settings settings, final Guarantees guarantees, final Node delegate, final NodeContext context) {
+        return new BatchNode(settings, guarantees, delegate, context);
     }
 
     /** Tracks the connections with pending batches and flushes them on time. */
     private static final class BatchNode implements Node {
-        private final Node below;
+        private final Node delegate;
         private final Guarantees guarantees;
         private final NodeContext context;
         private final long delayNs;
         private final int batchBytes;
-        /** Whether polls block and no other thread may send meanwhile. */
-        private final boolean flushesBeforeBlockingPoll;
+        /**
+         * Whether all batches must be sent before each poll, because polls block and no other thread may send
+         * meanwhile.
+         */
+        private final boolean shouldFlushBeforePoll;
 
         private final Object lock = new Object();
         private List<BatchConnection> pendingConnections = new ArrayList<>(); // guarded by lock
@@ -100,43 +103,44 @@ public final class BatchLayer extends NamedLayer {
                 new ArrayList<>(); // swapped under lock; non-empty only during a flush
         private volatile boolean hasPending;
         private volatile boolean isClosed;
-        private volatile @Nullable Thread flusher; // written under lock
+        private volatile @Nullable Thread flusherThread; // written under lock
         private int remainingLimit = Integer.MAX_VALUE; // messages that the current poll may still deliver
 
-        BatchNode(final Settings settings, final Guarantees guarantees, final Node below, final NodeContext context) {
-            this.below = below;
+        BatchNode(
+                final Settings settings, final Guarantees guarantees, final Node delegate, final NodeContext context) {
+            this.delegate = delegate;
             this.guarantees = guarantees;
             this.context = context;
             this.delayNs = settings.get(DELAY).toNanos();
             this.batchBytes = batchBytes(settings, guarantees);
-            this.flushesBeforeBlockingPoll =
+            this.shouldFlushBeforePoll =
                     guarantees.has(Guarantee.BLOCKING_DELIVERY) && !guarantees.has(Guarantee.CONCURRENT_SEND);
         }
 
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
             final RejectionCounters listenerCounters = new RejectionCounters();
-            return listenerCounters.decorate(below.listen(
+            return listenerCounters.decorate(delegate.listen(
                     address, new LayeredAcceptHandler(() -> new BatchConnection(this, handler, listenerCounters))));
         }
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
             final BatchConnection connection = new BatchConnection(this, handler, null);
-            connection.bind(below.connect(address, connection));
+            connection.bind(delegate.connect(address, connection));
             return connection;
         }
 
         @Override
         public int poll(final int limit) {
-            if (flusher == null) {
-                flushBatches(flushesBeforeBlockingPoll);
+            if (flusherThread == null) {
+                flushBatches(shouldFlushBeforePoll);
             }
             remainingLimit = limit;
-            final int work = below.poll(limit);
-            final int delivered = limit - remainingLimit;
+            final int workCount = delegate.poll(limit);
+            final int deliveredCount = limit - remainingLimit;
             remainingLimit = Integer.MAX_VALUE;
-            return Math.max(work, delivered);
+            return Math.max(workCount, deliveredCount);
         }
 
         /** Schedules a connection that has a pending batch. */
@@ -148,20 +152,20 @@ public final class BatchLayer extends NamedLayer {
                     hasPending = true;
                 }
                 if (connection.needsFlusherThread()) {
-                    if (flusher == null && !isClosed) {
+                    if (flusherThread == null && !isClosed) {
                         flushingConnections = new ArrayList<>(); // a poll may still be iterating over the old list
-                        flusher = context.threads(ThreadRole.worker("batch-flusher"))
+                        flusherThread = context.threads(ThreadRole.worker("batch-flusher"))
                                 .newThread(this::runFlusher);
-                        flusher.start();
+                        flusherThread.start();
                     }
-                    LockSupport.unpark(flusher);
+                    LockSupport.unpark(flusherThread);
                 }
             }
         }
 
         /**
          * Sends expired batches, or all batches if forced. Called by either the polling thread or the flusher thread.
-         * It holds no node lock while sending, because a send may block on the peer.
+         * Holds no node lock while sending, because a send may block on the peer.
          *
          * @return the nanoseconds until the next batch is due, or {@link Long#MAX_VALUE} if there is none.
          */
@@ -170,9 +174,9 @@ public final class BatchLayer extends NamedLayer {
             if (hasPending) {
                 final List<BatchConnection> connections;
                 synchronized (lock) {
-                    if (flusher != null && flusher != Thread.currentThread()) {
-                        // The flusher started during this poll. Sending here could deadlock: the send waits for the
-                        // peer, and the peer for this poll.
+                    if (flusherThread != null && flusherThread != Thread.currentThread()) {
+                        // The flusher thread started during this poll. Sending here could deadlock: the send would wait
+                        // for the peer, while the peer waits for this poll.
                         return minWaitNs;
                     }
                     connections = pendingConnections;
@@ -211,10 +215,10 @@ public final class BatchLayer extends NamedLayer {
         @Override
         public void close() {
             isClosed = true;
-            below.close();
+            delegate.close();
             final Thread thread;
             synchronized (lock) {
-                thread = flusher;
+                thread = flusherThread;
             }
             if (thread != null && thread != Thread.currentThread()) {
                 LockSupport.unpark(thread);
@@ -233,7 +237,7 @@ public final class BatchLayer extends NamedLayer {
      */
     private static final class BatchConnection extends LayeredConnection {
         static final long EMPTY = -1;
-        private static final long RETRY_NS = TimeUnit.MICROSECONDS.toNanos(50);
+        private static final long RETRY_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
         private final BatchNode node;
         private final RejectionReporter rejections;
@@ -261,12 +265,12 @@ public final class BatchLayer extends NamedLayer {
 
         @Override
         public int maxMessageBytes() {
-            return below().maxMessageBytes() - LENGTH_BYTES;
+            return underlying().maxMessageBytes() - LENGTH_BYTES;
         }
 
         /**
-         * Returns whether a flusher thread must send on time, because the transport has internal threads or blocking
-         * polls.
+         * Returns whether a flusher thread is needed to send batches on time, because the transport has internal
+         * threads or blocking polls.
          */
         boolean needsFlusherThread() {
             return node.guarantees.has(Guarantee.CONCURRENT_SEND)
@@ -275,7 +279,7 @@ public final class BatchLayer extends NamedLayer {
 
         @Override
         public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-            final Connection target = below();
+            final Connection target = underlying();
             final ConnectionState state = target.state();
             if (state != ConnectionState.OPEN || length > maxMessageBytes()) {
                 return rejectionStatus(state);
@@ -322,7 +326,7 @@ public final class BatchLayer extends NamedLayer {
             return SendStatus.ACCEPTED;
         }
 
-        /** Requires the node's lock. */
+        /** Marks this connection as no longer scheduled for a flush. Requires the node's lock. */
         void unschedule() {
             isScheduled = false;
         }
@@ -339,7 +343,7 @@ public final class BatchLayer extends NamedLayer {
          * Sends the batch if it is due or forced. Returns the nanoseconds until the next attempt, or {@link #EMPTY}.
          */
         long flushBatch(final long nowNs, final boolean isForced) {
-            final Connection target = below();
+            final Connection target = underlying();
             lock.lock();
             try {
                 if (pendingBytes > 0 && target.state() == ConnectionState.OPEN) {
@@ -347,7 +351,7 @@ public final class BatchLayer extends NamedLayer {
                         return deadlineNs - nowNs;
                     }
                     if (sendBatch(target) == SendStatus.BACK_PRESSURED) {
-                        return RETRY_NS;
+                        return RETRY_INTERVAL_NS;
                     }
                     target.flush();
                 }
@@ -359,45 +363,47 @@ public final class BatchLayer extends NamedLayer {
 
         @Override
         public SendStatus flush() {
-            return flushBatch(System.nanoTime(), false) == EMPTY ? below().flush() : SendStatus.BACK_PRESSURED;
+            return flushBatch(System.nanoTime(), false) == EMPTY ? underlying().flush() : SendStatus.BACK_PRESSURED;
         }
 
         @Override
         public SendStatus shutdownOutput() {
-            return flushBatch(System.nanoTime(), true) == EMPTY ? below().shutdownOutput() : SendStatus.BACK_PRESSURED;
+            return flushBatch(System.nanoTime(), true) == EMPTY
+                    ? underlying().shutdownOutput()
+                    : SendStatus.BACK_PRESSURED;
         }
 
         @Override
         public int poll(final int limit) {
             if (!needsFlusherThread()) { // otherwise a blocked send would stall reading
-                flushBatch(System.nanoTime(), node.flushesBeforeBlockingPoll);
+                flushBatch(System.nanoTime(), node.shouldFlushBeforePoll);
             }
             isPolling = true;
             remainingLimit = limit;
-            final int work = below().poll(limit);
+            final int workCount = underlying().poll(limit);
             isPolling = false;
-            return Math.max(work, limit - remainingLimit);
+            return Math.max(workCount, limit - remainingLimit);
         }
 
         @Override
         public Delivery onMessage(
                 final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
             while (deliveredBytes < length) {
-                final int bytes = deliveredBytes + LENGTH_BYTES > length
+                final int messageBytes = deliveredBytes + LENGTH_BYTES > length
                         ? -1
                         : buffer.getInt(offset + deliveredBytes, ByteOrder.LITTLE_ENDIAN);
-                if (bytes < 0 || bytes > length - deliveredBytes - LENGTH_BYTES) {
+                if (messageBytes < 0 || messageBytes > length - deliveredBytes - LENGTH_BYTES) {
                     isRejected = true;
                     rejections.reject(connection, "the peer sent a malformed batch: use the same layers on both sides");
                     break;
                 }
                 if (!canDeliver()
-                        || handler().onMessage(this, buffer, offset + deliveredBytes + LENGTH_BYTES, bytes)
+                        || handler().onMessage(this, buffer, offset + deliveredBytes + LENGTH_BYTES, messageBytes)
                                 == Delivery.RETRY) {
                     return Delivery.RETRY;
                 }
                 countDelivery();
-                deliveredBytes += LENGTH_BYTES + bytes;
+                deliveredBytes += LENGTH_BYTES + messageBytes;
                 if (connection.state() == ConnectionState.CLOSED) {
                     break; // closed by the handler
                 }
@@ -412,16 +418,16 @@ public final class BatchLayer extends NamedLayer {
         @Override
         public @Nullable CloseReason closeReason() {
             final CloseReason reason = super.closeReason();
-            return reason == null ? null : translate(reason);
+            return reason == null ? null : translateCloseReason(reason);
         }
 
         @Override
         public void onClosed(final Connection connection, final CloseReason reason) {
             memory.close();
-            super.onClosed(connection, translate(reason));
+            super.onClosed(connection, translateCloseReason(reason));
         }
 
-        private CloseReason translate(final CloseReason reason) {
+        private CloseReason translateCloseReason(final CloseReason reason) {
             return isRejected && reason == CloseReason.LOCAL ? CloseReason.PROTOCOL_ERROR : reason;
         }
 

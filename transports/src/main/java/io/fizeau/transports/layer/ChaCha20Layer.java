@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 /** The {@code chacha20} layer, which encrypts messages with ChaCha20-Poly1305. */
 public final class ChaCha20Layer extends AeadLayer {
-    /** Found by the service loader. */
+    /** For the service loader. */
     public ChaCha20Layer() {
         this(AeadLimits.DEFAULT);
     }

@@ -52,10 +52,11 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
     abstract Supplier<CompressionCodec> codecFactory(Settings settings);
 
     @Override
-    public final TransformSource source(final Settings settings, final Guarantees below) {
+    public final TransformSource source(final Settings settings, final Guarantees underlying) {
         final Supplier<CompressionCodec> factory = codecFactory(settings);
-        final int maxMessageBytes = below.maxMessageBytes();
-        final DecodeResult invalidResult = below.has(Guarantee.RELIABLE) ? DecodeResult.REJECTED : DecodeResult.DROPPED;
+        final int maxMessageBytes = underlying.maxMessageBytes();
+        final DecodeResult invalidResult =
+                underlying.has(Guarantee.RELIABLE) ? DecodeResult.REJECTED : DecodeResult.DROPPED;
         return isClient -> new CompressionTransform(factory.get(), maxMessageBytes, invalidResult);
     }
 
@@ -82,7 +83,10 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
          */
         int decompress(byte[] compressed, int length, byte[] output, int maxLength) throws IOException;
 
-        /** Returns an upper bound of the native memory that compression of such a message retains, in bytes. */
+        /**
+         * Returns an upper bound of the native memory, in bytes, that the compressor retains for a message of the given
+         * length.
+         */
         default long compressorBytes(final int messageBytes) {
             return 0;
         }
@@ -97,8 +101,8 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
     }
 
     /**
-     * The transform of one side of a connection. Each direction has a lock, because any thread may close it and free
-     * the native memory of both.
+     * The transform of one side of a connection. Each direction has a lock, because any thread may close the transform,
+     * which frees the native memory of both directions.
      */
     static final class CompressionTransform implements Transform {
         private static final byte PLAIN = 0;
@@ -162,10 +166,10 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         }
 
         private void growCompressor(final int capacityBytes) {
-            final long neededBytes = codec.compressorBytes(capacityBytes);
-            if (neededBytes > compressorBytes) {
-                memory.reserve(0, neededBytes - compressorBytes);
-                compressorBytes = neededBytes;
+            final long requiredBytes = codec.compressorBytes(capacityBytes);
+            if (requiredBytes > compressorBytes) {
+                memory.reserve(0, requiredBytes - compressorBytes);
+                compressorBytes = requiredBytes;
             }
             compressOutput = memory.replace(
                     compressOutput, Math.max(compressOutput.length, codec.maxCompressedLength(capacityBytes)));
@@ -265,9 +269,9 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         }
     }
 
-    /** The layer {@code lz4}. */
+    /** The {@code lz4} layer, which compresses messages with LZ4. */
     public static final class Lz4Layer extends CompressionLayer {
-        /** Found by the service loader. */
+        /** For the service loader. */
         public Lz4Layer() {
             super("lz4", "compresses each message with LZ4, the fastest codec");
         }
@@ -277,7 +281,7 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
             final LZ4Compressor compressor = LZ4Factory.fastestInstance().fastCompressor();
             final LZ4SafeDecompressor decompressor =
                     LZ4Factory.fastestInstance().safeDecompressor();
-            final CompressionCodec shared = new CompressionCodec() {
+            final CompressionCodec sharedCodec = new CompressionCodec() {
                 @Override
                 public int maxCompressedLength(final int messageBytes) {
                     return compressor.maxCompressedLength(messageBytes);
@@ -299,13 +303,13 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
                     }
                 }
             };
-            return () -> shared;
+            return () -> sharedCodec;
         }
     }
 
-    /** The layer {@code zstd}. */
+    /** The {@code zstd} layer, which compresses messages with Zstandard. */
     public static final class ZstdLayer extends CompressionLayer {
-        /** Found by the service loader. */
+        /** For the service loader. */
         public ZstdLayer() {
             super(
                     "zstd",
@@ -316,11 +320,11 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
         @Override
         Supplier<CompressionCodec> codecFactory(final Settings settings) {
-            final byte[] dictionary = read(settings.get(DICTIONARY));
+            final byte[] dictionary = readDictionary(settings.get(DICTIONARY));
             return () -> new ZstdCodec(settings.get(ZSTD_LEVEL), dictionary);
         }
 
-        private static byte[] read(final String file) {
+        private static byte[] readDictionary(final String file) {
             if (file.isEmpty()) {
                 return new byte[0];
             }
@@ -340,7 +344,8 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
     /** A Zstandard codec. Its native contexts are allocated on first use in each direction. */
     private static final class ZstdCodec implements CompressionCodec {
-        // zstd-jni does not expose ZSTD_sizeof_CCtx and ZSTD_sizeof_DCtx. These bounds cover them in libzstd 1.5.
+        // zstd-jni does not expose ZSTD_sizeof_CCtx and ZSTD_sizeof_DCtx. These are upper bounds of the context sizes
+        // in libzstd 1.5.
         private static final int MAX_FAST_LEVEL = 2;
         private static final int FAST_CONTEXT_BYTES = 48 << 10;
         private static final int CONTEXT_BYTES = 224 << 10;
@@ -429,9 +434,9 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         }
     }
 
-    /** The layer {@code deflate}. */
+    /** The {@code deflate} layer, which compresses messages with Deflate. */
     public static final class DeflateLayer extends CompressionLayer {
-        /** Found by the service loader. */
+        /** For the service loader. */
         public DeflateLayer() {
             super("deflate", "compresses each message with the JDK's Deflate, the algorithm of gzip", DEFLATE_LEVEL);
         }

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * no guarantees.
  */
 public final class Crc32cLayer extends NamedLayer implements TransformLayer {
-    /** Found by the service loader. */
+    /** For the service loader. */
     public Crc32cLayer() {
         super("crc32c", "appends a CRC32C to each message and verifies it on receipt");
     }
 
     @Override
-    public TransformSource source(final Settings settings, final Guarantees below) {
-        final boolean isReliable = below.has(Guarantee.RELIABLE);
+    public TransformSource source(final Settings settings, final Guarantees underlying) {
+        final boolean isReliable = underlying.has(Guarantee.RELIABLE);
         return isClient -> new Crc32cTrailer(isReliable);
     }
 
@@ -87,7 +87,7 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
         private static final int CHUNK_BYTES = 4 << 10;
 
         private final CRC32C crc = new CRC32C();
-        // Weak, because the transport may return the memory to the budget.
+        // The references are weak, because the transport may release a buffer and return its memory to the budget.
         private WeakReference<View> recentView = new WeakReference<>(null);
         private WeakReference<View> previousView = recentView;
         private byte @Nullable [] chunk;
@@ -110,13 +110,13 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
 
         @SuppressWarnings("ReferenceEquality") // compares buffer identity, not contents
         private ByteBuffer viewOf(final ByteBuffer source) {
-            final View first = recentView.get();
-            if (first != null && source == first.source) {
-                return first.bytes;
+            final View recent = recentView.get();
+            if (recent != null && source == recent.source) {
+                return recent.bytes;
             }
-            final View second = previousView.get();
-            if (second != null && source == second.source) {
-                return second.bytes;
+            final View previous = previousView.get();
+            if (previous != null && source == previous.source) {
+                return previous.bytes;
             }
             final View view = new View(source, source.duplicate().clear());
             previousView = recentView;

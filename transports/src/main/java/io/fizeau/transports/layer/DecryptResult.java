@@ -6,8 +6,8 @@ enum DecryptResult {
     /** The sequence number was seen before or is older than the replay window. */
     REPLAYED,
     /**
-     * Authentication failed: the message was tampered with, uses another key, or is out of order on an ordered
-     * transport.
+     * Authentication failed: the message was tampered with, was encrypted with a different key, or is out of order on
+     * an ordered transport.
      */
     FORGED
 }

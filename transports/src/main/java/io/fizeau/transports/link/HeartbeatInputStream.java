@@ -9,16 +9,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The standard input of a remotely started process, with a watchdog. A broken connection can go unnoticed, so the
- * parent sends an empty line every second, and the process exits after several seconds without one.
+ * parent sends an empty line as a heartbeat every second, and the process exits after several seconds without a
+ * heartbeat.
  */
 public final class HeartbeatInputStream extends FilterInputStream {
     /** The system property that marks a process started from another host. */
-    public static final String PROPERTY = "fizeau.lifeline";
+    public static final String PROPERTY = "fizeau.heartbeat";
 
     /** The command for a graceful shutdown. */
     public static final String STOP_COMMAND = "stop";
 
-    /** The exit status after losing the parent, the same as for SIGHUP. */
+    /** The exit status after the parent is lost. It equals the exit status after SIGHUP. */
     public static final int PARENT_LOST_STATUS = 129;
 
     private static final int INTERRUPTED_STATUS = 130;
@@ -31,8 +32,8 @@ public final class HeartbeatInputStream extends FilterInputStream {
     }
 
     /**
-     * Returns the standard input of this process, with the watchdog if it was started remotely. Call once; the caller
-     * must keep reading it.
+     * Returns the standard input of this process, with the watchdog if the process was started remotely. Call once; the
+     * caller must keep reading the stream.
      */
     public static InputStream standardInput() {
         return Boolean.getBoolean(PROPERTY) ? startWatchdog() : System.in;
@@ -40,7 +41,7 @@ public final class HeartbeatInputStream extends FilterInputStream {
 
     private static InputStream startWatchdog() {
         final HeartbeatInputStream stream = new HeartbeatInputStream(System.in);
-        startDaemon("fizeau-lifeline", stream::runWatchdog);
+        startDaemon("fizeau-heartbeat", stream::runWatchdog);
         return stream;
     }
 
@@ -50,7 +51,7 @@ public final class HeartbeatInputStream extends FilterInputStream {
      */
     public static void exitWithParent() {
         final InputStream in = startWatchdog();
-        startDaemon("fizeau-lifeline", () -> {
+        startDaemon("fizeau-heartbeat", () -> {
             int octet = '\n';
             try {
                 while (octet == '\n') {
@@ -68,13 +69,13 @@ public final class HeartbeatInputStream extends FilterInputStream {
      * with {@link #sendLine}.
      */
     public static void startHeartbeats(final Process process) {
-        startDaemon("fizeau-lifeline", () -> {
+        startDaemon("fizeau-heartbeat", () -> {
             try {
                 while (!process.waitFor(1, TimeUnit.SECONDS)) {
                     sendLine(process, "");
                 }
             } catch (final IOException e) {
-                // Its input was closed to stop it.
+                // The standard input of the process was closed in order to stop the process.
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -90,7 +91,10 @@ public final class HeartbeatInputStream extends FilterInputStream {
         }
     }
 
-    /** Counts checks instead of elapsed time, so that a pause of this host does not cause a false timeout. */
+    /**
+     * Runs the watchdog. It counts checks instead of elapsed time, so that a pause of this host does not cause a false
+     * timeout.
+     */
     private void runWatchdog() {
         int silentSeconds = 0;
         while (silentSeconds < HEARTBEAT_TIMEOUT_S) {

@@ -31,17 +31,26 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
     public static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /** The runner appends this property to the user's options. JMH appends those of its profilers after it. */
+    /**
+     * The property that marks the end of the user's JVM options. The runner appends it, and JMH then appends the
+     * options of its profilers.
+     */
     private static final String END_OF_USER_OPTIONS = "-Dfizeau.notes=";
 
-    /** Options for one process only: JMH's, the launcher's, and those that claim a port or an output file. */
-    private static final Pattern PER_PROCESS =
-            Pattern.compile("-Dfizeau\\.(notes|warmUpLimitMs|lifeline|plugins|home|terminal|columns)=.*|-Djmh\\..*"
+    /**
+     * Options that apply to one process only: those set by JMH or the launcher, and those that claim a port or an
+     * output file.
+     */
+    private static final Pattern PER_PROCESS_OPTIONS =
+            Pattern.compile("-Dfizeau\\.(notes|warmUpLimitMs|heartbeat|plugins|home|terminal|columns)=.*|-Djmh\\..*"
                     + "|-DcompilerBlackholesEnabled=.*|-XX:(CompileCommandFile|ArchiveClassesAtExit|LogFile)=.*"
                     + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*");
 
-    /** Options that the runner adds for the processes of one host: the link, slices, traces and the class archive. */
-    private static final Pattern PER_HOST =
+    /**
+     * Options that the runner adds for the processes of one host: network emulation, time slices, traces and the CDS
+     * archive.
+     */
+    private static final Pattern PER_HOST_OPTIONS =
             Pattern.compile("-Dfizeau\\.(link|slices|trace\\w+)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds=off");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
@@ -53,50 +62,52 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
 
     /** Returns the command of this JVM. It omits options from {@link #OPTION_VARIABLES}, which a child inherits. */
     public static JvmCommand current() {
-        final List<String> environment = OPTION_VARIABLES.stream()
+        final List<String> environmentOptions = OPTION_VARIABLES.stream()
                 .flatMap(name -> Optional.ofNullable(System.getenv(name)).stream())
                 .toList();
         return new JvmCommand(
                 System.getProperty("java.home"),
                 System.getProperty("java.class.path"),
-                PluginLoader.installed(),
-                sharedOptions(ManagementFactory.getRuntimeMXBean().getInputArguments(), environment));
+                PluginLoader.currentPropertyValue(),
+                sharedOptions(ManagementFactory.getRuntimeMXBean().getInputArguments(), environmentOptions));
     }
 
-    static List<String> sharedOptions(final List<String> inputArguments, final List<String> environment) {
+    static List<String> sharedOptions(final List<String> inputArguments, final List<String> environmentOptions) {
         final List<String> arguments = new ArrayList<>(inputArguments);
-        normalize(environment.stream()
+        normalize(environmentOptions.stream()
                         .flatMap(value -> QUOTED_WORD.matcher(value).results())
                         .map(MatchResult::group)
                         .map(word -> word.replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2"))
                         .toList())
                 .forEach(arguments::remove);
-        final List<String> shared = new ArrayList<>();
+        final List<String> sharedOptions = new ArrayList<>();
         boolean isUserOption = true;
         for (final String argument : arguments) {
             isUserOption &= !argument.startsWith(END_OF_USER_OPTIONS);
             final boolean isShared = isUserOption
                     || argument.startsWith("-Dfizeau.")
-                    || PER_HOST.matcher(argument).matches();
-            if (isShared && !PER_PROCESS.matcher(argument).matches()) {
-                shared.add(argument);
+                    || PER_HOST_OPTIONS.matcher(argument).matches();
+            if (isShared && !PER_PROCESS_OPTIONS.matcher(argument).matches()) {
+                sharedOptions.add(argument);
             }
         }
-        return shared;
+        return sharedOptions;
     }
 
     /** Returns options as a running JVM reports them: {@code --add-opens X} becomes {@code --add-opens=X}. */
     public static List<String> normalize(final List<String> options) {
-        final List<String> joined = new ArrayList<>();
+        final List<String> normalizedOptions = new ArrayList<>();
         for (final String word : options) {
-            final int last = joined.size() - 1;
-            if (!word.startsWith("-") && last >= 0 && joined.get(last).matches("--[a-z-]+")) {
-                joined.set(last, joined.get(last) + '=' + word);
+            final int lastIndex = normalizedOptions.size() - 1;
+            if (!word.startsWith("-")
+                    && lastIndex >= 0
+                    && normalizedOptions.get(lastIndex).matches("--[a-z-]+")) {
+                normalizedOptions.set(lastIndex, normalizedOptions.get(lastIndex) + '=' + word);
             } else {
-                joined.add(word);
+                normalizedOptions.add(word);
             }
         }
-        return joined;
+        return normalizedOptions;
     }
 
     /** Returns this command without the options that the runner added for this host only. */
@@ -105,7 +116,9 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
                 javaHome,
                 classPath,
                 plugins,
-                options.stream().filter(PER_HOST.asMatchPredicate().negate()).toList());
+                options.stream()
+                        .filter(PER_HOST_OPTIONS.asMatchPredicate().negate())
+                        .toList());
     }
 
     /** Returns the arguments between the executable and the main class. */
@@ -120,16 +133,16 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
     }
 
     /** Returns the command line that runs a main class on this host. */
-    public List<String> commandLine(final Class<?> main, final List<String> mainArguments) {
+    public List<String> commandLine(final Class<?> mainClass, final List<String> mainArguments) {
         final List<String> command =
                 new ArrayList<>(List.of(Path.of(javaHome, "bin", "java").toString()));
         command.addAll(arguments());
-        command.add(main.getName());
+        command.add(mainClass.getName());
         command.addAll(mainArguments);
         return command;
     }
 
-    /** Returns one line without tabs. */
+    /** Encodes this command as one line without tabs. */
     String encode() {
         return Stream.concat(Stream.of(javaHome, classPath, plugins), options.stream())
                 .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))

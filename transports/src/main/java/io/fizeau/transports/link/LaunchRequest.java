@@ -4,16 +4,16 @@ import io.fizeau.core.error.TransportException;
 import java.util.List;
 
 /**
- * A request to the coordinator of a multi-host run to start a process. It cannot express a main class. The
+ * A request to the coordinator of a multi-host run to start a process. The request cannot name a main class: the
  * coordinator checks every field against its plan and builds the command line. Immutable.
  *
  * @param role the kind of process.
- * @param host the index of the target in {@link Link#hosts()}.
+ * @param hostIndex the index of the target host in {@link Link#hosts()}.
  * @param spec the transport's spec string.
  * @param parameters the values that the role defines, without tabs or line breaks.
  * @param jvm the requester's JVM, with the paths of the requester's host.
  */
-public record LaunchRequest(LaunchRole role, int host, String spec, List<String> parameters, JvmCommand jvm) {
+public record LaunchRequest(LaunchRole role, int hostIndex, String spec, List<String> parameters, JvmCommand jvm) {
 
     /** Copies the parameters. */
     public LaunchRequest {
@@ -21,8 +21,8 @@ public record LaunchRequest(LaunchRole role, int host, String spec, List<String>
     }
 
     /** Creates a request for a process with the JDK, build, plug-ins and options of this JVM. */
-    public LaunchRequest(final LaunchRole role, final int host, final String spec, final List<String> parameters) {
-        this(role, host, spec, parameters, JvmCommand.current().portable());
+    public LaunchRequest(final LaunchRole role, final int hostIndex, final String spec, final List<String> parameters) {
+        this(role, hostIndex, spec, parameters, JvmCommand.current().portable());
     }
 
     static LaunchRequest parse(final String text) {
@@ -40,6 +40,14 @@ public record LaunchRequest(LaunchRole role, int host, String spec, List<String>
     }
 
     String text() {
-        return role.name() + '\t' + host + '\t' + spec + '\t' + jvm.encode() + '\t' + String.join("\t", parameters);
+        return role.name()
+                + '\t'
+                + hostIndex
+                + '\t'
+                + spec
+                + '\t'
+                + jvm.encode()
+                + '\t'
+                + String.join("\t", parameters);
     }
 }

@@ -7,8 +7,8 @@ public enum LaunchRole {
     /** Load-balanced servers. Parameters: message size in bytes, then the slowdown factor of each server. */
     SIMULATED_SERVERS,
     /**
-     * A consensus node. Parameters: node ID, a UUID that identifies its log across restarts ({@code -} for memory),
-     * its address, then any keywords, numbers and peer addresses that its main class takes.
+     * A consensus node. Parameters: node ID, a UUID that identifies its log across restarts ({@code -} for an in-memory
+     * log), its address, then the remaining arguments of {@code ClusterNodeProcess}.
      */
     CLUSTER_NODE
 }

@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** A limit on the line length of untrusted text, which {@link BufferedReader} would otherwise buffer without bound. */
+/**
+ * A stream that limits the line length of untrusted text, which {@link BufferedReader} would otherwise buffer without
+ * bound.
+ */
 public final class LineLimitInputStream extends FilterInputStream {
     private final int maxLineBytes;
     private int lineBytes; // written by the reading thread

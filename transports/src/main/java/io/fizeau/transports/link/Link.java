@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * An open emulated link that impairs the packets between the client and server of one run. It passes all packets until
- * the first {@link #apply}.
+ * the first {@link #apply}. The <em>schedule</em> is the sequence of losses, delays and other impairments that results
+ * from an {@link Impairment} and its seed.
  *
  * <p>Thread-safe. Every method throws {@link io.fizeau.core.error.TransportException} with a one-line message if the
  * link does not support the request or has failed.
@@ -59,8 +60,8 @@ public interface Link extends AutoCloseable {
      * Gives each cluster node its own address, so that traffic between nodes also crosses the link.
      *
      * @param count the number of nodes.
-     * @return a matrix in which element (i, j) is the host at which node i reaches node j, and (i, i) is its own
-     *     address. Empty if the link carries only client-server traffic.
+     * @return a matrix in which element (i, j) is the address at which node i reaches node j, and (i, i) is the address
+     *     of node i itself. Empty if the link carries only client-server traffic.
      */
     default List<List<String>> nodeAddresses(final int count) {
         return List.of();

@@ -1,7 +1,7 @@
 package io.fizeau.transports.link;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import java.io.BufferedReader;
@@ -22,9 +22,9 @@ import java.util.Optional;
  * connection and takes less than a millisecond. Immutable and thread-safe. Every method throws
  * {@link TransportException} if the link reports an error or does not respond.
  *
- * @param socket the socket path from the property {@value LinkControlServer#PROPERTY}.
+ * @param socketPath the socket path from the property {@value LinkControlServer#PROPERTY}.
  */
-public record LinkClient(Path socket) {
+public record LinkClient(Path socketPath) {
     /** Calls {@link Link#serverBindAddress()}. */
     public String serverBindAddress() {
         return line(call(LinkControlServer.BIND), 0);
@@ -56,7 +56,7 @@ public record LinkClient(Path socket) {
                 .map(path -> new LinkClient(Path.of(path)));
     }
 
-    /** Returns the client for this process's link if that spans several hosts. */
+    /** Returns the client for this process's link, or empty unless the link spans several hosts. */
     public static Optional<LinkClient> currentMultiHost() {
         return current().filter(link -> !link.hosts().isEmpty());
     }
@@ -73,13 +73,17 @@ public record LinkClient(Path socket) {
         return call(LinkControlServer.HOSTS);
     }
 
-    /** Requests a process, which the caller destroys. If the request is rejected, it prints the reason and exits with 1. */
+    /**
+     * Requests a remote process, which the caller must destroy. If the request is rejected, the returned process prints
+     * the reason and exits with status 1.
+     */
     public Process start(final LaunchRequest request) {
         try {
-            final SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+            final SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socketPath));
             return new RemoteProcessProxy(channel, LinkControlServer.START + ' ' + request.text());
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot start a remote process: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "cannot start a remote process: " + e.getMessage(), e);
         }
     }
 
@@ -94,7 +98,7 @@ public record LinkClient(Path socket) {
     }
 
     private List<String> call(final String request) {
-        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socketPath));
                 BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8))) {
             Channels.newOutputStream(channel).write((request + '\n').getBytes(StandardCharsets.UTF_8));
             return parseResponse(request, in.lines().toList());
@@ -103,8 +107,8 @@ public record LinkClient(Path socket) {
                 throw transportException;
             }
             throw new TransportException(
-                    NextStep.FAIL_RUN,
-                    "the link at " + socket + " did not respond to '" + request + "': " + e.getMessage(),
+                    RecoveryAction.FAIL_BENCHMARK,
+                    "the link at " + socketPath + " did not respond to '" + request + "': " + e.getMessage(),
                     e);
         }
     }
@@ -115,7 +119,7 @@ public record LinkClient(Path socket) {
         }
         final String[] fields = line(lines, 0).split(" ", 3);
         if (fields.length == 3 && fields[0].equals(LinkControlServer.ERROR)) {
-            throw new TransportException(NextStep.valueOf(fields[1]), fields[2]);
+            throw new TransportException(RecoveryAction.valueOf(fields[1]), fields[2]);
         }
         throw malformedResponse("to '" + request + "': '" + String.join("|", lines) + "'");
     }
@@ -128,6 +132,6 @@ public record LinkClient(Path socket) {
     }
 
     private static TransportException malformedResponse(final String detail) {
-        return new TransportException(NextStep.FAIL_RUN, "invalid link response " + detail);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, "invalid link response " + detail);
     }
 }

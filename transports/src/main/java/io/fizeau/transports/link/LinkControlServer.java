@@ -1,7 +1,7 @@
 package io.fizeau.transports.link;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
@@ -41,9 +41,12 @@ public final class LinkControlServer implements AutoCloseable {
     static final String OK = "ok";
     static final String ERROR = "error";
 
-    private static final String PREFIX = "fizeau-link";
+    private static final String DIRECTORY_PREFIX = "fizeau-link";
 
-    /** In a namespace, this directory disappears with the last process, even if that is killed. */
+    /**
+     * The parent directory of the socket in a network namespace. There it disappears with the last process, even if
+     * that process is killed.
+     */
     private static final Path SHM_DIRECTORY = Path.of("/dev/shm");
 
     private static final int MAX_REQUEST_BYTES = 64 << 10;
@@ -53,16 +56,16 @@ public final class LinkControlServer implements AutoCloseable {
     private final Link link;
     private final ErrorHandler errors;
     private final Path directory;
-    private final Path socket;
-    private final ServerSocketChannel server;
+    private final Path socketPath;
+    private final ServerSocketChannel serverChannel;
 
     private LinkControlServer(
-            final Link link, final ErrorHandler errors, final Path directory, final ServerSocketChannel server) {
+            final Link link, final ErrorHandler errors, final Path directory, final ServerSocketChannel serverChannel) {
         this.link = link;
         this.errors = errors;
         this.directory = directory;
-        this.socket = socket(directory);
-        this.server = server;
+        this.socketPath = socketPath(directory);
+        this.serverChannel = serverChannel;
     }
 
     /**
@@ -75,29 +78,29 @@ public final class LinkControlServer implements AutoCloseable {
     public static LinkControlServer serve(final Link link, final ErrorHandler errors) {
         try {
             final Path directory = NetworkNamespace.isInside()
-                    ? Files.createTempDirectory(SHM_DIRECTORY, PREFIX)
-                    : Files.createTempDirectory(PREFIX);
-            final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-            server.bind(UnixDomainSocketAddress.of(socket(directory)));
-            final LinkControlServer control = new LinkControlServer(link, errors, directory, server);
-            HeartbeatInputStream.startDaemon("fizeau-link-control", control::accept);
-            return control;
+                    ? Files.createTempDirectory(SHM_DIRECTORY, DIRECTORY_PREFIX)
+                    : Files.createTempDirectory(DIRECTORY_PREFIX);
+            final ServerSocketChannel serverChannel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+            serverChannel.bind(UnixDomainSocketAddress.of(socketPath(directory)));
+            final LinkControlServer controlServer = new LinkControlServer(link, errors, directory, serverChannel);
+            HeartbeatInputStream.startDaemon("fizeau-link-control", controlServer::accept);
+            return controlServer;
         } catch (final IOException | UnsupportedOperationException e) {
             throw new TransportException(
-                    NextStep.FAIL_RUN, "cannot create the link control socket: " + e.getMessage(), e);
+                    RecoveryAction.FAIL_BENCHMARK, "cannot create the link control socket: " + e.getMessage(), e);
         }
     }
 
     /** Returns the socket path, which is the value of {@link #PROPERTY} for the processes of the run. */
     public Path path() {
-        return socket;
+        return socketPath;
     }
 
     @Override
     public void close() {
         try {
-            server.close();
-            Files.deleteIfExists(socket);
+            serverChannel.close();
+            Files.deleteIfExists(socketPath);
             Files.deleteIfExists(directory);
         } catch (final IOException e) {
             errors.onError(e);
@@ -105,9 +108,9 @@ public final class LinkControlServer implements AutoCloseable {
     }
 
     private void accept() {
-        while (server.isOpen()) {
+        while (serverChannel.isOpen()) {
             try {
-                final SocketChannel channel = server.accept();
+                final SocketChannel channel = serverChannel.accept();
                 if (!connectionPermits.tryAcquire()) {
                     channel.close();
                     continue;
@@ -163,13 +166,14 @@ public final class LinkControlServer implements AutoCloseable {
             }
             return lines;
         } catch (final TransportException e) {
-            return List.of(ERROR + ' ' + e.nextStep() + ' ' + e.getMessage());
+            return List.of(ERROR + ' ' + e.recoveryAction() + ' ' + e.getMessage());
         } catch (final RuntimeException e) {
-            return List.of(ERROR + ' ' + NextStep.FAIL_RUN + " link request failed: '" + request + "': " + e);
+            return List.of(
+                    ERROR + ' ' + RecoveryAction.FAIL_BENCHMARK + " link request failed: '" + request + "': " + e);
         }
     }
 
-    private static Path socket(final Path directory) {
+    private static Path socketPath(final Path directory) {
         return directory.resolve("link");
     }
 }

@@ -32,9 +32,9 @@ public interface LinkKind {
     /**
      * Returns a one-line reason why the link cannot apply the impairment to the transport, or empty if it can.
      *
-     * @param transport a transport spec, such as {@code tcp-nio+crc32c}.
+     * @param transportSpec a transport spec, such as {@code tcp-nio+crc32c}.
      */
-    Optional<String> unsupportedReason(Impairment impairment, String transport);
+    Optional<String> unsupportedReason(Impairment impairment, String transportSpec);
 
     /**
      * Returns whether a user-space thread relays each packet, which limits the packet rate. The default is false, for
@@ -47,7 +47,7 @@ public interface LinkKind {
     /**
      * Opens a link, which the caller must close.
      *
-     * @throws io.fizeau.core.error.TransportException if the link is unavailable. No resources remain then.
+     * @throws io.fizeau.core.error.TransportException if the link is unavailable. No resources remain open.
      */
     Link open();
 }

@@ -11,28 +11,28 @@ import java.util.Optional;
 /**
  * The counters and status of a link since its impairment was applied. Immutable.
  *
- * @param link the name of the link kind.
+ * @param linkName the name of the link kind.
  * @param impairment the impairment in text form, including the seed.
  * @param toServer the counters from client to server.
  * @param toClient the counters from server to client.
- * @param unscheduled the packets lost in the link outside the schedule.
+ * @param unscheduledDrops the number of packets dropped by the emulator itself, not by the impairment.
  * @param tcp the TCP route parameters, read back from the kernel.
  * @param error the link's error message, or empty.
  * @param details further notes by name.
  */
 public record LinkReport(
-        String link,
+        String linkName,
         String impairment,
         PathCounts toServer,
         PathCounts toClient,
-        long unscheduled,
+        long unscheduledDrops,
         String tcp,
         String error,
         Map<String, String> details) {
     /** The verdict of a link that applied its impairment correctly. */
     public static final String VERDICT_OK = "ok";
 
-    /** The max mean delay error as a fraction of the configured delay. */
+    /** The maximum mean delay error as a fraction of the configured delay. */
     public static final double DELAY_TOLERANCE = 0.10;
 
     /** Copies the details. */
@@ -45,7 +45,10 @@ public record LinkReport(
         return validate().detail();
     }
 
-    /** The note {@code link.status}, by which readers of a run decide. {@code link.verdict} explains it to people. */
+    /**
+     * The value of the note {@code link.status}, which tools use to decide whether a result is valid. The note
+     * {@code link.verdict} is the human-readable explanation.
+     */
     private enum LinkStatus {
         OK,
         FAILED,
@@ -64,15 +67,15 @@ public record LinkReport(
             return new LinkValidity(
                     LinkStatus.BYPASSED, "no packet crossed the link: the measured traffic bypassed it");
         }
-        final long unscheduledLosses = unscheduled + toServer.lostByOverflow() + toClient.lostByOverflow();
+        final long unscheduledLosses = unscheduledDrops + toServer.lostByOverflow() + toClient.lostByOverflow();
         if (unscheduledLosses > 0) {
             return new LinkValidity(
                     LinkStatus.UNSCHEDULED_LOSS,
                     unscheduledLosses + " packets were lost outside the schedule: the link could not keep up");
         }
-        final Impairment configured = Impairment.parse(impairment);
-        return delayError("to the server", configured.toServer(), toServer)
-                .or(() -> delayError("to the client", configured.toClient(), toClient))
+        final Impairment configuredImpairment = Impairment.parse(impairment);
+        return delayError("to the server", configuredImpairment.toServer(), toServer)
+                .or(() -> delayError("to the client", configuredImpairment.toClient(), toClient))
                 .map(detail -> new LinkValidity(LinkStatus.DELAY_INACCURATE, detail))
                 .orElse(new LinkValidity(LinkStatus.OK, VERDICT_OK));
     }
@@ -80,12 +83,12 @@ public record LinkReport(
     /** Returns the report as notes: {@code link}, {@code link.status}, {@code link.verdict} and the counters. */
     public Map<String, String> notes() {
         final Map<String, String> notes = new LinkedHashMap<>();
-        notes.put("link", link);
+        notes.put("link", linkName);
         notes.put("link.status", validate().status().name());
         notes.put("link.verdict", verdict());
         notes.put("impairment", impairment);
         notes.put("link.tcp", tcp);
-        notes.put("link.unscheduled", Long.toString(unscheduled));
+        notes.put("link.unscheduled", Long.toString(unscheduledDrops));
         toServer.toMap().forEach((name, count) -> notes.put("link.toServer." + name, Long.toString(count)));
         toClient.toMap().forEach((name, count) -> notes.put("link.toClient." + name, Long.toString(count)));
         details.forEach((name, text) -> notes.put("link." + name, text));
@@ -97,20 +100,20 @@ public record LinkReport(
      * shorter than a thread wake-up.
      */
     private static Optional<String> delayError(
-            final String direction, final PathImpairment configured, final PathCounts counts) {
-        if (counts.delayed() == 0 || configured.delayNs() == 0) {
+            final String direction, final PathImpairment configuredImpairment, final PathCounts counts) {
+        if (counts.delayed() == 0 || configuredImpairment.delayNs() == 0) {
             return Optional.empty();
         }
         final double meanDelayErrorNs = (double) counts.delayErrorNs() / counts.delivered();
-        if (Math.abs(meanDelayErrorNs) <= DELAY_TOLERANCE * configured.delayNs()) {
+        if (Math.abs(meanDelayErrorNs) <= DELAY_TOLERANCE * configuredImpairment.delayNs()) {
             return Optional.empty();
         }
         return Optional.of(String.format(
                 Locale.ROOT,
                 "the delay %s is off by %.0f %%: mean error %.3f ms, configured delay %.3f ms",
                 direction,
-                100 * meanDelayErrorNs / configured.delayNs(),
+                100 * meanDelayErrorNs / configuredImpairment.delayNs(),
                 meanDelayErrorNs / 1e6,
-                configured.delayNs() / 1e6));
+                configuredImpairment.delayNs() / 1e6));
     }
 }

@@ -1,7 +1,7 @@
 package io.fizeau.transports.link;
 
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.Arrays;
 public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRoundTripNs) {
     private static final int DATAGRAM_BYTES = 64;
     private static final int BUFFER_BYTES = 1 << 20;
-    /** Enough to saturate the link without overflowing any buffer. */
+    /** A window that is large enough to saturate the link without overflowing any buffer. */
     private static final int MAX_IN_FLIGHT = 128;
 
     private static final int MAX_SAMPLES = 200_000;
@@ -46,7 +46,8 @@ public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRo
             final long linkRttNs = measureRttNs(server, client, phaseNs);
             return new LinkSpeed(rate, linkRttNs, measureLoopbackRttNs(phaseNs));
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "the link cannot be measured: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "the link cannot be measured: " + e.getMessage(), e);
         }
     }
 
@@ -66,33 +67,33 @@ public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRo
             throws IOException {
         final ByteBuffer message = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
         final long startNs = System.nanoTime();
-        final long countFromNs = startNs + durationNs / 4;
-        long lastNs = startNs;
+        final long measurementStartNs = startNs + durationNs / 4;
+        long lastReceiveNs = startNs;
         long nowNs = startNs;
-        long sent = 0;
-        long received = 0;
-        long counted = 0;
+        long sentCount = 0;
+        long receivedCount = 0;
+        long measuredCount = 0;
         while (nowNs - startNs < durationNs) {
-            if (sent - received < MAX_IN_FLIGHT) {
+            if (sentCount - receivedCount < MAX_IN_FLIGHT) {
                 message.clear();
                 client.write(message);
-                sent++;
-            } else if (nowNs - lastNs > LOSS_TIMEOUT_NS) {
+                sentCount++;
+            } else if (nowNs - lastReceiveNs > LOSS_TIMEOUT_NS) {
                 // Treat the outstanding datagrams as lost; loss is not measured here.
-                received = sent;
+                receivedCount = sentCount;
             }
             message.clear();
             if (server.receive(message) != null) {
-                received++;
-                lastNs = nowNs;
-                counted += nowNs - countFromNs > 0 ? 1 : 0;
+                receivedCount++;
+                lastReceiveNs = nowNs;
+                measuredCount += nowNs - measurementStartNs > 0 ? 1 : 0;
             }
             nowNs = System.nanoTime();
         }
-        if (counted == 0) {
+        if (measuredCount == 0) {
             throw new IOException("no datagram crossed the link");
         }
-        return counted * Duration.ofSeconds(1).toNanos() / (nowNs - countFromNs);
+        return measuredCount * Duration.ofSeconds(1).toNanos() / (nowNs - measurementStartNs);
     }
 
     private static long measureRttNs(final DatagramChannel server, final DatagramChannel client, final long durationNs)
@@ -129,10 +130,10 @@ public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRo
         while (System.nanoTime() - sentNs < LOSS_TIMEOUT_NS) {
             message.clear();
             if (!isEchoed) {
-                final SocketAddress from = server.receive(message);
-                if (from != null) {
+                final SocketAddress sourceAddress = server.receive(message);
+                if (sourceAddress != null) {
                     message.flip();
-                    server.send(message, from);
+                    server.send(message, sourceAddress);
                     isEchoed = true;
                 }
             } else if (client.read(message) > 0) {

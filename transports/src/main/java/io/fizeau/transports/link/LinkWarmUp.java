@@ -1,6 +1,6 @@
 package io.fizeau.transports.link;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import java.io.IOException;
@@ -21,7 +21,10 @@ public final class LinkWarmUp {
     private static final int NO_RESPONSE = -1;
     private static final long MAX_DURATION_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long FIRST_RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The time after the last send at which a probe is sent, because all datagrams in flight may be lost. */
+    /**
+     * The time after the last send at which another datagram is sent regardless of the window, because all datagrams in
+     * flight may have been lost.
+     */
     private static final long PROBE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The timeout for the datagrams still in flight at the end. */
@@ -52,10 +55,12 @@ public final class LinkWarmUp {
                         link.routeTo(LinkSpeed.address(server)).text())) {
             if (runRoundTrips(server, client) == 0) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN, "no datagram sent through the link came back: check for a firewall");
+                        RecoveryAction.FAIL_BENCHMARK,
+                        "no datagram sent through the link came back: check for a firewall");
             }
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "the link cannot be used: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "the link cannot be used: " + e.getMessage(), e);
         }
         link.apply(Impairment.NONE);
     }
@@ -70,29 +75,32 @@ public final class LinkWarmUp {
         long lastSendNs = startNs;
         long drainStartNs = startNs;
         boolean isDraining = false;
-        int sent = 0;
-        int completed = 0; // returned or lost
-        int received = 0;
+        int sentCount = 0;
+        int completedCount = 0; // returned or lost
+        int receivedCount = 0;
         while (true) {
             final long nowNs = System.nanoTime();
             if (!isDraining) {
-                isDraining = received >= ROUND_TRIPS
-                        || nowNs - startNs >= (received == 0 ? FIRST_RESPONSE_TIMEOUT_NS : MAX_DURATION_NS);
+                isDraining = receivedCount >= ROUND_TRIPS
+                        || nowNs - startNs >= (receivedCount == 0 ? FIRST_RESPONSE_TIMEOUT_NS : MAX_DURATION_NS);
                 drainStartNs = nowNs;
             }
-            // Drain, because datagrams in flight would count towards the next schedule.
-            if (isDraining && (received == 0 || completed == sent || nowNs - drainStartNs >= DRAIN_TIMEOUT_NS)) {
-                return received;
+            // Drain the link, because datagrams in flight would be counted under the next impairment.
+            if (isDraining
+                    && (receivedCount == 0
+                            || completedCount == sentCount
+                            || nowNs - drainStartNs >= DRAIN_TIMEOUT_NS)) {
+                return receivedCount;
             }
-            if ((!isDraining && sent - completed < MAX_IN_FLIGHT) || nowNs - lastSendNs >= PROBE_TIMEOUT_NS) {
-                client.write(message.clear().putInt(0, sent));
-                sent++;
+            if ((!isDraining && sentCount - completedCount < MAX_IN_FLIGHT) || nowNs - lastSendNs >= PROBE_TIMEOUT_NS) {
+                client.write(message.clear().putInt(0, sentCount));
+                sentCount++;
                 lastSendNs = nowNs;
             }
             final int sequence = echoOnce(server, client, message);
             if (sequence != NO_RESPONSE) {
-                completed = Math.max(completed, sequence + 1);
-                received++;
+                completedCount = Math.max(completedCount, sequence + 1);
+                receivedCount++;
             }
         }
     }
@@ -101,10 +109,10 @@ public final class LinkWarmUp {
     private static int echoOnce(final DatagramChannel server, final DatagramChannel client, final ByteBuffer message)
             throws IOException {
         message.clear();
-        final SocketAddress from = server.receive(message);
-        if (from != null) {
+        final SocketAddress sourceAddress = server.receive(message);
+        if (sourceAddress != null) {
             message.flip();
-            server.send(message, from);
+            server.send(message, sourceAddress);
         }
         message.clear();
         return client.read(message) > 0 ? message.getInt(0) : NO_RESPONSE;

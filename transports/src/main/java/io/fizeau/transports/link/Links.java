@@ -36,13 +36,13 @@ public final class Links {
     /**
      * Returns why a link cannot impair a transport, or empty if the transport uses host and port addresses.
      *
-     * @param link the name of the link kind.
-     * @param transport the transport spec.
+     * @param linkName the name of the link kind.
+     * @param transportSpec the transport spec.
      */
-    public static Optional<String> unsupportedReason(final String link, final String transport) {
-        return Transports.installed().resolve(transport).loopbackAddress() instanceof HostPort
+    public static Optional<String> unsupportedReason(final String linkName, final String transportSpec) {
+        return Transports.installed().resolve(transportSpec).loopbackAddress() instanceof HostPort
                 ? Optional.empty()
-                : Optional.of(
-                        "transport=" + transport + " sends no packets, so link=" + link + " has nothing to impair");
+                : Optional.of("transport=" + transportSpec + " sends no packets, so link=" + linkName
+                        + " has nothing to impair");
     }
 }

@@ -28,24 +28,27 @@ final class RemoteProcessProxy extends Process {
 
     private static final long EXIT_TIMEOUT_MS = 5_000;
 
-    /** The stall log of an iteration is one line. */
+    /** The line length limit. It is high because the stall log of an iteration is sent as one line. */
     private static final int MAX_LINE_BYTES = 16 << 20;
 
-    /** Output ends up in error messages, where a terminal would interpret these. */
+    /**
+     * Control characters are replaced, because the output ends up in error messages, where a terminal would interpret
+     * them.
+     */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\\t]]");
 
     private final SocketChannel channel;
     private final Pipe outputPipe;
     private final InputStream output;
     private final CountDownLatch exitLatch = new CountDownLatch(1);
-    private volatile int status = CONNECTION_LOST_STATUS;
+    private volatile int exitStatus = CONNECTION_LOST_STATUS;
 
     RemoteProcessProxy(final SocketChannel channel, final String request) throws IOException {
         this.channel = channel;
         this.outputPipe = Pipe.open();
         this.output = Channels.newInputStream(outputPipe.source());
         write(channel, request);
-        HeartbeatInputStream.startDaemon("fizeau-far-process", this::readOutput);
+        HeartbeatInputStream.startDaemon("fizeau-remote-process", this::readOutput);
     }
 
     private void readOutput() {
@@ -53,13 +56,13 @@ final class RemoteProcessProxy extends Process {
                 BufferedReader lines = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(EXIT_PREFIX)) {
-                    status = Integer.parseInt(line.substring(EXIT_PREFIX.length()));
+                    exitStatus = Integer.parseInt(line.substring(EXIT_PREFIX.length()));
                 } else {
                     write(sink, ByteBuffer.wrap((line + '\n').getBytes(StandardCharsets.UTF_8)));
                 }
             }
         } catch (final IOException | NumberFormatException e) {
-            status = CONNECTION_LOST_STATUS;
+            exitStatus = CONNECTION_LOST_STATUS;
         } finally {
             exitLatch.countDown();
         }
@@ -82,7 +85,7 @@ final class RemoteProcessProxy extends Process {
             write(channel, EXIT_PREFIX + 1);
             return;
         }
-        HeartbeatInputStream.startDaemon("fizeau-far-process", () -> forwardOutput(process, channel));
+        HeartbeatInputStream.startDaemon("fizeau-remote-process", () -> forwardOutput(process, channel));
         HeartbeatInputStream.startHeartbeats(process);
         try {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -166,7 +169,7 @@ final class RemoteProcessProxy extends Process {
     @Override
     public int waitFor() throws InterruptedException {
         exitLatch.await();
-        return status;
+        return exitStatus;
     }
 
     @Override
@@ -179,7 +182,7 @@ final class RemoteProcessProxy extends Process {
         if (exitLatch.getCount() > 0) {
             throw new IllegalThreadStateException("the process has not exited");
         }
-        return status;
+        return exitStatus;
     }
 
     @Override

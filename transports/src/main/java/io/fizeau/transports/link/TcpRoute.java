@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
  *
  * @param congestion the congestion control algorithm, such as {@code reno}, {@code cubic} or {@code bbr}; empty for the
  *     system default.
- * @param rtoMinMs the min RTO in milliseconds, 1 to 60 000; 0 for the system default of 200.
+ * @param rtoMinMs the minimum RTO in milliseconds, 1 to 60 000; 0 for the system default of 200.
  * @param quickAck whether to disable delayed ACKs, which wait up to 40 ms.
  */
 public record TcpRoute(String congestion, long rtoMinMs, boolean quickAck) {
-    private static final Pattern NAME = Pattern.compile("[a-z0-9_-]{0,15}");
+    private static final Pattern CONGESTION_CONTROL_NAME = Pattern.compile("[a-z0-9_-]{0,15}");
     private static final long MAX_RTO_MS = 60_000;
 
     /** The system defaults. */
@@ -22,7 +22,7 @@ public record TcpRoute(String congestion, long rtoMinMs, boolean quickAck) {
 
     /** Validates the values. */
     public TcpRoute {
-        if (!NAME.matcher(congestion).matches()) {
+        if (!CONGESTION_CONTROL_NAME.matcher(congestion).matches()) {
             throw TransportException.badRequest(
                     "congestion=" + congestion + " must be a name such as reno, cubic or bbr");
         }
@@ -34,7 +34,7 @@ public record TcpRoute(String congestion, long rtoMinMs, boolean quickAck) {
     /**
      * Creates route parameters.
      *
-     * @param rtoMin the min RTO in whole milliseconds, or zero for the system default.
+     * @param rtoMin the minimum RTO in whole milliseconds, or zero for the system default.
      * @throws TransportException if a value is out of range.
      */
     public static TcpRoute of(final String congestion, final Duration rtoMin, final boolean quickAck) {
@@ -54,8 +54,8 @@ public record TcpRoute(String congestion, long rtoMinMs, boolean quickAck) {
 
     /** Returns the space-separated arguments for ip-route(8), which are empty for the defaults. */
     public String ipRouteArguments() {
-        final String control = congestion.isEmpty() ? "" : "congctl " + congestion;
+        final String congestionArgument = congestion.isEmpty() ? "" : "congctl " + congestion;
         final String rtoMin = rtoMinMs > 0 ? " rto_min " + rtoMinMs + "ms" : "";
-        return (control + rtoMin + (quickAck ? " quickack 1" : "")).strip();
+        return (congestionArgument + rtoMin + (quickAck ? " quickack 1" : "")).strip();
     }
 }

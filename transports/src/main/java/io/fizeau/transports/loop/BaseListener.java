@@ -11,8 +11,8 @@ public abstract class BaseListener implements Listener {
     private final Address address;
     private final ThreadingMode threadingMode;
     private final ConnectionHandler handler;
-    private final AtomicLong accepted = new AtomicLong();
-    private final AtomicLong rejected = new AtomicLong();
+    private final AtomicLong acceptedCount = new AtomicLong();
+    private final AtomicLong rejectedCount = new AtomicLong();
 
     /**
      * Creates a listener.
@@ -42,21 +42,21 @@ public abstract class BaseListener implements Listener {
 
     /** Counts an accepted peer. Thread-safe. */
     public final void onAccepted() {
-        accepted.incrementAndGet();
+        acceptedCount.incrementAndGet();
     }
 
     /** Counts a rejected peer. Thread-safe. */
     public final void onRejected() {
-        rejected.incrementAndGet();
+        rejectedCount.incrementAndGet();
     }
 
     @Override
     public final long acceptedCount() {
-        return accepted.get();
+        return acceptedCount.get();
     }
 
     @Override
     public final long rejectedCount() {
-        return rejected.get();
+        return rejectedCount.get();
     }
 }

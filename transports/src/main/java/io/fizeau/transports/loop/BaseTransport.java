@@ -65,13 +65,13 @@ public abstract class BaseTransport implements Transport {
     /**
      * Returns the guarantees common to all reliable transports, plus the given ones.
      *
-     * @param livenessNs the max time to detect a dead peer.
+     * @param livenessTimeoutNs the maximum time to detect a dead peer.
      */
-    public static Guarantees reliable(
-            final int maxMessageBytes, final long livenessNs, final Guarantee... additionalGuarantees) {
+    public static Guarantees reliableGuarantees(
+            final int maxMessageBytes, final long livenessTimeoutNs, final Guarantee... additionalGuarantees) {
         return Guarantees.connected(
                         maxMessageBytes,
-                        livenessNs,
+                        livenessTimeoutNs,
                         Guarantee.RELIABLE,
                         Guarantee.ORDERED,
                         Guarantee.KEEPS_BOUNDARIES,
@@ -82,17 +82,17 @@ public abstract class BaseTransport implements Transport {
 
     /** Concatenates option lists in order. */
     @SafeVarargs
-    protected static List<Option<?>> concatOptions(final List<Option<?>>... parts) {
-        final List<Option<?>> all = new ArrayList<>();
-        for (final List<Option<?>> part : parts) {
-            all.addAll(part);
+    protected static List<Option<?>> concatOptions(final List<Option<?>>... optionLists) {
+        final List<Option<?>> allOptions = new ArrayList<>();
+        for (final List<Option<?>> optionList : optionLists) {
+            allOptions.addAll(optionList);
         }
-        return List.copyOf(all);
+        return List.copyOf(allOptions);
     }
 
     /**
-     * Returns the threading mode for a transport that supports both: caller-driven unless the settings request internal
-     * threads.
+     * Returns the threading mode for a transport that supports both modes: caller-driven unless the settings request
+     * internal threads.
      */
     protected static ThreadingMode threadingModeOf(final Settings settings) {
         return ThreadingSupport.BOTH.clientMode(settings.get(CommonOptions.THREADING));

@@ -1,7 +1,7 @@
 package io.fizeau.transports.loop;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -139,14 +139,15 @@ public final class EventLoopNode implements Node {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw new TransportException(NextStep.FAIL_RUN, "node " + context.name() + " failed: " + e.getCause(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "node " + context.name() + " failed: " + e.getCause(), e);
         } catch (final CancellationException e) {
             throw TransportException.badRequest("node " + context.name() + " is closed: open a new one", e);
         } catch (final InterruptedException e) {
             task.cancel(false);
             Thread.currentThread().interrupt();
             throw new TransportException(
-                    NextStep.RETRY, "node " + context.name() + ": the calling thread was interrupted", e);
+                    RecoveryAction.RETRY, "node " + context.name() + ": the calling thread was interrupted", e);
         }
     }
 

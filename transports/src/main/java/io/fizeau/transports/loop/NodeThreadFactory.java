@@ -1,6 +1,6 @@
 package io.fizeau.transports.loop;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * A thread factory for a library's threads. It creates them through the node's context and joins them on shutdown.
- * Thread-safe.
+ * A factory for the threads of a third-party library. It creates the threads through the node's context and joins them
+ * on shutdown. Thread-safe.
  */
 public final class NodeThreadFactory implements ThreadFactory {
     /** Interval between reports of a thread that has not terminated. */
@@ -73,7 +73,7 @@ public final class NodeThreadFactory implements ThreadFactory {
     static void reportBusy(final Thread thread, final NodeContext context) {
         context.errors()
                 .onError(new TransportException(
-                        NextStep.FAIL_RUN,
+                        RecoveryAction.FAIL_BENCHMARK,
                         "node " + context.name() + ": a callback has kept thread " + thread.getName() + " busy for "
                                 + REPORT_INTERVAL_MS + " ms; close waits for it"));
     }

@@ -14,7 +14,7 @@ public abstract class PolledConnection extends BaseConnection {
 
     private final boolean usesInternalThread;
 
-    /** Whether a send was rejected because the peer is gone. Written by the sending thread. */
+    /** Whether a send was rejected because the peer has disconnected. Written by the sending thread. */
     protected volatile boolean isSendRejected;
 
     /** Whether the handler asked for redelivery of the current message. Polling thread only. */
@@ -61,12 +61,12 @@ public abstract class PolledConnection extends BaseConnection {
     }
 
     /**
-     * Closes the connection after the peer is gone, once its messages are consumed or can no longer be. Called by
-     * the polling thread.
+     * Closes the connection after the peer has disconnected, once all received messages are consumed or can no longer
+     * be consumed. Called by the polling thread.
      *
      * @param reason the close reason if all messages were consumed.
      */
-    protected final void onPeerGone(final CloseReason reason) {
+    protected final void onPeerDisconnected(final CloseReason reason) {
         if (!isRetrying) {
             lifecycle.close(reason);
         } else if (isSendRejected) {

@@ -8,8 +8,8 @@ import io.fizeau.core.transport.NodeContext;
 import org.agrona.collections.ArrayUtil;
 
 /**
- * Base class for memory-based nodes, which poll their listeners and connections round-robin. Close methods are
- * thread-safe; everything else must be called by the polling thread.
+ * Base class for the nodes of memory-based transports, which poll their listeners and connections round-robin. The
+ * close methods are thread-safe; all other methods must be called by the polling thread.
  */
 public abstract class PollingNode implements Node {
     private final int maxMessageBytes;
@@ -39,10 +39,11 @@ public abstract class PollingNode implements Node {
             workCount += listener.accept();
         }
         final PolledConnection[] snapshot = connections;
-        final int first = snapshot.length > 1 ? roundRobinIndex++ & Integer.MAX_VALUE : 0;
+        final int startIndex = snapshot.length > 1 ? roundRobinIndex++ & Integer.MAX_VALUE : 0;
         for (int i = 0; i < snapshot.length && workCount < limit; i++) {
             // Rotate the starting point so that a small limit starves no connection.
-            workCount += snapshot[snapshot.length == 1 ? 0 : (first + i) % snapshot.length].receive(limit - workCount);
+            workCount +=
+                    snapshot[snapshot.length == 1 ? 0 : (startIndex + i) % snapshot.length].receive(limit - workCount);
         }
         return workCount;
     }
@@ -122,7 +123,7 @@ public abstract class PollingNode implements Node {
         return TransportException.badRequest("node " + context.name() + " is closed: open a new one");
     }
 
-    /** Returns the max message length. */
+    /** Returns the maximum message length. */
     public final int maxMessageBytes() {
         return maxMessageBytes;
     }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sending half of a connection over a byte stream.
  *
- * <p>Thread-safe only with internal threads, where a lock separates the user's sending thread from the polling thread,
- * which writes data left over by callbacks. In caller-driven mode one thread does both and there is no lock.
+ * <p>Thread-safe only in the internal threading mode, where a lock serializes the user's sending thread and the polling
+ * thread, which writes the data that callbacks left in the buffer. In caller-driven mode, one thread sends and polls,
+ * so there is no lock.
  */
 public abstract class StreamSender {
     private final @Nullable ReentrantLock lock;

@@ -10,7 +10,8 @@ import java.nio.channels.ServerSocketChannel;
  *
  * @param channel the bound channel, which this record closes.
  * @param address the bound address, with the actual port.
- * @param cleanup removes residue such as a socket file. Called once after the channel is closed, from any thread.
+ * @param cleanup deletes leftover files, such as a socket file. Called once after the channel is closed, from any
+ *     thread.
  */
 public record BoundSocket(ServerSocketChannel channel, Address address, Closeable cleanup) implements Closeable {
     /** Creates a socket that needs no cleanup. */

@@ -5,21 +5,21 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** A factory that wraps sockets in plain or TLS channels. Each node has its own. */
+/** A factory that wraps sockets in plain or TLS channels. Each node has its own factory. */
 @FunctionalInterface
 public interface ChannelFactory {
     /** The factory for plaintext channels. */
-    ChannelFactory PLAIN = (socket, peer, isAccepted) -> new PlainChannel(socket);
+    ChannelFactory PLAIN = (socket, remoteAddress, isAccepted) -> new PlainChannel(socket);
 
     /**
      * Creates the channel of a connection. Called by the polling thread.
      *
      * @param socket a non-blocking socket, not yet connected if outbound. The channel takes ownership.
-     * @param peer the remote address.
+     * @param remoteAddress the remote address.
      * @param isAccepted whether the connection is inbound.
      * @throws IOException on failure, in which case the caller closes the socket.
      */
-    ConnectionChannel channel(SocketChannel socket, Address peer, boolean isAccepted) throws IOException;
+    ConnectionChannel newChannel(SocketChannel socket, Address remoteAddress, boolean isAccepted) throws IOException;
 
     /**
      * A channel that delegates directly to the socket.

@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
  */
 public interface ConnectionChannel {
     /** Returns an estimate of the heap bytes that the channel retains, for the memory budget. */
-    default int stateBytes() {
+    default int retainedHeapBytes() {
         return 0;
     }
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The listeners and connections of a node, including the subset that is read without the selector. Thread-safe, because
- * any thread may close a connection or listener.
+ * The listeners and connections of a node, including the direct-read connections, which are read on every poll without
+ * the selector. Thread-safe, because any thread may close a connection or listener.
  */
 final class ConnectionRegistry {
     private static final NioConnection[] NO_CONNECTIONS = {};
 
-    private final int maxDirectReads;
+    private final int maxDirectReadConnections;
     private final String nodeName;
     private final Object lock = new Object();
     private final Set<NioConnection> connections = new HashSet<>(); // guarded by lock
@@ -28,8 +28,8 @@ final class ConnectionRegistry {
         void register() throws IOException;
     }
 
-    ConnectionRegistry(final int maxDirectReads, final String nodeName) {
-        this.maxDirectReads = maxDirectReads;
+    ConnectionRegistry(final int maxDirectReadConnections, final String nodeName) {
+        this.maxDirectReadConnections = maxDirectReadConnections;
         this.nodeName = nodeName;
     }
 
@@ -59,9 +59,9 @@ final class ConnectionRegistry {
                 return List.of(); // closed concurrently
             }
             openConnections.add(connection);
-            final boolean wasDirect = directReadConnections.length > 0;
+            final boolean hadDirectReads = directReadConnections.length > 0;
             updateDirectReads();
-            return wasDirect && directReadConnections.length == 0 ? List.copyOf(openConnections) : List.of();
+            return hadDirectReads && directReadConnections.length == 0 ? List.copyOf(openConnections) : List.of();
         }
     }
 
@@ -81,8 +81,9 @@ final class ConnectionRegistry {
     }
 
     private void updateDirectReads() {
-        directReadConnections =
-                openConnections.size() <= maxDirectReads ? openConnections.toArray(NO_CONNECTIONS) : NO_CONNECTIONS;
+        directReadConnections = openConnections.size() <= maxDirectReadConnections
+                ? openConnections.toArray(NO_CONNECTIONS)
+                : NO_CONNECTIONS;
     }
 
     /** Returns the connections that are read without the selector. The array must not be modified. */

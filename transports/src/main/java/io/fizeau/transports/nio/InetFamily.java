@@ -13,18 +13,18 @@ import java.nio.channels.SocketChannel;
 /**
  * TCP sockets over IPv4 and IPv6.
  *
- * @param transport the transport name, for error messages.
+ * @param transportName the transport name, for error messages.
  * @param options the socket options.
  */
-public record InetFamily(String transport, SocketOptions options) implements SocketFamily {
+public record InetFamily(String transportName, SocketOptions options) implements SocketFamily {
     @Override
     public SocketAddress resolve(final Address address) {
-        return SocketErrors.requireHostPort(transport, address).resolve();
+        return SocketErrors.requireHostPort(transportName, address).resolve();
     }
 
     @Override
     public BoundSocket bind(final Address address) {
-        final HostPort bindAddress = SocketErrors.requireHostPort(transport, address);
+        final HostPort bindAddress = SocketErrors.requireHostPort(transportName, address);
         final InetSocketAddress socketAddress = bindAddress.resolve();
         try {
             final ServerSocketChannel channel = SocketFamily.initialize(ServerSocketChannel.open(), serverChannel -> {
@@ -43,18 +43,18 @@ public record InetFamily(String transport, SocketOptions options) implements Soc
     }
 
     @Override
-    public void configure(final SocketChannel accepted) throws IOException {
-        options.applyTo(accepted::setOption, accepted.supportedOptions());
+    public void configure(final SocketChannel socket) throws IOException {
+        options.applyTo(socket::setOption, socket.supportedOptions());
     }
 
     @Override
-    public Address remoteAddressOf(final SocketChannel accepted, final Address listenAddress) throws IOException {
-        return HostPort.of((InetSocketAddress) accepted.getRemoteAddress());
+    public Address remoteAddressOf(final SocketChannel socket, final Address listenAddress) throws IOException {
+        return HostPort.of((InetSocketAddress) socket.getRemoteAddress());
     }
 
     /** Detects a TCP self-connect, which can occur when connecting to an unused local port. */
     @Override
-    public boolean isSelfConnected(final SocketChannel connected) throws IOException {
-        return connected.getLocalAddress().equals(connected.getRemoteAddress());
+    public boolean isSelfConnected(final SocketChannel socket) throws IOException {
+        return socket.getLocalAddress().equals(socket.getRemoteAddress());
     }
 }

@@ -2,7 +2,7 @@ package io.fizeau.transports.nio;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.connection.BaseConnection;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.BufferLease;
 import io.fizeau.core.memory.MemoryAccount;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the polling thread; the sender is used by the sending thread.
  */
 final class NioConnection extends BaseConnection implements Selectable {
-    /** An estimate for the socket and the objects of a connection. */
+    /** The estimated memory footprint of a connection's socket and objects. */
     private static final long STATE_BYTES = 2 << 10;
 
     private final MemoryAccount memory = new MemoryAccount();
@@ -38,9 +38,9 @@ final class NioConnection extends BaseConnection implements Selectable {
     private final @Nullable NioListener listener;
     private final NioSender sender;
     private final NioReceiver receiver;
-    private final long deadlineNs;
+    private final long openDeadlineNs;
     private final boolean usesInternalThread;
-    private final boolean flushesAfterCallbacks;
+    private final boolean shouldFlushAfterCallbacks;
     private final AtomicBoolean isRejected = new AtomicBoolean();
     private final MessageProgress progress;
     private @Nullable SelectionKey key; // written once, by the creating thread
@@ -73,18 +73,21 @@ final class NioConnection extends BaseConnection implements Selectable {
         this.listener = listener;
         this.isConnected = listener != null;
         this.usesInternalThread = stack.threadingMode() == ThreadingMode.INTERNAL;
-        this.flushesAfterCallbacks = usesInternalThread && stack.batchBytes() > 0;
-        this.deadlineNs = System.nanoTime() + stack.openTimeoutNs();
+        this.shouldFlushAfterCallbacks = usesInternalThread && stack.batchBytes() > 0;
+        this.openDeadlineNs = System.nanoTime() + stack.openTimeoutNs();
         this.progress = new MessageProgress(stack.messageTimeoutNs());
-        final MessageCodec halves = stack.framing().newCodec(this, handler, lifecycle, listener != null);
-        this.sender = new NioSender(channel, halves.writer(), lifecycle, stack, this::onStalled, this::reject);
-        this.receiver = new NioReceiver(this, channel, halves.reader(), lifecycle, sender, node.sharedBuffer, progress);
+        final MessageCodec codec = stack.framing().newCodec(this, handler, lifecycle, listener != null);
+        this.sender = new NioSender(channel, codec.writer(), lifecycle, stack, this::onStalled, this::reject);
+        this.receiver = new NioReceiver(this, channel, codec.reader(), lifecycle, sender, node.sharedBuffer, progress);
     }
 
-    /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
+    /**
+     * Reserves memory for the fixed state of an accepted connection. If the memory budget is exceeded, rejects the
+     * connection and returns false.
+     */
     boolean admit() {
         try {
-            memory.admit(STATE_BYTES + channel.stateBytes(), 2L * BufferLease.UNCOUNTED_BYTES);
+            memory.admit(STATE_BYTES + channel.retainedHeapBytes(), 2L * BufferLease.UNCOUNTED_BYTES);
             return true;
         } catch (final MemoryBudgetExceededException e) {
             reject(PeerRejectedException.memoryBudgetExceeded(e));
@@ -98,7 +101,7 @@ final class NioConnection extends BaseConnection implements Selectable {
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        if (flushesAfterCallbacks && node.isPollingThread()) {
+        if (shouldFlushAfterCallbacks && node.isPollingThread()) {
             needsFlush = true;
         }
         return sender.send(buffer, offset, length);
@@ -122,17 +125,17 @@ final class NioConnection extends BaseConnection implements Selectable {
         if (node.stack.waitStrategy() == NioWaitStrategy.READ) {
             return doWork(limit);
         }
-        if (receiver.isRetrying() || !(isSelected || hasBufferedWork())) {
-            // Also on RETRY, so that a blocking node sleeps between attempts.
+        if (receiver.isRedeliveryPending() || !(isSelected || hasBufferedWork())) {
+            // Also select while a redelivery is pending, so that a blocking node sleeps between attempts.
             node.select();
         }
         if (isQueued) {
-            // It is served now. If it stayed queued, the node could not block in select.
+            // This call serves the connection. If it stayed in the ready queue, the node could not block in select.
             node.readyQueue.remove(this);
         }
-        final int messages = isSelected || hasBufferedWork() ? doWork(limit) : 0;
+        final int messageCount = isSelected || hasBufferedWork() ? doWork(limit) : 0;
         requeue();
-        return messages;
+        return messageCount;
     }
 
     /** Returns whether buffered input exists, which the selector does not report. */
@@ -148,9 +151,9 @@ final class NioConnection extends BaseConnection implements Selectable {
         if (!isHandshakeComplete) {
             return doHandshake();
         }
-        final int messages = doWork(limit);
+        final int messageCount = doWork(limit);
         requeue();
-        return messages == 0 && lifecycle.isClosed() ? 1 : messages;
+        return messageCount == 0 && lifecycle.isClosed() ? 1 : messageCount;
     }
 
     /** Retries a stalled write, reads once and delivers up to {@code limit} messages. Returns the number consumed. */
@@ -159,11 +162,11 @@ final class NioConnection extends BaseConnection implements Selectable {
         if (sender.isStalled()) {
             sender.tryWritePending();
         }
-        final int messages = receiver.doWork(limit);
+        final int messageCount = receiver.doWork(limit);
         if (sender.hasPendingWrite()) {
             sender.writePending();
         }
-        return messages;
+        return messageCount;
     }
 
     /** Runs the framing's timers. */
@@ -200,7 +203,7 @@ final class NioConnection extends BaseConnection implements Selectable {
         isHandshakeComplete = true;
         setInterest(SelectionKey.OP_WRITE, false);
         sender.writePending();
-        if (receiver.awaitsPreface() || open()) {
+        if (receiver.isAwaitingPreface() || open()) {
             // The channel may already have buffered the first bytes.
             node.readyQueue.add(this, false);
         }
@@ -246,8 +249,8 @@ final class NioConnection extends BaseConnection implements Selectable {
             node.context
                     .errors()
                     .onError(new TransportException(
-                            listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
-                            node.stack.transport() + " refused " + peerName() + ": " + cause.getMessage(),
+                            listener == null ? RecoveryAction.FAIL_BENCHMARK : RecoveryAction.CONTINUE,
+                            node.stack.transportName() + " refused " + peerName() + ": " + cause.getMessage(),
                             cause));
             lifecycle.close(CloseReason.PROTOCOL_ERROR);
         }
@@ -255,7 +258,7 @@ final class NioConnection extends BaseConnection implements Selectable {
 
     /** Closes the connection and reports that its input could not be buffered. */
     void onOutOfMemory(final OutOfMemoryError e) {
-        lifecycle.fail(SocketErrors.outOfMemory(node.stack.transport(), peerName(), e));
+        lifecycle.fail(SocketErrors.outOfMemory(node.stack.transportName(), peerName(), e));
     }
 
     private String peerName() {
@@ -263,7 +266,7 @@ final class NioConnection extends BaseConnection implements Selectable {
             return remoteAddress().text();
         }
         final Address listenAddress = listener.address();
-        // A peer without its own address is identified by the listener's.
+        // A peer that has no address of its own is identified by the listener's address.
         return (remoteAddress().equals(listenAddress)
                         ? "a peer"
                         : remoteAddress().text()) + " at " + listenAddress.text();
@@ -274,7 +277,7 @@ final class NioConnection extends BaseConnection implements Selectable {
         if (lifecycle.state() != ConnectionState.CONNECTING) {
             return true;
         }
-        if (nowNs - deadlineNs < 0) {
+        if (nowNs - openDeadlineNs < 0) {
             return false;
         }
         if (!isConnected) {
@@ -317,7 +320,7 @@ final class NioConnection extends BaseConnection implements Selectable {
             setInterest(SelectionKey.OP_READ, !isReadSuspended);
         }
         if (hasBufferedWork() && lifecycle.isOpen()) {
-            node.readyQueue.add(this, receiver.isRetrying());
+            node.readyQueue.add(this, receiver.isRedeliveryPending());
         }
     }
 
@@ -328,8 +331,8 @@ final class NioConnection extends BaseConnection implements Selectable {
         }
     }
 
-    private void setInterest(final int operation, final boolean isEnabled) {
-        Selectable.setInterest(key, operation, isEnabled);
+    private void setInterest(final int interestOp, final boolean isEnabled) {
+        Selectable.setInterest(key, interestOp, isEnabled);
     }
 
     @Override

@@ -34,26 +34,26 @@ final class NioListener extends BaseListener implements Selectable {
 
     @Override
     public int serve(final int limit) {
-        int count = 0;
+        int acceptedCount = 0;
         try {
-            while (count < MAX_ACCEPTS_PER_POLL) {
-                final SocketChannel peer = boundSocket.channel().accept();
-                if (peer == null) {
+            while (acceptedCount < MAX_ACCEPTS_PER_POLL) {
+                final SocketChannel socket = boundSocket.channel().accept();
+                if (socket == null) {
                     break;
                 }
-                count++;
+                acceptedCount++;
                 onAccepted();
-                node.onAccepted(peer, this);
+                node.onAccepted(socket, this);
             }
         } catch (final ClosedChannelException e) {
             // Closed by another thread: nothing more to accept.
-            return count;
+            return acceptedCount;
         } catch (final IOException e) {
             // Usually out of file descriptors. Back off, or every select would report the pending connection again.
             node.acceptBackoff.pause(key, System.nanoTime());
             SocketErrors.report(node.context, "accept at " + address().text(), e);
         }
-        return count;
+        return acceptedCount;
     }
 
     @Override
@@ -75,7 +75,7 @@ final class NioListener extends BaseListener implements Selectable {
         }
     }
 
-    /** Closes the socket and removes its residual files. Returns false if already closed. */
+    /** Closes the socket and deletes its leftover files. Returns false if the listener is already closed. */
     boolean closeChannel() {
         if (!isClosed.compareAndSet(false, true)) {
             return false;

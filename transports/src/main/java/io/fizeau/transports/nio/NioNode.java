@@ -149,7 +149,8 @@ final class NioNode implements Node {
                 readyQueue.add(connection, false);
             }
         } catch (final IOException e) {
-            // Failed immediately. The channel is closed, and the next poll reports that rather than this call.
+            // The connect failed immediately and closed the channel. The next poll reports the failure; this call does
+            // not throw.
             readyQueue.add(connection, false);
         }
         return connection;
@@ -176,23 +177,25 @@ final class NioNode implements Node {
     }
 
     private int serve(final int limit) {
-        final NioConnection[] directReads = registry.directReadConnections();
+        final NioConnection[] directReadConnections = registry.directReadConnections();
         int workCount = 0;
-        if (directReads.length == 0 || isSelectDue()) {
+        if (directReadConnections.length == 0 || isSelectDue()) {
             select();
             workCount = readyQueue.serve(limit);
         }
-        for (int i = 0; i < directReads.length && workCount < limit; i++) {
+        for (int i = 0; i < directReadConnections.length && workCount < limit; i++) {
             // Rotate the starting point so that a small limit starves no connection.
-            workCount += directReads[directReads.length == 1 ? 0 : (pollCount + i) % directReads.length].doWork(
-                    limit - workCount);
+            workCount +=
+                    directReadConnections[
+                            directReadConnections.length == 1 ? 0 : (pollCount + i) % directReadConnections.length]
+                            .doWork(limit - workCount);
         }
         return workCount;
     }
 
-    /** Returns whether to select. Under load it reads the clock only every few polls. */
+    /** Returns whether this poll should select. Under load, the clock is read only every few polls. */
     private boolean isSelectDue() {
-        if (pendingConnections.hasConnecting()) {
+        if (pendingConnections.hasPendingConnects()) {
             return true;
         }
         if (lastWorkCount > 0 && (pollCount & BUSY_POLLS_MASK) != 0) {
@@ -202,8 +205,8 @@ final class NioNode implements Node {
     }
 
     /**
-     * Selects and queues the ready channels, then runs the timers. Blocks if the wait strategy does and nothing is
-     * queued.
+     * Selects and queues the ready channels, then runs the timers. Blocks if the wait strategy is {@code SELECT} and no
+     * channel is ready.
      */
     void select() {
         while (selectorWaiterCount.get() > 0) {
@@ -235,23 +238,24 @@ final class NioNode implements Node {
     }
 
     private void onSelected(final SelectionKey key) {
-        final Selectable selected = (Selectable) key.attachment();
-        if (selected instanceof NioConnection connection) {
+        final Selectable selectable = (Selectable) key.attachment();
+        if (selectable instanceof NioConnection connection) {
             connection.markSelected();
         }
-        readyQueue.add(selected, false);
+        readyQueue.add(selectable, false);
     }
 
     void onAccepted(final SocketChannel socket, final NioListener listener) {
         try {
-            final Address peer = stack.family().remoteAddressOf(socket, listener.address());
+            final Address remoteAddress = stack.family().remoteAddressOf(socket, listener.address());
             stack.family().configure(socket);
-            final NioConnection connection = register(socket, SelectionKey.OP_READ, peer, listener.handler(), listener);
+            final NioConnection connection =
+                    register(socket, SelectionKey.OP_READ, remoteAddress, listener.handler(), listener);
             if (!connection.admit()) {
                 return;
             }
             pendingConnections.add(connection);
-            // Its first bytes may have come already.
+            // The peer's first bytes may already have arrived.
             readyQueue.add(connection, false);
         } catch (final IOException e) {
             // Usually the peer has already disconnected.
@@ -264,21 +268,23 @@ final class NioNode implements Node {
             closeQuietly(socket);
             context.errors()
                     .onError(SocketErrors.outOfMemory(
-                            stack.transport(), "a peer at " + listener.address().text(), e));
+                            stack.transportName(),
+                            "a peer at " + listener.address().text(),
+                            e));
         }
     }
 
     private NioConnection register(
             final SocketChannel socket,
-            final int operation,
-            final Address remote,
+            final int interestOp,
+            final Address remoteAddress,
             final ConnectionHandler handler,
             final @Nullable NioListener listener)
             throws IOException {
         socket.configureBlocking(false);
-        final ConnectionChannel channel = stack.channelFactory().channel(socket, remote, listener != null);
-        final NioConnection connection = new NioConnection(this, socket, channel, remote, handler, listener);
-        registry.add(connection, () -> connection.setSelectionKey(socket.register(selector, operation, connection)));
+        final ConnectionChannel channel = stack.channelFactory().newChannel(socket, remoteAddress, listener != null);
+        final NioConnection connection = new NioConnection(this, socket, channel, remoteAddress, handler, listener);
+        registry.add(connection, () -> connection.setSelectionKey(socket.register(selector, interestOp, connection)));
         return connection;
     }
 
@@ -286,7 +292,7 @@ final class NioNode implements Node {
     void onOpened(final NioConnection connection) {
         pendingConnections.onOpened(connection);
         // Connections that are no longer read directly may have buffered input, so queue them.
-        registry.onOpened(connection).forEach(other -> readyQueue.add(other, false));
+        registry.onOpened(connection).forEach(openConnection -> readyQueue.add(openConnection, false));
     }
 
     void remove(final NioConnection connection) {

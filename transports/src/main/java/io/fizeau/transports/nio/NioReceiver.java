@@ -30,7 +30,7 @@ final class NioReceiver {
     private final ReceiveBuffer privateBuffer = ReceiveBuffer.direct(0).budgeted();
     private final MessageProgress progress;
     private boolean hasUndelivered;
-    private boolean isRetrying;
+    private boolean isRedeliveryPending;
     private boolean isEndOfStream;
 
     NioReceiver(
@@ -55,8 +55,8 @@ final class NioReceiver {
         privateBuffer.close();
     }
 
-    boolean awaitsPreface() {
-        return reader.awaitsPreface();
+    boolean isAwaitingPreface() {
+        return reader.isAwaitingPreface();
     }
 
     /** Returns whether buffered messages can be delivered without a read. */
@@ -66,12 +66,12 @@ final class NioReceiver {
 
     /** Returns whether reading is suspended, because of a pending redelivery or end of stream. */
     boolean isReadSuspended() {
-        return isRetrying || isEndOfStream;
+        return isRedeliveryPending || isEndOfStream;
     }
 
     /** Returns whether the handler asked for redelivery of the first buffered message. */
-    boolean isRetrying() {
-        return isRetrying;
+    boolean isRedeliveryPending() {
+        return isRedeliveryPending;
     }
 
     /**
@@ -92,9 +92,9 @@ final class NioReceiver {
 
     private int deliverOrReceive(final int limit) {
         if (hasUndelivered) {
-            final int messages = deliver(privateBuffer, limit);
-            if (messages > 0 || hasUndelivered) {
-                return messages;
+            final int messageCount = deliver(privateBuffer, limit);
+            if (messageCount > 0 || hasUndelivered) {
+                return messageCount;
             }
         }
         if (isEndOfStream) {
@@ -126,7 +126,7 @@ final class NioReceiver {
         if (in == sharedBuffer && remainingBytes > 0) {
             in.prependFrom(privateBuffer);
         }
-        if (reader.awaitsPreface() && !readPreface(in)) {
+        if (reader.isAwaitingPreface() && !readPreface(in)) {
             return 0;
         }
         return deliver(in, limit);
@@ -137,7 +137,7 @@ final class NioReceiver {
             final int requiredBytes = reader.requiredBytes(privateBuffer);
             if (remainingBytes > MAX_COPY_BYTES
                     || (requiredBytes > sharedBuffer.capacity() && requiredBytes <= privateBuffer.capacity())) {
-                privateBuffer.growTowards(Math.max(1, requiredBytes - remainingBytes));
+                privateBuffer.ensureWritableUpTo(Math.max(1, requiredBytes - remainingBytes));
                 return privateBuffer;
             }
         }
@@ -147,46 +147,47 @@ final class NioReceiver {
 
     private int deliver(final ReceiveBuffer in, final int limit) {
         hasUndelivered = false;
-        isRetrying = false;
+        isRedeliveryPending = false;
         if (!lifecycle.beginDelivery()) {
             return 0;
         }
-        int messages = 0;
+        int messageCount = 0;
         try {
-            messages = reader.deliver(in, limit);
+            messageCount = reader.deliver(in, limit);
         } catch (final Throwable t) {
             lifecycle.fail(t);
         }
         lifecycle.endDelivery();
         if (lifecycle.isOpen()) {
             connection.flushCallbackSends();
-            afterDelivery(in, messages);
+            afterDelivery(in, messageCount);
         }
-        return messages;
+        return messageCount;
     }
 
-    private void afterDelivery(final ReceiveBuffer in, final int messages) {
-        final ReadResult outcome = reader.lastResult();
-        if (outcome == ReadResult.MALFORMED) {
+    private void afterDelivery(final ReceiveBuffer in, final int messageCount) {
+        final ReadResult readResult = reader.lastResult();
+        if (readResult == ReadResult.MALFORMED) {
             connection.reject(PeerRejectedException.invalidMessage(connection.maxMessageBytes()));
             return;
         }
-        if (outcome == ReadResult.RETRY) {
+        if (readResult == ReadResult.RETRY) {
             if (sender.isBroken()) {
-                // The response can never be sent, and end of stream is not read while this message is pending.
+                // The handler is back-pressured by a broken sender and would retry forever. Reads are suspended, so
+                // EOF would never be seen.
                 lifecycle.close(CloseReason.PEER_LOST);
                 return;
             }
-            isRetrying = true;
+            isRedeliveryPending = true;
         }
         final int remainingBytes = in.available();
-        hasUndelivered = isRetrying || (outcome == ReadResult.LIMIT_REACHED && remainingBytes > 0);
+        hasUndelivered = isRedeliveryPending || (readResult == ReadResult.LIMIT_REACHED && remainingBytes > 0);
         if (remainingBytes > 0 && in == sharedBuffer) {
             // The next connection will overwrite the shared buffer.
             privateBuffer.appendFrom(sharedBuffer);
         }
         privateBuffer.shrinkIfEmpty();
-        progress.update(messages > 0, outcome == ReadResult.INCOMPLETE ? remainingBytes : 0);
+        progress.update(messageCount > 0, readResult == ReadResult.INCOMPLETE ? remainingBytes : 0);
         if (remainingBytes > 0) {
             connection.trackPartialMessage();
         }

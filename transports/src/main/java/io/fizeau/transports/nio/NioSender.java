@@ -16,7 +16,10 @@ import org.agrona.DirectBuffer;
  * back-pressured until they are written, unless sends are batched.
  */
 final class NioSender extends StreamSender {
-    /** A callback for when a write becomes partial, and when its remainder has been written. */
+    /**
+     * A callback that is invoked when the socket accepts only part of a write, and again when the remainder has been
+     * written.
+     */
     interface WriteStallListener {
         void onStalled(boolean isStalled);
     }
@@ -66,8 +69,8 @@ final class NioSender extends StreamSender {
     }
 
     /**
-     * Writes output that no user flush covers: the framing's preface and control frames, and the channel's buffered
-     * output. Called by the polling thread.
+     * Writes the output that does not wait for a flush by the user: the framing's preface and control frames, and the
+     * channel's buffered output. Called by the polling thread.
      */
     void writePending() {
         lock();
@@ -149,8 +152,9 @@ final class NioSender extends StreamSender {
     }
 
     /**
-     * Half-closes, and completes only at the peer's end of stream, which shows that it has read everything. Closing
-     * earlier with unread input would make the kernel reset the connection and discard unsent data.
+     * Half-closes the connection. The shutdown completes only at the peer's end of stream, which shows that the peer
+     * has read all data. Closing earlier with unread input would make the kernel reset the connection and discard
+     * unsent data.
      */
     @Override
     protected SendStatus doShutdownOutput() {

@@ -14,19 +14,19 @@ import io.fizeau.transports.socket.SocketOptions;
 /**
  * The components and settings of an NIO node.
  *
- * @param transport the transport name, for error messages.
+ * @param transportName the transport name, for error messages.
  * @param family the socket family.
  * @param channelFactory the factory for plain or TLS channels.
  * @param framing the message framing.
  * @param waitStrategy how the node waits for input.
  * @param threadingMode the threading mode.
- * @param maxMessageBytes the max message length.
+ * @param maxMessageBytes the maximum message length.
  * @param batchBytes the send batch size, or 0 to write each message immediately.
  * @param openTimeoutNs the timeout for connect, handshake and preface, of both outbound and inbound connections.
  * @param messageTimeoutNs how long a partial message on an inbound connection may make no progress.
  */
 public record NioStack(
-        String transport,
+        String transportName,
         SocketFamily family,
         ChannelFactory channelFactory,
         StreamFraming framing,
@@ -42,15 +42,15 @@ public record NioStack(
      * @param settings values for the socket options, {@link NioWaitStrategy#OPTION} and the common options.
      */
     public static NioStack overTcp(
-            final String transport,
+            final String transportName,
             final Settings settings,
             final ThreadingMode threadingMode,
             final ChannelFactory channelFactory,
             final StreamFraming framing) {
         final SocketOptions options = SocketOptions.of(settings);
         return new NioStack(
-                transport,
-                new InetFamily(transport, options),
+                transportName,
+                new InetFamily(transportName, options),
                 channelFactory,
                 framing,
                 settings.get(NioWaitStrategy.OPTION),
@@ -64,20 +64,23 @@ public record NioStack(
     /**
      * Returns the guarantees common to all NIO transports.
      *
-     * @param livenessNs the max time to detect a dead peer.
+     * @param livenessTimeoutNs the maximum time to detect a dead peer.
      */
     public static Guarantees guarantees(
             final int maxMessageBytes,
-            final long livenessNs,
+            final long livenessTimeoutNs,
             final NioWaitStrategy waitStrategy,
             final ThreadingMode threadingMode) {
-        final Guarantees base = BaseTransport.reliable(
-                maxMessageBytes, livenessNs, Guarantee.DUPLEX, Guarantee.CROSSES_PROCESSES, Guarantee.REJECTS_GARBAGE);
-        final Guarantees withWaitStrategy =
-                waitStrategy == NioWaitStrategy.SELECT ? base.with(Guarantee.BLOCKING_DELIVERY) : base;
-        return threadingMode == ThreadingMode.INTERNAL
-                ? withWaitStrategy.with(Guarantee.CONCURRENT_SEND)
-                : withWaitStrategy;
+        final Guarantees baseGuarantees = BaseTransport.reliableGuarantees(
+                maxMessageBytes,
+                livenessTimeoutNs,
+                Guarantee.DUPLEX,
+                Guarantee.CROSSES_PROCESSES,
+                Guarantee.REJECTS_GARBAGE);
+        final Guarantees guarantees = waitStrategy == NioWaitStrategy.SELECT
+                ? baseGuarantees.with(Guarantee.BLOCKING_DELIVERY)
+                : baseGuarantees;
+        return threadingMode == ThreadingMode.INTERNAL ? guarantees.with(Guarantee.CONCURRENT_SEND) : guarantees;
     }
 
     /** Opens a node, which the caller must close. */

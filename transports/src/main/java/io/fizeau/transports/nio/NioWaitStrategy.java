@@ -14,7 +14,7 @@ public enum NioWaitStrategy {
     /** Blocks in {@code select}. */
     SELECT;
 
-    /** The max number of connections read without the selector. A select costs about as much as two reads. */
+    /** The maximum number of connections read without the selector. A select costs about as much as two reads. */
     static final int MAX_DIRECT_READ_CONNECTIONS = 2;
 
     /** The option for transports that support all strategies. */
@@ -22,6 +22,6 @@ public enum NioWaitStrategy {
             "wait",
             NioWaitStrategy.class,
             READ,
-            "spin on read (on selectNow above " + MAX_DIRECT_READ_CONNECTIONS
+            "how to wait for input: spin on read (or on selectNow with more than " + MAX_DIRECT_READ_CONNECTIONS
                     + " connections), spin on selectNow, or block in select");
 }

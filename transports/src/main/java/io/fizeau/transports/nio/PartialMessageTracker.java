@@ -9,7 +9,7 @@ final class PartialMessageTracker {
     private final List<NioConnection> connections = new ArrayList<>();
     private final long checkIntervalNs;
     private long lastCheckNs = System.nanoTime();
-    private volatile boolean hasClosed; // set by any thread
+    private volatile boolean hasClosedConnections; // set by any thread
 
     PartialMessageTracker(final long timeoutNs) {
         this.checkIntervalNs = MessageProgress.checkIntervalNs(timeoutNs);
@@ -19,17 +19,20 @@ final class PartialMessageTracker {
         connections.add(connection);
     }
 
-    /** Requests a sweep, so that this list does not retain buffers that have left the budget. Thread-safe. */
+    /**
+     * Requests the removal of closed connections, so that the tracker does not retain buffers that the memory budget no
+     * longer accounts for. Thread-safe.
+     */
     void onClosed() {
-        hasClosed = true;
+        hasClosedConnections = true;
     }
 
     /** Closes stalled connections and removes those whose message is complete. */
     void expire(final long nowNs) {
-        if (connections.isEmpty() || (!hasClosed && nowNs - lastCheckNs < checkIntervalNs)) {
+        if (connections.isEmpty() || (!hasClosedConnections && nowNs - lastCheckNs < checkIntervalNs)) {
             return;
         }
-        hasClosed = false;
+        hasClosedConnections = false;
         lastCheckNs = nowNs;
         connections.removeIf(connection -> connection.checkMessageTimeout(nowNs));
     }

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
  * The connections of a node that are not open yet and are subject to the open timeout. Confined to the polling thread.
  */
 final class PendingConnections {
-    private static final long EXPIRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long EXPIRY_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final List<NioConnection> connections = new ArrayList<>();
     private int outboundCount;
-    private long lastExpiryNs = System.nanoTime() - EXPIRY_INTERVAL_NS;
+    private long lastExpiryCheckNs = System.nanoTime() - EXPIRY_CHECK_INTERVAL_NS;
 
     void add(final NioConnection connection) {
         connections.add(connection);
@@ -32,16 +32,16 @@ final class PendingConnections {
     }
 
     /** Returns whether an outbound connect is in progress. May be stale until the next expiry check. */
-    boolean hasConnecting() {
+    boolean hasPendingConnects() {
         return outboundCount > 0;
     }
 
     /** Closes timed-out connections and removes those that are open or closed. */
     void expire(final long nowNs) {
-        if (connections.isEmpty() || nowNs - lastExpiryNs < EXPIRY_INTERVAL_NS) {
+        if (connections.isEmpty() || nowNs - lastExpiryCheckNs < EXPIRY_CHECK_INTERVAL_NS) {
             return;
         }
-        lastExpiryNs = nowNs;
+        lastExpiryCheckNs = nowNs;
         outboundCount = 0;
         for (int i = connections.size() - 1; i >= 0; i--) {
             final NioConnection connection = connections.get(i);

@@ -4,18 +4,18 @@ import java.util.ArrayDeque;
 
 /** A round-robin queue of ready channels. Confined to the polling thread. */
 final class ReadyQueue {
-    private final ArrayDeque<Selectable> ready = new ArrayDeque<>();
+    private final ArrayDeque<Selectable> readyQueue = new ArrayDeque<>();
     private final ArrayDeque<Selectable> retryQueue = new ArrayDeque<>();
 
     /** Queues a channel for the next poll, or for a poll after a short sleep if it is a retry. */
     void add(final Selectable selectable, final boolean isRetry) {
         if (selectable.markQueued()) {
-            (isRetry ? retryQueue : ready).add(selectable);
+            (isRetry ? retryQueue : readyQueue).add(selectable);
         }
     }
 
     void remove(final Selectable selectable) {
-        if (!ready.removeFirstOccurrence(selectable)) {
+        if (!readyQueue.removeFirstOccurrence(selectable)) {
             retryQueue.removeFirstOccurrence(selectable);
         }
         selectable.clearQueued();
@@ -23,7 +23,7 @@ final class ReadyQueue {
 
     /** Returns whether a channel is ready now. */
     boolean hasReady() {
-        return !ready.isEmpty();
+        return !readyQueue.isEmpty();
     }
 
     /** Returns whether a channel is waiting for a retry. */
@@ -33,14 +33,14 @@ final class ReadyQueue {
 
     int serve(final int limit) {
         final int retryCount = retryQueue.size();
-        final int workCount = serve(ready, ready.size(), limit);
+        final int workCount = serve(readyQueue, readyQueue.size(), limit);
         return workCount < limit ? workCount + serve(retryQueue, retryCount, limit - workCount) : workCount;
     }
 
-    private static int serve(final ArrayDeque<Selectable> add, final int count, final int limit) {
+    private static int serve(final ArrayDeque<Selectable> queue, final int count, final int limit) {
         int workCount = 0;
         for (int i = 0; i < count && workCount < limit; i++) {
-            final Selectable selectable = add.poll();
+            final Selectable selectable = queue.poll();
             if (selectable == null) {
                 break;
             }

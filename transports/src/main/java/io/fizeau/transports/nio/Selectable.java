@@ -13,26 +13,26 @@ interface Selectable {
     /**
      * Handles readiness and returns the work count. Called by the polling thread.
      *
-     * @param limit the max number of messages to deliver, at least 1.
+     * @param limit the maximum number of messages to deliver, at least 1.
      */
     int serve(int limit);
 
-    /** Marks it as queued. Returns false if it already was. */
+    /** Marks this channel as queued. Returns false if it was already queued. */
     boolean markQueued();
 
     /** Clears the queued mark. */
     void clearQueued();
 
     /** Sets or clears an interest op. Thread-safe; does nothing before registration. */
-    static void setInterest(final @Nullable SelectionKey key, final int operation, final boolean isEnabled) {
+    static void setInterest(final @Nullable SelectionKey key, final int interestOp, final boolean isEnabled) {
         if (key == null) {
             return;
         }
         try {
             if (isEnabled) {
-                key.interestOpsOr(operation);
+                key.interestOpsOr(interestOp);
             } else {
-                key.interestOpsAnd(~operation);
+                key.interestOpsAnd(~interestOp);
             }
         } catch (final CancelledKeyException | ClosedSelectorException e) {
             return; // closed concurrently

@@ -40,14 +40,15 @@ public interface SocketFamily {
      *
      * @throws IOException on failure, for example if the peer has disconnected.
      */
-    void configure(SocketChannel accepted) throws IOException;
+    void configure(SocketChannel socket) throws IOException;
 
     /**
-     * Returns the peer address of an accepted socket, as far as it is known.
+     * Returns the peer address of an accepted socket.
      *
+     * @param listenAddress the listener's address; returned if the peer has none, as with a Unix domain socket.
      * @throws IOException if the peer has disconnected.
      */
-    Address remoteAddressOf(SocketChannel accepted, Address listenAddress) throws IOException;
+    Address remoteAddressOf(SocketChannel socket, Address listenAddress) throws IOException;
 
     /**
      * Returns whether a socket is connected to itself, which means that no server is listening. Called once, when a
@@ -55,7 +56,7 @@ public interface SocketFamily {
      *
      * @throws IOException if the socket is closed.
      */
-    boolean isSelfConnected(SocketChannel connected) throws IOException;
+    boolean isSelfConnected(SocketChannel socket) throws IOException;
 
     /** Initializes a new channel and returns it, or closes it on failure. */
     static <C extends Channel> C initialize(final C channel, final SocketInitializer<C> initializer)

@@ -1,7 +1,7 @@
 package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.LocalPath;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.file.OwnedFiles;
 import java.io.IOException;
@@ -29,9 +29,10 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The rendezvous directory at a listener's address, accessible only to its owner. It contains the listener's file,
- * which refers to the doorbell page, and the files of pending connect requests. It is published and removed atomically
- * by renaming. It is removed when its listener closes or its process exits.
+ * The rendezvous directory at a listener's address, accessible only to its owner. It contains the listener's rendezvous
+ * file and the files of pending connect requests. The listener's file refers to the doorbell page: shared memory in
+ * which a client changes a word to signal a new request. The directory is published and removed atomically by renaming,
+ * and is removed when its listener closes or its process exits.
  *
  * <p>{@link #pendingRequests()} must be called by one thread at a time; {@link #close()} is thread-safe.
  */
@@ -132,18 +133,18 @@ final class ListenerDirectory {
     private static TransportException cannotListen(final LocalPath address, final IOException cause) {
         final boolean isPathError = cause instanceof FileSystemException;
         return new TransportException(
-                isPathError ? NextStep.STOP : NextStep.FAIL_RUN,
+                isPathError ? RecoveryAction.ABORT : RecoveryAction.FAIL_BENCHMARK,
                 "cannot listen at " + address.text() + ": " + cause
                         + (isPathError ? "; choose a path in a directory that this user can write to" : ""),
                 cause);
     }
 
-    /** Removes the directory of a dead listener. Throws unless it is certainly stale. */
+    /** Removes the directory of a dead listener. Throws unless the directory is known to be stale. */
     private static void removeStale(final LocalPath address, final Path path, final ProcessIdentity self)
             throws IOException {
-        final RendezvousFile found;
+        final RendezvousFile existingFile;
         try {
-            found = read(path);
+            existingFile = read(path);
         } catch (final NoSuchFileException e) {
             return; // removed concurrently
         } catch (final IOException e) {
@@ -152,7 +153,7 @@ final class ListenerDirectory {
                             + "; remove it, or choose another path",
                     e);
         }
-        if (ProcessMonitor.isAlive(found.owner(), self)) {
+        if (ProcessMonitor.isAlive(existingFile.owner(), self)) {
             throw addressInUse(address);
         }
         if (!removeIfDead(path, self)) {
@@ -195,8 +196,9 @@ final class ListenerDirectory {
     }
 
     /**
-     * Renames a directory back, unless the path has been taken meanwhile. A listener's directory is never empty, so
-     * the rename cannot replace one. On failure the directory is left in place, because it is not ours to delete.
+     * Renames a directory back to its original path, unless that path is in use by now. A listener's directory is never
+     * empty, so the rename cannot replace another listener's directory. On failure, the directory keeps its temporary
+     * name, because it belongs to another process and must not be deleted.
      */
     private static void restore(final Path tombstonePath, final Path path) {
         try {
@@ -214,13 +216,14 @@ final class ListenerDirectory {
      */
     static RendezvousFile read(final Path path) throws IOException {
         final Path file = path.resolve(LISTENER_FILE);
-        Object directory = RendezvousFile.requireOwnedByUser(path, true);
+        Object fileKey = RendezvousFile.requireOwnedByUser(path, true);
         while (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            final Object current = RendezvousFile.requireOwnedByUser(path, true); // throws if the directory is gone
-            if (current.equals(directory)) {
+            final Object currentFileKey =
+                    RendezvousFile.requireOwnedByUser(path, true); // throws if the directory is gone
+            if (currentFileKey.equals(fileKey)) {
                 throw new IOException("the directory was not created by a listener");
             }
-            directory = current; // another listener has replaced a dead one
+            fileKey = currentFileKey; // another listener has replaced a dead one
         }
         return RendezvousFile.read(file, RendezvousFileKind.LISTENER);
     }
@@ -229,26 +232,26 @@ final class ListenerDirectory {
      * Submits a connect request and rings the doorbell.
      *
      * @param path the listener's directory.
-     * @param listener the listener's rendezvous file.
-     * @param connection the rendezvous file of the new connection.
+     * @param listenerFile the listener's rendezvous file.
+     * @param connectionFile the rendezvous file of the new connection.
      * @return the path of the request, which the listener deletes.
      * @throws IOException if the listener is gone; the request is then removed.
      */
-    static Path submitRequest(final Path path, final RendezvousFile listener, final RendezvousFile connection)
+    static Path submitRequest(final Path path, final RendezvousFile listenerFile, final RendezvousFile connectionFile)
             throws IOException {
-        final String name = connection.owner().pid() + "-" + REQUEST_COUNTER.incrementAndGet();
+        final String name = connectionFile.owner().pid() + "-" + REQUEST_COUNTER.incrementAndGet();
         final Path pendingPath = path.resolve(name + PENDING_SUFFIX);
-        final Path request = path.resolve(name + REQUEST_SUFFIX);
-        try (SealedMemory page = listener.openMemory()) {
-            connection.write(pendingPath);
-            Files.move(pendingPath, request, StandardCopyOption.ATOMIC_MOVE);
-            // Any new value will do. If concurrent writes overwrite each other, the resulting scan still sees both
-            // requests.
+        final Path requestPath = path.resolve(name + REQUEST_SUFFIX);
+        try (SealedMemory page = listenerFile.openMemory()) {
+            connectionFile.write(pendingPath);
+            Files.move(pendingPath, requestPath, StandardCopyOption.ATOMIC_MOVE);
+            // Any new value signals the request. If concurrent writes overwrite each other, the listener's directory
+            // scan still finds both requests.
             page.write(ByteBuffer.allocate(Long.BYTES).putLong(0, System.nanoTime()), ShmLayout.DOORBELL_OFFSET);
-            return request;
+            return requestPath;
         } catch (final IOException e) {
             Files.deleteIfExists(pendingPath);
-            Files.deleteIfExists(request);
+            Files.deleteIfExists(requestPath);
             throw e;
         }
     }
@@ -258,8 +261,8 @@ final class ListenerDirectory {
     }
 
     /**
-     * Returns whether the doorbell has changed since the last call. While unchanged, this is as cheap as reading
-     * private memory.
+     * Returns whether the doorbell has changed since the last call. While the doorbell is unchanged, the call is as
+     * cheap as reading private memory.
      */
     boolean pollDoorbell() {
         doorbellGuard.enter();
@@ -267,10 +270,10 @@ final class ListenerDirectory {
             if (isClosed) {
                 return false;
             }
-            final long current = doorbell.getLongVolatile(ShmLayout.DOORBELL_OFFSET);
-            final boolean pollDoorbell = current != lastDoorbellValue;
-            lastDoorbellValue = current;
-            return pollDoorbell;
+            final long doorbellValue = doorbell.getLongVolatile(ShmLayout.DOORBELL_OFFSET);
+            final boolean hasChanged = doorbellValue != lastDoorbellValue;
+            lastDoorbellValue = doorbellValue;
+            return hasChanged;
         } finally {
             doorbellGuard.exit();
         }
@@ -278,23 +281,23 @@ final class ListenerDirectory {
 
     /** Returns the files of pending connect requests, and deletes incomplete requests of dead processes. */
     List<Path> pendingRequests() throws IOException {
-        final List<Path> found = new ArrayList<>();
+        final List<Path> requests = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
             for (final Path file : files) {
-                final Matcher name = REQUEST_NAME_PATTERN.matcher(String.valueOf(file.getFileName()));
-                if (!name.matches()) {
+                final Matcher matcher = REQUEST_NAME_PATTERN.matcher(String.valueOf(file.getFileName()));
+                if (!matcher.matches()) {
                     continue;
                 }
-                if (name.group(2) != null) {
-                    found.add(file);
-                } else if (ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()) {
+                if (matcher.group(2) != null) {
+                    requests.add(file);
+                } else if (ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty()) {
                     Files.deleteIfExists(file);
                 }
             }
         } catch (final DirectoryIteratorException e) {
             throw e.getCause();
         }
-        return isClosed ? List.of() : found; // if closed concurrently, the directory may belong to another listener
+        return isClosed ? List.of() : requests; // if closed concurrently, the directory may belong to another listener
     }
 
     /** Removes the directory unless it now belongs to another listener, and rejects pending connect requests. */
@@ -367,6 +370,7 @@ final class ListenerDirectory {
     }
 
     private static TransportException addressInUse(final LocalPath address) {
-        return new TransportException(NextStep.RETRY, "address " + address.text() + " is taken: choose another path");
+        return new TransportException(
+                RecoveryAction.RETRY, "address " + address.text() + " is taken: choose another path");
     }
 }

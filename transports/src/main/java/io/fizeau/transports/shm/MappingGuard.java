@@ -5,9 +5,9 @@ import java.lang.invoke.VarHandle;
 
 /**
  * A per-thread in-use flag that prevents unmapping during an access, which would crash the process. As in Dekker's
- * algorithm, the accessing thread sets this flag and then reads the closed flag, while the closing thread sets the
- * closed flag and then reads this one. {@code MappingGuardStressTest} shows that the store on entry must be
- * volatile. It costs about 3 ns.
+ * algorithm, the accessing thread sets the in-use flag and then reads the closed flag, while the closing thread sets
+ * the closed flag and then reads the in-use flag. {@code MappingGuardStressTest} shows that the store on entry must be
+ * volatile. That store costs about 3 ns.
  */
 final class MappingGuard {
     private static final VarHandle WORDS = MethodHandles.arrayElementVarHandle(long[].class);
@@ -29,7 +29,7 @@ final class MappingGuard {
         WORDS.setRelease(words, FLAG_INDEX, 0L);
     }
 
-    /** Returns whether the mapping is being accessed. Call after marking it closed. */
+    /** Returns whether the mapping is being accessed. Call after marking the mapping as closed. */
     boolean isInUse() {
         return (long) WORDS.getVolatile(words, FLAG_INDEX) != 0;
     }

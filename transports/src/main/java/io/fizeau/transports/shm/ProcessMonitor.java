@@ -49,7 +49,7 @@ final class ProcessMonitor {
     }
 
     /**
-     * Returns whether a process is alive. A process in another PID namespace is assumed to be.
+     * Returns whether a process is alive. A process in another PID namespace is assumed to be alive.
      *
      * @throws IOException if file descriptors are exhausted.
      */

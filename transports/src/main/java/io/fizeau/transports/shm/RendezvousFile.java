@@ -19,7 +19,7 @@ import java.util.Set;
  * pending connection. The file is read and validated, never mapped. Immutable and thread-safe.
  *
  * @param kind the kind of memory.
- * @param maxMessageBytes the max message length.
+ * @param maxMessageBytes the maximum message length.
  * @param owner the process that owns the memory.
  * @param descriptor the memory's file descriptor in that process.
  */
@@ -63,16 +63,16 @@ record RendezvousFile(RendezvousFileKind kind, int maxMessageBytes, ProcessIdent
             in = ByteBuffer.wrap(file.readNBytes(FILE_BYTES + 1)).order(ByteOrder.nativeOrder());
         }
         if (in.capacity() != FILE_BYTES || in.getLong(0) != kind.magic) {
-            throw new IOException("it is not an shm rendezvous file");
+            throw new IOException("the file is not an shm rendezvous file");
         }
         if (in.getLong(VERSION_OFFSET) != VERSION) {
-            throw new IOException("its version is " + in.getLong(VERSION_OFFSET) + ", but " + VERSION
+            throw new IOException("the peer's protocol version is " + in.getLong(VERSION_OFFSET) + ", but " + VERSION
                     + " is required: run the same build on client and server");
         }
         final int maxMessageBytes = in.getInt(MAX_MESSAGE_OFFSET);
         if (maxMessageBytes < ShmLayout.MIN_MESSAGE_LIMIT_BYTES
                 || maxMessageBytes > ShmLayout.MAX_MESSAGE_LIMIT_BYTES) {
-            throw new IOException("its maxMessage is " + maxMessageBytes);
+            throw new IOException("the peer's maxMessage is " + maxMessageBytes);
         }
         return new RendezvousFile(
                 kind, maxMessageBytes, ProcessIdentity.read(in, OWNER_OFFSET), in.getInt(DESCRIPTOR_OFFSET));
@@ -95,15 +95,17 @@ record RendezvousFile(RendezvousFileKind kind, int maxMessageBytes, ProcessIdent
     /**
      * Checks the type, owner and permissions of a path before it is opened. Does not follow symbolic links.
      *
-     * @param isDirectory whether to expect a directory or a regular file. Opening a FIFO would block.
-     * @return the file key, which distinguishes it from a later file of the same name.
-     * @throws IOException if the type is wrong, another user owns it, or others have access.
+     * @param isDirectory whether to expect a directory rather than a regular file. The type is checked because opening
+     *     a FIFO would block.
+     * @return the file key, which distinguishes this file from a later file of the same name.
+     * @throws IOException if the type is wrong, another user owns the file, or other users have access to it.
      */
     static Object requireOwnedByUser(final Path path, final boolean isDirectory) throws IOException {
         final PosixFileAttributes attributes =
                 Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (isDirectory ? !attributes.isDirectory() : !attributes.isRegularFile()) {
-            throw new IOException(isDirectory ? "it is not a listener directory" : "it is not a regular file");
+            throw new IOException(
+                    isDirectory ? "the path is not a listener directory" : "the path is not a regular file");
         }
         final Object ownerUid = Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
         final Object currentUid = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
@@ -111,7 +113,7 @@ record RendezvousFile(RendezvousFileKind kind, int maxMessageBytes, ProcessIdent
             throw new IOException("it belongs to user " + ownerUid + ", and this process runs as user " + currentUid);
         }
         if (!OWNER_PERMISSIONS.containsAll(attributes.permissions())) {
-            throw new IOException("it is accessible to group or others");
+            throw new IOException("the path is accessible to group or others");
         }
         return attributes.fileKey();
     }

@@ -88,7 +88,7 @@ final class SealedMemory implements AutoCloseable {
             if (!Files.exists(path)) {
                 throw new NoSuchFileException(path.toString());
             }
-            throw new IOException("its memory cannot be opened: " + e.getMessage(), e);
+            throw new IOException("the peer's shared memory cannot be opened: " + e.getMessage(), e);
         }
         final SealedMemory memory = new SealedMemory(descriptor, sizeBytes);
         try {
@@ -103,14 +103,15 @@ final class SealedMemory implements AutoCloseable {
     private void requireSealed() throws IOException {
         try {
             if ((MemfdCalls.fcntl(descriptor, F_GET_SEALS, 0) & F_SEAL_SHRINK) == 0) {
-                throw new IOException("its memory is not sealed against truncation");
+                throw new IOException("the peer's shared memory is not sealed against truncation");
             }
         } catch (final LastErrorException e) {
-            throw new IOException("its memory does not support seals", e);
+            throw new IOException("the peer's shared memory does not support seals", e);
         }
-        try (FileChannel openChannel = openChannel()) {
-            if (openChannel.size() != sizeBytes) {
-                throw new IOException("its memory has " + openChannel.size() + " bytes instead of " + sizeBytes);
+        try (FileChannel channel = openChannel()) {
+            if (channel.size() != sizeBytes) {
+                throw new IOException(
+                        "the peer's shared memory has " + channel.size() + " bytes instead of " + sizeBytes);
             }
         }
     }
@@ -122,16 +123,16 @@ final class SealedMemory implements AutoCloseable {
 
     /** Maps the whole memory. The mapping stays valid after {@link #close()}. */
     MappedByteBuffer map() throws IOException {
-        try (FileChannel openChannel = openChannel()) {
-            // Pre-touched, so that the first lap of a ring takes no page faults.
-            return openChannel.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes).load();
+        try (FileChannel channel = openChannel()) {
+            // Pre-touch the pages, so that the first pass through a ring causes no page faults.
+            return channel.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes).load();
         }
     }
 
     /** Writes to the memory without mapping it. */
     void write(final ByteBuffer source, final int offset) throws IOException {
-        try (FileChannel openChannel = openChannel()) {
-            openChannel.write(source, offset);
+        try (FileChannel channel = openChannel()) {
+            channel.write(source, offset);
         }
     }
 

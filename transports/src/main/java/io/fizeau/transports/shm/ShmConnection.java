@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * One side of a shared memory connection. One thread may send while another receives; they share only the lifecycle.
  */
 final class ShmConnection extends PolledConnection {
-    /** An estimate for the objects of a connection. The connecting process allocates the rings. */
+    /**
+     * The estimated heap size of a connection's objects. It excludes the rings, which the connecting process allocates.
+     */
     private static final int STATE_BYTES = 4 << 10;
 
     private final MemoryAccount memory = new MemoryAccount();
@@ -30,7 +32,7 @@ final class ShmConnection extends PolledConnection {
     private final @Nullable ProcessMonitor peerMonitor;
     private final @Nullable ShmListener listener;
     private final @Nullable ShmConnectRequest request;
-    private final long deadlineNs;
+    private final long connectDeadlineNs;
     private volatile boolean isPeerDead; // written by the polling thread
 
     /**
@@ -59,7 +61,7 @@ final class ShmConnection extends PolledConnection {
         this.peerMonitor = peerMonitor;
         this.listener = listener;
         this.request = request;
-        this.deadlineNs = System.nanoTime() + node.connectTimeoutNs();
+        this.connectDeadlineNs = System.nanoTime() + node.connectTimeoutNs();
     }
 
     @Override
@@ -95,8 +97,8 @@ final class ShmConnection extends PolledConnection {
             if (!lifecycle.isOpen()) {
                 return lifecycle.notOpenStatus();
             }
-            final boolean isLost = (isPeerDead || rings.peerState() == ShmRings.CLOSED) && outbound.size() > 0;
-            return isLost ? SendStatus.CLOSED : SendStatus.ACCEPTED;
+            final boolean hasLostMessages = (isPeerDead || rings.peerState() == ShmRings.CLOSED) && outbound.size() > 0;
+            return hasLostMessages ? SendStatus.CLOSED : SendStatus.ACCEPTED;
         } finally {
             sendGuard.exit();
         }
@@ -109,15 +111,15 @@ final class ShmConnection extends PolledConnection {
             if (!lifecycle.isOpen()) {
                 return 0;
             }
-            int messages = deliver(limit);
-            if (messages == 0 && (isPeerDead || rings.peerState() == ShmRings.CLOSED)) {
+            int messageCount = deliver(limit);
+            if (messageCount == 0 && (isPeerDead || rings.peerState() == ShmRings.CLOSED)) {
                 // Everything that the peer sent before closing is visible now.
-                messages = deliver(limit);
-                if (messages == 0) {
-                    onPeerGone(isPeerDead ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
+                messageCount = deliver(limit);
+                if (messageCount == 0) {
+                    onPeerDisconnected(isPeerDead ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
                 }
             }
-            return messages;
+            return messageCount;
         } finally {
             receiveGuard.exit();
         }
@@ -132,7 +134,7 @@ final class ShmConnection extends PolledConnection {
             return 0;
         }
         isRetrying = false;
-        int messages = 0;
+        int messageCount = 0;
         try {
             while (offset >= 0) {
                 if (handler.onMessage(this, inbound.buffer(), offset, inbound.length()) != Delivery.CONSUMED) {
@@ -140,8 +142,8 @@ final class ShmConnection extends PolledConnection {
                     break;
                 }
                 inbound.advance();
-                messages++;
-                if (messages == limit || !lifecycle.isOpen()) {
+                messageCount++;
+                if (messageCount == limit || !lifecycle.isOpen()) {
                     break;
                 }
                 offset = inbound.peek();
@@ -154,12 +156,12 @@ final class ShmConnection extends PolledConnection {
         if (offset == RingReader.CORRUPT) {
             reject("the peer wrote an invalid record");
         }
-        return messages;
+        return messageCount;
     }
 
     /** Handles the death of a monitored process, which may be the peer. Called by the polling thread. */
-    void onProcessDied(final ProcessMonitor process) {
-        if (process == peerMonitor) {
+    void onProcessDied(final ProcessMonitor monitor) {
+        if (monitor == peerMonitor) {
             isPeerDead = true;
         }
     }
@@ -191,7 +193,7 @@ final class ShmConnection extends PolledConnection {
      * Opens or closes the connection once the server has responded or the connect has timed out. Called by the polling
      * thread.
      *
-     * @return true if it is no longer connecting.
+     * @return true if the connection is no longer connecting.
      */
     boolean finishConnect() {
         receiveGuard.enter();
@@ -203,7 +205,7 @@ final class ShmConnection extends PolledConnection {
             if (serverState == ShmRings.ACCEPTED) {
                 cancelRequest();
                 lifecycle.open();
-            } else if (serverState == ShmRings.CLOSED || isPeerDead || System.nanoTime() - deadlineNs >= 0) {
+            } else if (serverState == ShmRings.CLOSED || isPeerDead || System.nanoTime() - connectDeadlineNs >= 0) {
                 lifecycle.close(CloseReason.UNREACHABLE);
             } else {
                 return false;
@@ -220,7 +222,10 @@ final class ShmConnection extends PolledConnection {
         }
     }
 
-    /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
+    /**
+     * Reserves memory for the fixed state of an accepted connection. If the memory budget is exceeded, rejects the
+     * connection and returns false.
+     */
     boolean admit() {
         try {
             memory.admit(STATE_BYTES, 0);

@@ -20,30 +20,30 @@ final class ShmListener extends PolledListener {
 
     @Override
     protected int accept() {
-        int count = 0;
+        int requestCount = 0;
         try {
             if (directory.pollDoorbell()) {
-                for (final Path request : directory.pendingRequests()) {
-                    count++;
-                    accept(request);
+                for (final Path requestPath : directory.pendingRequests()) {
+                    requestCount++;
+                    accept(requestPath);
                 }
             }
         } catch (final NoSuchFileException e) {
-            return count; // closed concurrently
+            return requestCount; // closed concurrently
         } catch (final IOException e) {
             node.report("stopped listening at " + address().text() + ": " + e);
             close();
         }
-        return count;
+        return requestCount;
     }
 
-    private void accept(final Path request) {
+    private void accept(final Path requestPath) {
         ProcessMonitor monitor = null;
         try {
-            final RendezvousFile requestFile = RendezvousFile.read(request, RendezvousFileKind.CONNECTION);
+            final RendezvousFile requestFile = RendezvousFile.read(requestPath, RendezvousFileKind.CONNECTION);
             if (requestFile.maxMessageBytes() != node.maxMessageBytes()) {
-                throw new IOException("its maxMessage is " + requestFile.maxMessageBytes() + ", but the local one is "
-                        + node.maxMessageBytes());
+                throw new IOException("the peer's maxMessage is " + requestFile.maxMessageBytes()
+                        + ", but the local value is " + node.maxMessageBytes());
             }
             monitor = node.acquireMonitor(requestFile.owner());
             final ShmRings rings;
@@ -61,9 +61,9 @@ final class ShmListener extends PolledListener {
             }
         }
         try {
-            Files.deleteIfExists(request);
+            Files.deleteIfExists(requestPath);
         } catch (final IOException e) {
-            node.reportRejected("a peer", address(), "its request cannot be deleted: " + e);
+            node.reportRejected("a peer", address(), "the peer's request file cannot be deleted: " + e);
         }
     }
 

@@ -2,7 +2,7 @@ package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.LocalPath;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
@@ -23,11 +23,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that polls the rings of its connections round-robin. Close methods are thread-safe; everything else is
+ * A node that polls the rings of its connections round-robin. The close methods are thread-safe; all other methods are
  * confined to the polling thread.
  */
 final class ShmNode extends PollingNode {
-    /** Reading the clock costs as much as several polls. */
+    /** The clock is read only once per this many polls, because a read costs as much as several polls. */
     private static final int POLLS_PER_CLOCK_READ = 16;
 
     private static final long SLOW_POLL_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -45,7 +45,7 @@ final class ShmNode extends PollingNode {
 
     private int pollsUntilClockRead; // polling thread only
     private long lastClockReadNs; // polling thread only
-    private long lastCheckNs; // polling thread only
+    private long lastLivenessCheckNs; // polling thread only
 
     ShmNode(
             final int maxMessageBytes,
@@ -79,15 +79,16 @@ final class ShmNode extends PollingNode {
 
     private ShmConnection requestConnection(final LocalPath address, final ConnectionHandler handler) {
         final Path path = Path.of(address.path());
-        final RendezvousFile listener;
+        final RendezvousFile listenerFile;
         final ProcessMonitor monitor;
         try {
-            listener = ListenerDirectory.read(path);
-            if (listener.maxMessageBytes() != maxMessageBytes()) {
-                throw new IOException("its maxMessage is " + listener.maxMessageBytes() + ", but the local one is "
-                        + maxMessageBytes() + ": set the same value on client and server");
+            listenerFile = ListenerDirectory.read(path);
+            if (listenerFile.maxMessageBytes() != maxMessageBytes()) {
+                throw new IOException(
+                        "the peer's maxMessage is " + listenerFile.maxMessageBytes() + ", but the local value is "
+                                + maxMessageBytes() + ": set the same value on client and server");
             }
-            monitor = acquireMonitor(listener.owner());
+            monitor = acquireMonitor(listenerFile.owner());
         } catch (final NoSuchFileException e) {
             return unreachableConnection(address, handler);
         } catch (final IOException e) {
@@ -102,18 +103,18 @@ final class ShmNode extends PollingNode {
         } catch (final IOException e) {
             releaseMonitor(monitor);
             throw new TransportException(
-                    NextStep.FAIL_RUN,
+                    RecoveryAction.FAIL_BENCHMARK,
                     "cannot connect to " + address.text() + ": " + e.getMessage()
                             + "; a lower maxMessage needs less memory",
                     e);
         }
         try {
-            final Path request = ListenerDirectory.submitRequest(
+            final Path requestPath = ListenerDirectory.submitRequest(
                     path,
-                    listener,
+                    listenerFile,
                     new RendezvousFile(RendezvousFileKind.CONNECTION, maxMessageBytes(), self, memory.descriptor()));
             return new ShmConnection(
-                    this, rings, monitor, address, handler, null, new ShmConnectRequest(request, memory));
+                    this, rings, monitor, address, handler, null, new ShmConnectRequest(requestPath, memory));
         } catch (final IOException e) {
             rings.tryUnmap();
             memory.close();
@@ -151,16 +152,16 @@ final class ShmNode extends PollingNode {
     @Override
     protected int pollPendingConnects() {
         pollsUntilClockRead--;
-        int count = pollsUntilClockRead > 0 ? 0 : doHousekeeping();
-        for (int left = pendingConnects.size(); left > 0; left--) {
-            final ShmConnection next = pendingConnects.remove();
-            if (next.finishConnect()) {
-                count++;
+        int workCount = pollsUntilClockRead > 0 ? 0 : doHousekeeping();
+        for (int remaining = pendingConnects.size(); remaining > 0; remaining--) {
+            final ShmConnection connection = pendingConnects.remove();
+            if (connection.finishConnect()) {
+                workCount++;
             } else {
-                pendingConnects.add(next);
+                pendingConnects.add(connection);
             }
         }
-        return count;
+        return workCount;
     }
 
     /** Periodically checks peer liveness and retries deferred unmaps. */
@@ -169,10 +170,10 @@ final class ShmNode extends PollingNode {
         // If polls are infrequent, read the clock on each one so that detection is not delayed.
         pollsUntilClockRead = nowNs - lastClockReadNs > SLOW_POLL_THRESHOLD_NS ? 1 : POLLS_PER_CLOCK_READ;
         lastClockReadNs = nowNs;
-        if (nowNs - lastCheckNs < LIVENESS_CHECK_INTERVAL_NS) {
+        if (nowNs - lastLivenessCheckNs < LIVENESS_CHECK_INTERVAL_NS) {
             return 0;
         }
-        lastCheckNs = nowNs;
+        lastLivenessCheckNs = nowNs;
         deferredUnmaps.removeIf(BooleanSupplier::getAsBoolean);
         int deadCount = 0;
         synchronized (monitors) {
@@ -246,15 +247,15 @@ final class ShmNode extends PollingNode {
         context()
                 .errors()
                 .onError(new TransportException(
-                        NextStep.FAIL_RUN, "node " + context().name() + " " + message));
+                        RecoveryAction.FAIL_BENCHMARK, "node " + context().name() + " " + message));
     }
 
-    /** Reports a rejected peer to the error handler. Does not count it. */
+    /** Reports a rejected peer to the error handler. Does not increment the listener's count of rejected peers. */
     void reportRejected(final String subject, final Address address, final @Nullable String reason) {
         context()
                 .errors()
                 .onError(new TransportException(
-                        NextStep.CONTINUE, "shm refused " + subject + " at " + address.text() + ": " + reason));
+                        RecoveryAction.CONTINUE, "shm refused " + subject + " at " + address.text() + ": " + reason));
     }
 
     long connectTimeoutNs() {
@@ -266,6 +267,6 @@ final class ShmNode extends PollingNode {
             return path;
         }
         throw TransportException.badRequest("address " + address.text()
-                + " is not valid for shm: give an absolute path, for example /dev/shm/orders");
+                + " is not valid for shm: specify an absolute path, for example /dev/shm/orders");
     }
 }

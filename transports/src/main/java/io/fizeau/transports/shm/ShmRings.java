@@ -36,11 +36,13 @@ final class ShmRings {
         final int ringBytes = ShmLayout.ringBytes(maxMessageBytes);
         this.memory = memory;
         this.header = new UnsafeBuffer(memory, 0, ShmLayout.PAGE_BYTES);
-        final UnsafeBuffer toServer = new UnsafeBuffer(memory, ShmLayout.PAGE_BYTES, ringBytes);
-        final UnsafeBuffer toClient = new UnsafeBuffer(memory, ShmLayout.PAGE_BYTES + ringBytes, ringBytes);
-        this.outbound = new OneToOneRingBuffer(isServer ? toClient : toServer);
+        final UnsafeBuffer clientToServerRing = new UnsafeBuffer(memory, ShmLayout.PAGE_BYTES, ringBytes);
+        final UnsafeBuffer serverToClientRing = new UnsafeBuffer(memory, ShmLayout.PAGE_BYTES + ringBytes, ringBytes);
+        this.outbound = new OneToOneRingBuffer(isServer ? serverToClientRing : clientToServerRing);
         this.inbound = new RingReader(
-                isServer ? toServer : toClient, ShmLayout.ringCapacity(maxMessageBytes), maxMessageBytes);
+                isServer ? clientToServerRing : serverToClientRing,
+                ShmLayout.ringCapacity(maxMessageBytes),
+                maxMessageBytes);
         this.localStateOffset = isServer ? ShmLayout.SERVER_STATE_OFFSET : ShmLayout.CLIENT_STATE_OFFSET;
         this.peerStateOffset = isServer ? ShmLayout.CLIENT_STATE_OFFSET : ShmLayout.SERVER_STATE_OFFSET;
     }

@@ -2,7 +2,7 @@ package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.LocalPath;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
@@ -26,14 +26,17 @@ import java.util.concurrent.TimeUnit;
  * through /proc; a stopped peer is not considered dead.
  */
 public final class ShmTransport extends BaseTransport {
-    /** The max message length. */
+    /** The maximum message length. */
     static final Option<Integer> MAX_MESSAGE =
             StandardOptions.maxMessage(64 << 10, ShmLayout.MIN_MESSAGE_LIMIT_BYTES, ShmLayout.MAX_MESSAGE_LIMIT_BYTES);
 
-    /** Covers up to 16 polls between clock reads at 100 ms each, plus the liveness check interval. */
-    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
+    /**
+     * The liveness timeout. It covers up to 16 polls of 100 ms each between two clock reads, plus the liveness check
+     * interval.
+     */
+    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public ShmTransport() {
         super(
                 "shm",
@@ -43,9 +46,9 @@ public final class ShmTransport extends BaseTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return reliable(
+        return reliableGuarantees(
                 settings.get(MAX_MESSAGE),
-                LIVENESS_NS,
+                LIVENESS_TIMEOUT_NS,
                 Guarantee.DUPLEX,
                 Guarantee.CROSSES_PROCESSES,
                 Guarantee.CONCURRENT_SEND);
@@ -68,7 +71,7 @@ public final class ShmTransport extends BaseTransport {
             self = ProcessIdentity.self();
             ShmFileSystem.removeStaleDirectories(self);
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "shm cannot run here: " + e.getMessage(), e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "shm cannot run here: " + e.getMessage(), e);
         }
         final ShmNode node = new ShmNode(
                 settings.get(MAX_MESSAGE),

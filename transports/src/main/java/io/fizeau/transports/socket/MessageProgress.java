@@ -4,10 +4,13 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Detects a peer that stalls in the middle of a message. The receiving thread records progress without reading the
- * clock, and a watchdog thread, possibly the same one, checks it periodically.
+ * clock. A watchdog thread, which may be the receiving thread, checks the progress periodically.
  */
 public final class MessageProgress {
-    /** The number of bytes per timeout period that counts as progress: 17 kbit/s by default. */
+    /**
+     * The minimum number of bytes per timeout period that counts as progress. With the default timeout, this is 17
+     * kbit/s.
+     */
     private static final int MIN_PROGRESS_BYTES = 64 << 10;
 
     private static final int CHECKS_PER_TIMEOUT = 8;
@@ -15,11 +18,11 @@ public final class MessageProgress {
     private static final int SEQUENCE_SHIFT = 32;
 
     private final long timeoutNs;
-    private final AtomicLong partialMessage =
+    private final AtomicLong partialMessageState =
             new AtomicLong(); // 0, or sequence and byte count; written by the receiving thread
     private int sequence; // receiving thread only
 
-    private long lastObserved; // watchdog thread only, like the next two
+    private long lastObservedState; // watchdog thread only, like the next two
     private long stalledNs;
     private long lastCheckNs;
 
@@ -49,15 +52,15 @@ public final class MessageProgress {
             sequence++;
         }
         if (partialBytes > 0) {
-            partialMessage.lazySet((long) sequence << SEQUENCE_SHIFT | partialBytes);
-        } else if (partialMessage.getPlain() != 0) {
-            partialMessage.lazySet(0);
+            partialMessageState.lazySet((long) sequence << SEQUENCE_SHIFT | partialBytes);
+        } else if (partialMessageState.getPlain() != 0) {
+            partialMessageState.lazySet(0);
         }
     }
 
     /** Returns whether a message is partially received. Thread-safe. */
     public boolean hasPartialMessage() {
-        return partialMessage.get() != 0;
+        return partialMessageState.get() != 0;
     }
 
     /**
@@ -65,14 +68,14 @@ public final class MessageProgress {
      * between checks are capped, so that a pause of this process does not time out its peers.
      */
     public boolean isTimedOut(final long nowNs) {
-        final long current = partialMessage.get();
-        final boolean hasNoProgress = current != 0
-                && current >>> SEQUENCE_SHIFT == lastObserved >>> SEQUENCE_SHIFT
-                && current - lastObserved < MIN_PROGRESS_BYTES;
-        if (hasNoProgress && lastObserved != 0) {
+        final long currentState = partialMessageState.get();
+        final boolean hasNoProgress = currentState != 0
+                && currentState >>> SEQUENCE_SHIFT == lastObservedState >>> SEQUENCE_SHIFT
+                && currentState - lastObservedState < MIN_PROGRESS_BYTES;
+        if (hasNoProgress && lastObservedState != 0) {
             stalledNs += Math.min(nowNs - lastCheckNs, 2 * checkIntervalNs(timeoutNs));
         } else {
-            lastObserved = current;
+            lastObservedState = currentState;
             stalledNs = 0;
         }
         lastCheckNs = nowNs;

@@ -42,7 +42,7 @@ public final class PeerRejectedException extends IOException {
     /** Returns the exception for an invalid message frame. */
     public static PeerRejectedException invalidMessage(final int maxMessageBytes) {
         return new PeerRejectedException(
-                "it sent an invalid frame; expected 0 to maxMessage=" + maxMessageBytes + " bytes");
+                "the peer sent an invalid frame; expected 0 to maxMessage=" + maxMessageBytes + " bytes");
     }
 
     /** Returns the exception for a peer whose messages exceed the shared memory budget. */
@@ -59,10 +59,10 @@ public final class PeerRejectedException extends IOException {
     /**
      * Returns the exception for a peer that did not open the connection in time.
      *
-     * @param isHandshakeDone whether only the preface is missing.
+     * @param isHandshakeComplete whether only the preface is missing.
      */
-    public static PeerRejectedException openTimeout(final boolean isHandshakeDone, final long timeoutNs) {
-        return new PeerRejectedException("its " + (isHandshakeDone ? "preface" : "handshake") + " took longer than "
+    public static PeerRejectedException openTimeout(final boolean isHandshakeComplete, final long timeoutNs) {
+        return new PeerRejectedException("its " + (isHandshakeComplete ? "preface" : "handshake") + " took longer than "
                 + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
     }
 }

@@ -2,7 +2,7 @@ package io.fizeau.transports.socket;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
 import java.io.IOException;
@@ -19,37 +19,38 @@ public final class SocketErrors {
      *
      * @throws TransportException if it has another form.
      */
-    public static HostPort requireHostPort(final String transport, final Address address) {
+    public static HostPort requireHostPort(final String transportName, final Address address) {
         if (address instanceof HostPort hostPort) {
             return hostPort;
         }
-        throw TransportException.badRequest("address " + address.text() + " is not valid for " + transport
-                + ": give host:port, for example 127.0.0.1:4000");
+        throw TransportException.badRequest("address " + address.text() + " is not valid for " + transportName
+                + ": specify host:port, for example 127.0.0.1:4000");
     }
 
     /** Returns the exception for a failed bind. */
     public static TransportException cannotListen(final HostPort address, final IOException cause) {
         final String message = String.valueOf(cause.getMessage());
-        final String lowerCase = message.toLowerCase(Locale.ROOT);
-        if (lowerCase.contains("already in use")) {
+        final String lowerCaseMessage = message.toLowerCase(Locale.ROOT);
+        if (lowerCaseMessage.contains("already in use")) {
             return new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "address " + address.text() + " is taken: choose another port, or port 0 for any free one",
                     cause);
         }
-        if (lowerCase.contains("permission denied")) {
+        if (lowerCaseMessage.contains("permission denied")) {
             return TransportException.badRequest(
                     "address " + address.text() + " requires privileges: choose a port of 1024 or higher", cause);
         }
         if (cause instanceof BindException
-                || lowerCase.contains("assign requested")
+                || lowerCaseMessage.contains("assign requested")
                 || cause instanceof SocketException) {
             return TransportException.badRequest(
                     "address " + address.text() + " is not a local address (" + message
                             + "): listen on 127.0.0.1, 0.0.0.0, or an address of this host",
                     cause);
         }
-        return new TransportException(NextStep.FAIL_RUN, "cannot listen at " + address.text() + ": " + message, cause);
+        return new TransportException(
+                RecoveryAction.FAIL_BENCHMARK, "cannot listen at " + address.text() + ": " + message, cause);
     }
 
     /**
@@ -61,7 +62,8 @@ public final class SocketErrors {
         final String message = String.valueOf(cause.getMessage());
         final String remedy =
                 message.contains("Too many open files") ? "; raise the limit on open files (ulimit -n)" : "";
-        return new TransportException(NextStep.FAIL_RUN, "cannot " + operation + ": " + message + remedy, cause);
+        return new TransportException(
+                RecoveryAction.FAIL_BENCHMARK, "cannot " + operation + ": " + message + remedy, cause);
     }
 
     /** Reports a non-fatal I/O failure to the node's error handler. */
@@ -71,10 +73,10 @@ public final class SocketErrors {
 
     /** Returns the exception for a connection that was closed because its input could not be buffered. */
     public static TransportException outOfMemory(
-            final String transport, final String peer, final OutOfMemoryError cause) {
+            final String transportName, final String peerName, final OutOfMemoryError cause) {
         return new TransportException(
-                NextStep.FAIL_RUN,
-                transport + " ran out of memory for input from " + peer + " and closed the connection: "
+                RecoveryAction.FAIL_BENCHMARK,
+                transportName + " ran out of memory for input from " + peerName + " and closed the connection: "
                         + cause.getMessage()
                         + "; raise -Xmx or -XX:MaxDirectMemorySize, or use a smaller maxMessage or fewer"
                         + " connections",

@@ -57,9 +57,9 @@ public final class SocketFile implements Closeable {
      * @throws TransportException if the path is too long.
      */
     public static UnixDomainSocketAddress address(final String path) {
-        final int bytes = path.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > MAX_PATH_BYTES) {
-            throw TransportException.badRequest("address " + path + " is " + bytes
+        final int pathBytes = path.getBytes(StandardCharsets.UTF_8).length;
+        if (pathBytes > MAX_PATH_BYTES) {
+            throw TransportException.badRequest("address " + path + " is " + pathBytes
                     + " bytes long: a Unix socket path is limited to " + MAX_PATH_BYTES + " (108 including the NUL)");
         }
         return UnixDomainSocketAddress.of(path);
@@ -168,6 +168,8 @@ public final class SocketFile implements Closeable {
     }
 
     private static String describe(final IOException e) {
-        return e instanceof NoSuchFileException ? "its directory does not exist" : String.valueOf(e.getMessage());
+        return e instanceof NoSuchFileException
+                ? "the parent directory does not exist"
+                : String.valueOf(e.getMessage());
     }
 }

@@ -19,13 +19,13 @@ import jdk.net.ExtendedSocketOptions;
  * <p><b>Liveness.</b> A peer that closes or whose process dies is detected immediately, because its kernel closes the
  * connection. An unreachable host is detected by TCP keepalive within {@link #LIVENESS}, but only on an idle
  * connection. With unacknowledged data in flight, Linux sends no keepalive probes and gives up only after
- * {@code tcp_retries2} retransmissions, about 15 minutes by default. {@code TCP_USER_TIMEOUT} would bound that but
+ * {@code tcp_retries2} retransmissions, about 15 minutes by default. {@code TCP_USER_TIMEOUT} would bound that time but
  * cannot be set from Java.
  *
- * @param maxMessageBytes the max message length.
+ * @param maxMessageBytes the maximum message length.
  * @param batchBytes the send batch size, or 0 to write each message immediately.
- * @param connectTimeoutNs the timeout for a connect, and for an accepted peer's preface.
- * @param livenessNs the max time to detect an unreachable host.
+ * @param connectTimeoutNs the timeout for a connect, and for receiving the preface on an accepted connection.
+ * @param livenessTimeoutNs the maximum time to detect an unreachable host.
  * @param noDelay TCP_NODELAY.
  * @param sendBufferBytes SO_SNDBUF, or 0 for the system default.
  * @param receiveBufferBytes SO_RCVBUF, or 0 for the system default.
@@ -35,12 +35,12 @@ public record SocketOptions(
         int maxMessageBytes,
         int batchBytes,
         long connectTimeoutNs,
-        long livenessNs,
+        long livenessTimeoutNs,
         boolean noDelay,
         int sendBufferBytes,
         int receiveBufferBytes,
         int backlog) {
-    /** The max message length. */
+    /** The maximum message length. */
     public static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(1 << 20, 1, Framing.MAX_MESSAGE_BYTES);
 
     /** The timeout for a stalled partial message. */
@@ -49,9 +49,9 @@ public record SocketOptions(
             Duration.ofSeconds(30),
             Duration.ofMillis(100),
             Duration.ofHours(1),
-            "timeout for an accepted peer to complete a partial message, or to send another 64 KiB of it");
+            "timeout for a client to complete a partial message, or to send another 64 KiB of that message");
 
-    /** The max time to detect an unreachable host. */
+    /** The maximum time to detect an unreachable host. */
     public static final Option<Duration> LIVENESS =
             StandardOptions.liveness(Duration.ofSeconds(10), Duration.ofSeconds(3), Duration.ofHours(1));
 
@@ -109,23 +109,24 @@ public record SocketOptions(
      * Applies the options to a connection's socket. Call it before connecting, so that the buffer sizes affect TCP
      * window scaling.
      *
-     * @param supported the options that the socket supports.
+     * @param supportedOptions the options that the socket supports.
      */
-    public void applyTo(final SocketOptionSetter setter, final Set<SocketOption<?>> supported) throws IOException {
+    public void applyTo(final SocketOptionSetter setter, final Set<SocketOption<?>> supportedOptions)
+            throws IOException {
         setter.set(StandardSocketOptions.TCP_NODELAY, noDelay);
         if (sendBufferBytes > 0) {
             setter.set(StandardSocketOptions.SO_SNDBUF, sendBufferBytes);
         }
         applyReceiveBuffer(setter);
         setter.set(StandardSocketOptions.SO_KEEPALIVE, true);
-        if (supported.contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-            // The idle time plus all probe intervals add up to the liveness time.
-            final int seconds = (int) Duration.ofNanos(livenessNs).toSeconds();
-            final int interval = Math.max(1, seconds / (2 * MAX_KEEPALIVE_PROBES));
-            final int probes = Math.min(MAX_KEEPALIVE_PROBES, (seconds - 1) / interval);
-            setter.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, interval);
-            setter.set(ExtendedSocketOptions.TCP_KEEPCOUNT, probes);
-            setter.set(ExtendedSocketOptions.TCP_KEEPIDLE, seconds - probes * interval);
+        if (supportedOptions.contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+            // The idle time plus all probe intervals add up to the liveness timeout.
+            final int timeoutSeconds = (int) Duration.ofNanos(livenessTimeoutNs).toSeconds();
+            final int intervalSeconds = Math.max(1, timeoutSeconds / (2 * MAX_KEEPALIVE_PROBES));
+            final int probeCount = Math.min(MAX_KEEPALIVE_PROBES, (timeoutSeconds - 1) / intervalSeconds);
+            setter.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, intervalSeconds);
+            setter.set(ExtendedSocketOptions.TCP_KEEPCOUNT, probeCount);
+            setter.set(ExtendedSocketOptions.TCP_KEEPIDLE, timeoutSeconds - probeCount * intervalSeconds);
         }
     }
 

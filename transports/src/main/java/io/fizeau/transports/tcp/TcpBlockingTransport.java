@@ -9,7 +9,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
-import io.fizeau.transports.blocking.BlockingStack;
+import io.fizeau.transports.blocking.BlockingNodeConfig;
 import io.fizeau.transports.blocking.SocketDecorator;
 import io.fizeau.transports.blocking.ThreadKind;
 import io.fizeau.transports.loop.BaseTransport;
@@ -25,24 +25,24 @@ import java.util.List;
  * <p>{@code send} blocks if the peer does not read. If both sides only send, they block each other until one closes.
  */
 public final class TcpBlockingTransport extends BaseTransport {
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public TcpBlockingTransport() {
         super(
                 "tcp-blocking",
                 "TCP over java.net.Socket streams, a thread per connection",
-                concatOptions(List.of(BlockingStack.READ_TIMEOUT, ThreadKind.THREADS), SocketOptions.all()));
+                concatOptions(List.of(BlockingNodeConfig.READ_TIMEOUT, ThreadKind.THREADS), SocketOptions.all()));
     }
 
     @Override
     public Guarantees guarantees(final Settings settings) {
         final SocketOptions options = SocketOptions.of(settings);
-        return BlockingStack.guarantees(options.maxMessageBytes(), options.livenessNs())
+        return BlockingNodeConfig.guarantees(options.maxMessageBytes(), options.livenessTimeoutNs())
                 .with(Guarantee.CROSSES_HOSTS);
     }
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return BlockingStack.THREADING;
+        return BlockingNodeConfig.THREADING_SUPPORT;
     }
 
     @Override
@@ -57,6 +57,7 @@ public final class TcpBlockingTransport extends BaseTransport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return BlockingStack.overTcp(name(), settings, SocketDecorator.PLAIN).open(context);
+        return BlockingNodeConfig.overTcp(name(), settings, SocketDecorator.PLAIN)
+                .open(context);
     }
 }

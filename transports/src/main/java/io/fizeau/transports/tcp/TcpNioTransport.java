@@ -32,9 +32,9 @@ public final class TcpNioTransport extends BaseTransport {
             "framing",
             WireFraming.class,
             WireFraming.LENGTH,
-            "a length prefix per message, or none: a raw byte stream in which each read is one message");
+            "message framing: length prefixes each message with its length; none is a raw byte stream in which each read is one message");
 
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public TcpNioTransport() {
         super(
                 "tcp-nio",
@@ -47,7 +47,7 @@ public final class TcpNioTransport extends BaseTransport {
         final SocketOptions options = SocketOptions.of(settings);
         final Guarantees guarantees = NioStack.guarantees(
                         options.maxMessageBytes(),
-                        options.livenessNs(),
+                        options.livenessTimeoutNs(),
                         settings.get(NioWaitStrategy.OPTION),
                         threadingModeOf(settings))
                 .with(Guarantee.CROSSES_HOSTS);

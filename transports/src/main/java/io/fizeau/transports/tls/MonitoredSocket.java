@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * because SSLSocket does not distinguish close_notify from truncation.
  */
 final class MonitoredSocket extends Socket {
-    /** The max number of buffered bytes before full-size record buffers are reserved. */
+    /** The maximum number of bytes that may be buffered before memory for full-size record buffers is reserved. */
     private static final int MAX_SMALL_READ_BYTES = 4 << 10;
 
-    volatile boolean hasReceived; // written by the reading thread
+    volatile boolean hasReceivedData; // written by the reading thread
     volatile boolean isEndOfStream; // written by the reading thread
     long bufferedBytes; // reading thread only: received since the last plaintext
     final AtomicInteger unreservedBytes = new AtomicInteger();
@@ -59,20 +59,21 @@ final class MonitoredSocket extends Socket {
 
         @Override
         public int read(final byte[] bytes, final int offset, final int length) throws IOException {
-            // The length is the rest of a record, whose buffer exists even if the peer never sends it.
+            // The length is the remainder of a TLS record. The record's buffer is allocated even if the peer never
+            // sends that remainder.
             if (bufferedBytes + length > MAX_SMALL_READ_BYTES) {
                 reserveRecordBuffers();
             }
-            final int count = super.read(bytes, offset, length);
-            bufferedBytes += Math.max(0, count);
-            return onRead(count);
+            final int bytesRead = super.read(bytes, offset, length);
+            bufferedBytes += Math.max(0, bytesRead);
+            return onRead(bytesRead);
         }
 
         private int onRead(final int result) {
             if (result < 0) {
                 isEndOfStream = true;
-            } else if (!hasReceived) {
-                hasReceived = true;
+            } else if (!hasReceivedData) {
+                hasReceivedData = true;
             }
             return result;
         }

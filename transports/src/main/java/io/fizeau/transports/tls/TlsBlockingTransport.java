@@ -9,7 +9,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
-import io.fizeau.transports.blocking.BlockingStack;
+import io.fizeau.transports.blocking.BlockingNodeConfig;
 import io.fizeau.transports.blocking.BlockingStream;
 import io.fizeau.transports.blocking.SocketDecorator;
 import io.fizeau.transports.blocking.SocketStream;
@@ -28,27 +28,27 @@ import java.util.Optional;
  * <p>Stateless and thread-safe.
  */
 public final class TlsBlockingTransport extends BaseTransport {
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public TlsBlockingTransport() {
         super(
                 "tls-blocking",
                 "TLS 1.3 over javax.net.ssl.SSLSocket streams, a thread per connection",
                 concatOptions(
-                        List.of(BlockingStack.READ_TIMEOUT, ThreadKind.THREADS),
+                        List.of(BlockingNodeConfig.READ_TIMEOUT, ThreadKind.THREADS),
                         TlsContexts.options(),
                         SocketOptions.all()));
     }
 
     @Override
     public Availability availability(final Settings settings) {
-        final Availability threads = settings.get(ThreadKind.THREADS).availability();
-        return threads.isAvailable() ? TlsContexts.availability(settings) : threads;
+        final Availability threadAvailability = settings.get(ThreadKind.THREADS).availability();
+        return threadAvailability.isAvailable() ? TlsContexts.availability(settings) : threadAvailability;
     }
 
     @Override
     public Guarantees guarantees(final Settings settings) {
         final SocketOptions options = SocketOptions.of(settings);
-        return BlockingStack.guarantees(options.maxMessageBytes(), options.livenessNs())
+        return BlockingNodeConfig.guarantees(options.maxMessageBytes(), options.livenessTimeoutNs())
                 .with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED, Guarantee.CROSSES_HOSTS, Guarantee.ALLOCATES);
     }
 
@@ -59,7 +59,7 @@ public final class TlsBlockingTransport extends BaseTransport {
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return BlockingStack.THREADING;
+        return BlockingNodeConfig.THREADING_SUPPORT;
     }
 
     @Override
@@ -71,19 +71,19 @@ public final class TlsBlockingTransport extends BaseTransport {
     public Node open(final Settings settings, final NodeContext context) {
         final TlsContexts contexts = TlsContexts.of(settings);
         final long connectTimeoutNs = SocketOptions.of(settings).connectTimeoutNs();
-        return BlockingStack.overTcp(name(), settings, new TlsSocketWrapper(contexts, connectTimeoutNs))
+        return BlockingNodeConfig.overTcp(name(), settings, new TlsSocketDecorator(contexts, connectTimeoutNs))
                 .open(context);
     }
 
-    private record TlsSocketWrapper(TlsContexts contexts, long connectTimeoutNs) implements SocketDecorator {
+    private record TlsSocketDecorator(TlsContexts contexts, long connectTimeoutNs) implements SocketDecorator {
         @Override
         public Socket newSocket() {
             return new MonitoredSocket();
         }
 
         @Override
-        public BlockingStream wrap(final SocketStream tcp) {
-            return new TlsStream(tcp, contexts, connectTimeoutNs);
+        public BlockingStream wrap(final SocketStream tcpStream) {
+            return new TlsStream(tcpStream, contexts, connectTimeoutNs);
         }
     }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * <p>Stateless and thread-safe.
  */
 public final class TlsNioTransport extends BaseTransport {
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public TlsNioTransport() {
         super(
                 "tls-nio",
@@ -49,7 +49,7 @@ public final class TlsNioTransport extends BaseTransport {
         final SocketOptions options = SocketOptions.of(settings);
         return NioStack.guarantees(
                         options.maxMessageBytes(),
-                        options.livenessNs(),
+                        options.livenessTimeoutNs(),
                         settings.get(NioWaitStrategy.OPTION),
                         threadingModeOf(settings))
                 .with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED, Guarantee.CROSSES_HOSTS, Guarantee.ALLOCATES);
@@ -64,10 +64,10 @@ public final class TlsNioTransport extends BaseTransport {
     public Node open(final Settings settings, final NodeContext context) {
         final SocketOptions options = SocketOptions.of(settings);
         final ThreadingMode threadingMode = threadingModeOf(settings);
-        final TlsChannelFactory channels =
+        final TlsChannelFactory channelFactory =
                 new TlsChannelFactory(TlsContexts.of(settings), threadingMode == ThreadingMode.CALLER);
         final LengthPrefixFraming framing = new LengthPrefixFraming(options.maxMessageBytes(), options.batchBytes());
-        return NioStack.overTcp(name(), settings, threadingMode, channels, framing)
+        return NioStack.overTcp(name(), settings, threadingMode, channelFactory, framing)
                 .open(settings, context);
     }
 }

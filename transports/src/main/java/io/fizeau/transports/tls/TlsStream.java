@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * that it never blocks on an unresponsive peer.
  */
 final class TlsStream implements BlockingStream {
-    /** The session, the ciphers and the record buffers of an SSLSocket. */
+    /** The estimated heap size of an SSLSocket's session, ciphers and record buffers. */
     private static final int STATE_BYTES = 64 << 10;
 
     /** The part of {@link #STATE_BYTES} that the JDK's SSLSocket needs until a large record grows its buffers. */
@@ -34,12 +34,12 @@ final class TlsStream implements BlockingStream {
 
     private static final int MAX_SMALL_WRITE_BYTES = 2 << 10;
 
-    /** The max time for sending close_notify. */
+    /** The maximum time for sending close_notify. */
     private static final long CLOSE_NOTIFY_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private static final String CLOSED_DURING_HANDSHAKE = "it closed the connection during the handshake";
+    private static final String CLOSED_DURING_HANDSHAKE = "the peer closed the connection during the handshake";
 
-    private final SocketStream tcp;
+    private final SocketStream tcpStream;
     private final TlsContexts contexts;
     private final long connectTimeoutNs;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -51,30 +51,30 @@ final class TlsStream implements BlockingStream {
     /**
      * Creates a stream without sending anything.
      *
-     * @param tcp the underlying TCP stream, which this stream owns.
+     * @param tcpStream the underlying TCP stream, which this stream owns.
      * @param contexts the keys and trust anchors.
      * @param connectTimeoutNs the connect timeout, including the handshake.
      */
-    TlsStream(final SocketStream tcp, final TlsContexts contexts, final long connectTimeoutNs) {
-        this.tcp = tcp;
+    TlsStream(final SocketStream tcpStream, final TlsContexts contexts, final long connectTimeoutNs) {
+        this.tcpStream = tcpStream;
         this.contexts = contexts;
         this.connectTimeoutNs = connectTimeoutNs;
     }
 
     @Override
-    public int stateBytes() {
+    public int estimatedHeapBytes() {
         return contexts.prefersNativeMemory() ? STATE_BYTES : INITIAL_STATE_BYTES;
     }
 
     @Override
     public void connect() throws IOException {
         final long startNs = System.nanoTime();
-        tcp.connect();
-        final Socket socket = tcp.socket();
+        tcpStream.connect();
+        final Socket socket = tcpStream.socket();
         final int readTimeoutMs = socket.getSoTimeout();
         socket.setSoTimeout(0);
         try (CloseDeadline deadline =
-                CloseDeadline.closing(tcp::close, connectTimeoutNs - (System.nanoTime() - startNs))) {
+                CloseDeadline.start(tcpStream::close, connectTimeoutNs - (System.nanoTime() - startNs))) {
             try {
                 handshake(contexts.newSocket(socket, false));
             } catch (final PeerRejectedException e) {
@@ -91,18 +91,18 @@ final class TlsStream implements BlockingStream {
 
     @Override
     public void accept() throws IOException {
-        tcp.accept();
-        if (tcp.socket() instanceof MonitoredSocket tcpSocket) {
-            tcpSocket.unreservedBytes.set(STATE_BYTES - stateBytes());
+        tcpStream.accept();
+        if (tcpStream.socket() instanceof MonitoredSocket tcpSocket) {
+            tcpSocket.unreservedBytes.set(STATE_BYTES - estimatedHeapBytes());
         }
         try {
-            handshake(contexts.newSocket(tcp.socket(), true));
+            handshake(contexts.newSocket(tcpStream.socket(), true));
         } catch (final PeerRejectedException e) {
             throw e;
         } catch (final IOException e) {
             // A reset discards the peer's alert, if any. A peer that closes without sending anything is not counted as
             // rejected.
-            if (tcp.socket() instanceof MonitoredSocket tcpSocket && tcpSocket.hasReceived) {
+            if (tcpStream.socket() instanceof MonitoredSocket tcpSocket && tcpSocket.hasReceivedData) {
                 throw new PeerRejectedException(CLOSED_DURING_HANDSHAKE, e);
             }
             throw e;
@@ -129,14 +129,14 @@ final class TlsStream implements BlockingStream {
     @Override
     public int read(final ReceiveBuffer in) throws IOException {
         try {
-            final int count = SocketStream.read(input, in);
-            if (count > 0 && tcp.socket() instanceof MonitoredSocket tcpSocket) {
+            final int bytesRead = SocketStream.read(input, in);
+            if (bytesRead > 0 && tcpStream.socket() instanceof MonitoredSocket tcpSocket) {
                 tcpSocket.bufferedBytes = 0;
             }
-            if (count < 0 && tcp.socket() instanceof MonitoredSocket tcpSocket && tcpSocket.isEndOfStream) {
+            if (bytesRead < 0 && tcpStream.socket() instanceof MonitoredSocket tcpSocket && tcpSocket.isEndOfStream) {
                 throw new IOException("the TLS stream was truncated without close_notify");
             }
-            return count;
+            return bytesRead;
         } catch (final SSLException e) {
             if (isTransportFailure(e)) {
                 throw e;
@@ -147,7 +147,7 @@ final class TlsStream implements BlockingStream {
 
     @Override
     public void write(final FrameWriter out) throws IOException {
-        if (out.unwrittenBytes() > MAX_SMALL_WRITE_BYTES && tcp.socket() instanceof MonitoredSocket tcpSocket) {
+        if (out.unwrittenBytes() > MAX_SMALL_WRITE_BYTES && tcpStream.socket() instanceof MonitoredSocket tcpSocket) {
             tcpSocket.reserveRecordBuffers();
         }
         isWriting = true;
@@ -162,7 +162,7 @@ final class TlsStream implements BlockingStream {
     public void shutdownOutput() throws IOException {
         final SSLSocket tlsSocket = sslSocket;
         if (tlsSocket != null) {
-            tcp.ensureReadTimeout();
+            tcpStream.ensureReadTimeout();
             tlsSocket.shutdownOutput();
         }
     }
@@ -172,27 +172,27 @@ final class TlsStream implements BlockingStream {
     public void close() {
         final SSLSocket tlsSocket = sslSocket;
         if (tlsSocket == null || isWriting) {
-            tcp.close();
+            tcpStream.close();
         } else if (isClosed.compareAndSet(false, true)) {
-            final CloseDeadline deadline = CloseDeadline.closing(tcp::close, CLOSE_NOTIFY_TIMEOUT_NS);
+            final CloseDeadline deadline = CloseDeadline.start(tcpStream::close, CLOSE_NOTIFY_TIMEOUT_NS);
             try {
                 tlsSocket.close();
             } catch (final IOException e) {
                 // The peer is gone or does not read the close_notify. The socket is closed regardless.
             } finally {
                 deadline.close();
-                tcp.close();
+                tcpStream.close();
             }
         }
     }
 
     @Override
-    public void closeNow() {
-        tcp.close();
+    public void abort() {
+        tcpStream.close();
     }
 
     @Override
-    public HostPort remote() {
-        return tcp.remote();
+    public HostPort remoteAddress() {
+        return tcpStream.remoteAddress();
     }
 }

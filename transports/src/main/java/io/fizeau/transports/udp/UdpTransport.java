@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Plain UDP with the handshake and checksum of the ARQ transports, but no reliability. */
 public final class UdpTransport extends DatagramTransport {
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public UdpTransport() {
         super("udp", "unreliable UDP: one datagram per message, which may be lost, duplicated or reordered");
     }
@@ -64,13 +64,13 @@ public final class UdpTransport extends DatagramTransport {
         }
 
         @Override
-        public ReliabilityProtocol create(final ProtocolEnvironment context) {
-            return new UnreliableProtocol(context);
+        public ReliabilityProtocol create(final ProtocolEnvironment environment) {
+            return new UnreliableProtocol(environment);
         }
 
         /** One endpoint of the protocol. Queues up to one window of messages that the handler has not consumed. */
         private static final class UnreliableProtocol implements ReliabilityProtocol {
-            private final ProtocolContext sender;
+            private final ProtocolContext protocolContext;
             private final ArqCounters counters;
             private final DatagramTrace trace;
             private final int maxMessageBytes;
@@ -83,11 +83,11 @@ public final class UdpTransport extends DatagramTransport {
             private long acceptedCount;
             private long deliveredCount;
 
-            UnreliableProtocol(final ProtocolEnvironment context) {
-                final ProtocolSettings settings = context.settings();
-                this.sender = context.sender();
-                this.counters = context.counters();
-                this.trace = context.trace();
+            UnreliableProtocol(final ProtocolEnvironment environment) {
+                final ProtocolSettings settings = environment.settings();
+                this.protocolContext = environment.protocolContext();
+                this.counters = environment.counters();
+                this.trace = environment.trace();
                 this.maxMessageBytes = settings.maxMessageBytes();
                 this.capacity = Math.max(1, settings.windowDatagrams());
                 this.queuedLengths = new int[capacity];
@@ -98,7 +98,7 @@ public final class UdpTransport extends DatagramTransport {
             @Override
             public SendStatus offer(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
                 out.view().putBytes(DatagramHeaderCodec.HEADER_BYTES, buffer, offset, length);
-                if (!sender.send(
+                if (!protocolContext.send(
                         UnreliableProtocolFactory.DATA, 0, out, 0, DatagramHeaderCodec.HEADER_BYTES + length)) {
                     return SendStatus.BACK_PRESSURED;
                 }
@@ -145,7 +145,7 @@ public final class UdpTransport extends DatagramTransport {
 
             private boolean tryDeliver(
                     final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-                if (!sender.deliver(buffer, offset, length)) {
+                if (!protocolContext.deliver(buffer, offset, length)) {
                     return false;
                 }
                 trace.record(nowNs, DatagramTraceEvent.DELIVERED, deliveredCount, -1, length);

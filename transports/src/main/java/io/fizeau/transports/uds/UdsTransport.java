@@ -13,7 +13,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
-import io.fizeau.transports.blocking.BlockingStack;
+import io.fizeau.transports.blocking.BlockingNodeConfig;
 import io.fizeau.transports.blocking.BlockingThreadConfig;
 import io.fizeau.transports.blocking.ThreadKind;
 import io.fizeau.transports.framing.LengthPrefixFraming;
@@ -37,20 +37,26 @@ import java.util.concurrent.TimeUnit;
  * with {@code wait=block}.
  */
 public final class UdsTransport extends BaseTransport {
-    /** The kernel reports a peer's death immediately. This allows for scheduling delay on a busy host. */
-    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(1);
+    /**
+     * The liveness timeout. The kernel reports a peer's death immediately, so the timeout only allows for scheduling
+     * delay on a busy host.
+     */
+    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Unlike TCP, a connect fails immediately if the backlog is full, so the default is the usual system maximum. */
+    /**
+     * The listen backlog. Unlike with TCP, a connect fails immediately if the backlog is full, so the default is the
+     * usual system maximum.
+     */
     private static final Option<Integer> BACKLOG = StandardOptions.backlog(4096);
 
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public UdsTransport() {
         super(
                 "uds",
                 "Unix domain sockets, with an event loop or a thread per connection",
                 List.of(
                         UdsWaitStrategy.OPTION,
-                        BlockingStack.READ_TIMEOUT,
+                        BlockingNodeConfig.READ_TIMEOUT,
                         ThreadKind.THREADS,
                         SocketOptions.MAX_MESSAGE,
                         StandardOptions.CONNECT_TIMEOUT,
@@ -62,18 +68,18 @@ public final class UdsTransport extends BaseTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         if (isBlocking(settings)) {
-            return BlockingStack.guarantees(settings.get(SocketOptions.MAX_MESSAGE), LIVENESS_NS);
+            return BlockingNodeConfig.guarantees(settings.get(SocketOptions.MAX_MESSAGE), LIVENESS_TIMEOUT_NS);
         }
         return NioStack.guarantees(
                 settings.get(SocketOptions.MAX_MESSAGE),
-                LIVENESS_NS,
+                LIVENESS_TIMEOUT_NS,
                 settings.get(UdsWaitStrategy.OPTION).nioWaitStrategy,
                 threadingModeOf(settings));
     }
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return isBlocking(settings) ? BlockingStack.THREADING : ThreadingSupport.BOTH;
+        return isBlocking(settings) ? BlockingNodeConfig.THREADING_SUPPORT : ThreadingSupport.BOTH;
     }
 
     @Override
@@ -111,9 +117,9 @@ public final class UdsTransport extends BaseTransport {
         final long messageTimeoutNs =
                 settings.get(SocketOptions.MESSAGE_TIMEOUT).toNanos();
         if (isBlocking(settings)) {
-            return new BlockingStack(
+            return new BlockingNodeConfig(
                             name(),
-                            new UnixSockets(family, connectTimeoutNs, BlockingStack.readTimeoutMs(settings)),
+                            new UnixSockets(family, connectTimeoutNs, BlockingNodeConfig.readTimeoutMs(settings)),
                             BlockingThreadConfig.of(settings),
                             maxMessageBytes,
                             batchBytes,
@@ -154,8 +160,8 @@ public final class UdsTransport extends BaseTransport {
                 "wait",
                 UdsWaitStrategy.class,
                 READ,
-                "one thread for all connections that spins on read, spins on selectNow or blocks in select; or block:"
-                        + " a thread per connection that blocks in read");
+                "how to wait for input: one thread for all connections spins on read, spins on selectNow or blocks in select;"
+                        + " with block, a thread per connection blocks in read");
 
         /** The corresponding NIO strategy. Unused for {@link #BLOCK}. */
         private final NioWaitStrategy nioWaitStrategy;

@@ -55,22 +55,22 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
     }
 
     @Override
-    public void configure(final SocketChannel accepted) throws IOException {
+    public void configure(final SocketChannel socket) throws IOException {
         if (sendBufferBytes > 0) {
-            accepted.setOption(StandardSocketOptions.SO_SNDBUF, sendBufferBytes);
+            socket.setOption(StandardSocketOptions.SO_SNDBUF, sendBufferBytes);
         }
     }
 
     /** Returns the listener's address, because a client socket has no path. */
     @Override
-    public Address remoteAddressOf(final SocketChannel accepted, final Address listenAddress) {
+    public Address remoteAddressOf(final SocketChannel socket, final Address listenAddress) {
         return listenAddress;
     }
 
     /** Returns false, as Unix domain sockets cannot self-connect. Also verifies the server's user. */
     @Override
-    public boolean isSelfConnected(final SocketChannel connected) throws IOException {
-        requireTrustedPeerUser(connected);
+    public boolean isSelfConnected(final SocketChannel socket) throws IOException {
+        requireTrustedPeerUser(socket);
         return false;
     }
 
@@ -80,9 +80,9 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
      * @throws PeerRejectedException if it does not.
      * @throws IOException if the channel is closed.
      */
-    static void requireTrustedPeerUser(final SocketChannel connected) throws IOException {
+    static void requireTrustedPeerUser(final SocketChannel socket) throws IOException {
         final UserPrincipal peerUser =
-                connected.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
+                socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
         if (!peerUser.equals(Files.getOwner(PROC_SELF)) && !peerUser.getName().equals("root")) {
             throw new PeerRejectedException("the listening process belongs to user " + peerUser.getName());
         }
@@ -93,6 +93,6 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
             return path.path();
         }
         throw TransportException.badRequest("address " + address.text()
-                + " is not valid for uds: give an absolute path, for example /tmp/fizeau.sock");
+                + " is not valid for uds: specify an absolute path, for example /tmp/fizeau.sock");
     }
 }

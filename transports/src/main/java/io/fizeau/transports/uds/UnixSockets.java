@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param family the socket family.
  * @param connectTimeoutNs how long a connect may wait for space in the listen backlog.
- * @param readTimeoutMs the timeout for reads that have one, or 0 for none.
+ * @param readTimeoutMs the read timeout of the streams that are opened with a timeout, or 0 for no timeout.
  */
 record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) implements BlockingSockets {
     @Override
@@ -46,11 +46,11 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
 
     @Override
     public BlockingStream open(final Address address, final boolean hasReadTimeout) {
-        final SocketAddress target = family.resolve(address);
+        final SocketAddress connectAddress = family.resolve(address);
         try {
             final SocketChannel channel = family.open();
             try {
-                return new UnixStream(channel, address, target, hasReadTimeout && readTimeoutMs > 0);
+                return new UnixStream(channel, address, connectAddress, hasReadTimeout && readTimeoutMs > 0);
             } catch (final IOException | RuntimeException e) {
                 channel.close();
                 throw e;
@@ -80,16 +80,16 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
 
         @Override
         public @Nullable BlockingStream accept(final int timeoutMs) throws IOException {
-            SocketChannel peer = boundSocket.channel().accept();
-            if (peer == null) {
+            SocketChannel acceptedChannel = boundSocket.channel().accept();
+            if (acceptedChannel == null) {
                 try {
                     selector.select(key -> {}, timeoutMs);
                 } catch (final ClosedSelectorException e) {
                     throw new AsynchronousCloseException();
                 }
-                peer = boundSocket.channel().accept();
+                acceptedChannel = boundSocket.channel().accept();
             }
-            return peer == null ? null : new UnixStream(peer, boundSocket.address(), null, false);
+            return acceptedChannel == null ? null : new UnixStream(acceptedChannel, boundSocket.address(), null, false);
         }
 
         @Override
@@ -108,36 +108,36 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
     }
 
     /**
-     * A Unix domain socket stream. Without a read timeout it uses a blocking channel. With one, the channel is
-     * non-blocking and reads and writes wait in separate selectors, because channel reads have no timeout.
+     * A Unix domain socket stream. Without a read timeout, it uses a blocking channel. With a read timeout, the channel
+     * is non-blocking, and reads and writes wait in separate selectors, because channel reads have no timeout.
      */
     private final class UnixStream implements BlockingStream {
         private final SocketChannel channel;
-        private final Address remote;
-        private final @Nullable SocketAddress target;
+        private final Address remoteAddress;
+        private final @Nullable SocketAddress connectAddress;
         private final @Nullable Selector readSelector;
         private volatile @Nullable Selector writeSelector; // written by the sending thread
 
-        /** Creates an outbound stream if a target is given, otherwise an accepted one. */
+        /** Creates an outbound stream if a connect address is given, and otherwise an accepted stream. */
         UnixStream(
                 final SocketChannel channel,
-                final Address remote,
-                final @Nullable SocketAddress target,
+                final Address remoteAddress,
+                final @Nullable SocketAddress connectAddress,
                 final boolean hasReadTimeout)
                 throws IOException {
             this.channel = channel;
-            this.remote = remote;
-            this.target = target;
+            this.remoteAddress = remoteAddress;
+            this.connectAddress = connectAddress;
             this.readSelector = hasReadTimeout ? Selector.open() : null;
         }
 
         @Override
         public void connect() throws IOException {
             // A blocking connect waits indefinitely if the backlog is full.
-            try (CloseDeadline deadline = CloseDeadline.closing(this::close, connectTimeoutNs)) {
-                channel.connect(target);
+            try (CloseDeadline deadline = CloseDeadline.start(this::close, connectTimeoutNs)) {
+                channel.connect(connectAddress);
                 if (deadline.hasExpired()) {
-                    throw new ConnectException("timed out connecting to " + remote.text());
+                    throw new ConnectException("timed out connecting to " + remoteAddress.text());
                 }
             }
             UnixFamily.requireTrustedPeerUser(channel);
@@ -154,15 +154,15 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
 
         @Override
         public int read(final ReceiveBuffer in) throws IOException {
-            int count = channel.read(in.writableBuffer());
-            if (count == 0 && readSelector != null) {
+            int bytesRead = channel.read(in.writableBuffer());
+            if (bytesRead == 0 && readSelector != null) {
                 await(readSelector, readTimeoutMs);
-                count = channel.read(in.writableBuffer());
+                bytesRead = channel.read(in.writableBuffer());
             }
-            if (count > 0) {
-                in.advanceWriterIndex(count);
+            if (bytesRead > 0) {
+                in.advanceWriterIndex(bytesRead);
             }
-            return count;
+            return bytesRead;
         }
 
         @Override
@@ -196,9 +196,9 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
             return selector;
         }
 
-        private void register(final Selector selector, final int operation) throws IOException {
+        private void register(final Selector selector, final int interestOp) throws IOException {
             try {
-                channel.register(selector, operation);
+                channel.register(selector, interestOp);
             } catch (final ClosedSelectorException e) {
                 throw asynchronousClose(e);
             }
@@ -213,9 +213,9 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
         }
 
         private static IOException asynchronousClose(final ClosedSelectorException e) {
-            final IOException closed = new AsynchronousCloseException();
-            closed.initCause(e);
-            return closed;
+            final IOException exception = new AsynchronousCloseException();
+            exception.initCause(e);
+            return exception;
         }
 
         @Override
@@ -232,7 +232,8 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
             } catch (final IOException e) {
                 // The peer is gone. The socket is closed regardless.
             }
-            // The descriptor stays open while it is registered with a selector. Closing them also wakes up waiters.
+            // The descriptor stays open while it is registered with a selector. Closing the selectors also wakes up
+            // waiting threads.
             closeQuietly(readSelector);
             closeQuietly(writeSelector);
         }
@@ -248,8 +249,8 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
         }
 
         @Override
-        public Address remote() {
-            return remote;
+        public Address remoteAddress() {
+            return remoteAddress;
         }
 
         @Override

@@ -161,9 +161,9 @@ class AeronLifecycleIT {
 
     @Test
     void shouldReportSocketBufferLimit() {
-        assertThatThrownBy(() -> open("aeron-udp?socketBuffer=256m"))
+        assertThatThrownBy(() -> open("aeron-udp?receiveBuffer=256m"))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("socketBuffer=268435456")
+                .hasMessageContaining("receiveBuffer=268435456")
                 .hasMessageContaining("net.core.rmem_max");
     }
 

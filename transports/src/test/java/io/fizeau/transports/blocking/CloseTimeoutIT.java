@@ -36,7 +36,7 @@ class CloseTimeoutIT {
     @Test
     void shouldCloseAllConnectionsUnderOneDeadline() {
         final StuckSockets sockets = new StuckSockets();
-        final BlockingStack stack = new BlockingStack(
+        final BlockingNodeConfig stack = new BlockingNodeConfig(
                 "stuck",
                 sockets,
                 new BlockingThreadConfig(ThreadKind.PLATFORM, ThreadingChoice.CALLER, IdleMode.YIELD),
@@ -110,12 +110,12 @@ class CloseTimeoutIT {
         }
 
         @Override
-        public void closeNow() {
+        public void abort() {
             isClosed.countDown();
         }
 
         @Override
-        public Address remote() {
+        public Address remoteAddress() {
             return HostPort.loopback();
         }
     }

@@ -62,7 +62,7 @@ final class FailingStream implements BlockingStream {
     }
 
     @Override
-    public HostPort remote() {
+    public HostPort remoteAddress() {
         return HostPort.loopback();
     }
 

@@ -93,7 +93,7 @@ class FailingStreamTest {
 
     private Node open(final ThreadingChoice threading, final FailingStream... streams) {
         final BlockingThreadConfig threads = new BlockingThreadConfig(ThreadKind.PLATFORM, threading, IdleMode.YIELD);
-        return new BlockingStack(
+        return new BlockingNodeConfig(
                         "test",
                         new FakeSockets(List.of(streams)),
                         threads,

@@ -59,8 +59,8 @@ class ClusterFailuresIT {
             fixture.runUntilDelivered(messages);
             processes.forEach(ClusterNodeProcess::kill);
 
-            final String logContents = contentOf(processes.get(0).log())
-                    + contentOf(processes.get(1).log());
+            final String logContents = contentOf(processes.get(0).logFile())
+                    + contentOf(processes.get(1).logFile());
             for (int number = 0; number < fixture.delivered; number++) {
                 assertThat(logContents.contains(MESSAGE_PREFIX + number + '.'))
                         .as("message %s is on a disk", number)
@@ -122,7 +122,7 @@ class ClusterFailuresIT {
     void shouldExcludeANodeWhoseLogIsCorrupt() throws IOException {
         final Path log;
         try (ClusterFixture fixture = new ClusterFixture("tcp-nio+raft?nodes=process&storage=file")) {
-            log = fixture.lastProcess().log();
+            log = fixture.lastProcess().logFile();
             for (int batch = 0; batch < 3; batch++) { // until the first record is certainly fsynced
                 final long sizeBytes = Files.size(log);
                 while (Files.size(log) == sizeBytes) {
@@ -141,7 +141,7 @@ class ClusterFailuresIT {
     @Test
     void shouldExcludeANodeWhoseLogIsMissing() throws IOException {
         try (ClusterFixture fixture = new ClusterFixture("tcp-nio+multi-paxos?nodes=process&storage=file")) {
-            Files.delete(fixture.lastProcess().log());
+            Files.delete(fixture.lastProcess().logFile());
 
             assertExcludedAfterRestart(fixture, "missing");
         }
@@ -153,9 +153,9 @@ class ClusterFailuresIT {
         final Path log;
         try (ClusterFixture fixture = new ClusterFixture(spec)) {
             fixture.runUntilDelivered(10);
-            log = fixture.lastProcess().log();
+            log = fixture.lastProcess().logFile();
             try (ClusterFixture other = new ClusterFixture(spec)) {
-                Files.copy(other.lastProcess().log(), log, StandardCopyOption.REPLACE_EXISTING);
+                Files.copy(other.lastProcess().logFile(), log, StandardCopyOption.REPLACE_EXISTING);
             }
 
             assertExcludedAfterRestart(fixture, "belongs to node 2 of cluster");

@@ -476,7 +476,7 @@ final class ClusterSimulation {
         }
 
         @Override
-        public void reply(long client, long sequence, DirectBuffer reply, int length) {
+        public void sendResponse(long client, long sequence, DirectBuffer reply, int length) {
             replies++;
             if (client <= clients.size() && (haveFaultsEnded || !chance(faults.loss()))) {
                 long result = reply.getLong(0);
@@ -500,7 +500,7 @@ final class ClusterSimulation {
         }
 
         @Override
-        public int save(MutableDirectBuffer to, int offset) {
+        public int takeSnapshot(MutableDirectBuffer to, int offset) {
             for (int key = 0; key < KEYS; key++) {
                 to.putLong(offset + key * Long.BYTES, values[key]);
             }
@@ -508,7 +508,7 @@ final class ClusterSimulation {
         }
 
         @Override
-        public void load(DirectBuffer from, int offset, int length) {
+        public void loadSnapshot(DirectBuffer from, int offset, int length) {
             for (int key = 0; key < KEYS; key++) {
                 values[key] = from.getLong(offset + key * Long.BYTES);
             }

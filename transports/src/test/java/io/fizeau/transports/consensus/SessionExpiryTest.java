@@ -42,7 +42,7 @@ class SessionExpiryTest {
         }
 
         ClientSessions restored = new ClientSessions(stateMachine);
-        restored.load(buffer, sessions.save(buffer));
+        restored.loadSnapshot(buffer, sessions.takeSnapshot(buffer));
 
         assertThat(restored.execute(1, 0, buffer, 0, 0)).isFalse();
         assertThat(restored.execute(CLIENTS + 1, 0, buffer, 0, 0)).isTrue();

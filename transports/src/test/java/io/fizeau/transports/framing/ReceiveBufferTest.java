@@ -20,7 +20,7 @@ class ReceiveBufferTest {
         int receivedBytes = 0;
         while (receivedBytes < ANNOUNCED_BYTES) {
             final int before = in.capacity();
-            in.growTowards(ANNOUNCED_BYTES - receivedBytes);
+            in.ensureWritableUpTo(ANNOUNCED_BYTES - receivedBytes);
             growths += in.capacity() > before ? 1 : 0;
             assertThat(in.capacity())
                     .as("seed %d, %d came", seed, receivedBytes)
@@ -43,7 +43,7 @@ class ReceiveBufferTest {
         put(in, 0, ANNOUNCED_BYTES);
         in.skip(ANNOUNCED_BYTES - remainingBytes);
         final byte[] array = in.array();
-        in.growTowards(ANNOUNCED_BYTES - remainingBytes);
+        in.ensureWritableUpTo(ANNOUNCED_BYTES - remainingBytes);
         assertThat(in.array()).isSameAs(array);
         assertThat(in.capacity() - in.writerIndex()).isGreaterThanOrEqualTo(ANNOUNCED_BYTES - remainingBytes);
         for (int i = 0; i < remainingBytes; i++) {

@@ -111,7 +111,7 @@ class BatchLayerTest {
 
                 @Override
                 public int maxMessageBytes() {
-                    return below().maxMessageBytes();
+                    return underlying().maxMessageBytes();
                 }
             };
             connection.bind(node.connect(address, connection));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import java.nio.file.Path;
@@ -64,7 +64,8 @@ class LinkControlServerIT {
     void shouldPropagateLinkErrors() {
         assertThatThrownBy(() -> client.blackout(Duration.ofHours(3)))
                 .isInstanceOfSatisfying(
-                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
+                        TransportException.class,
+                        e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessageContaining("blackout=10800000ms must be from 1 ms to 10 min");
         assertThatThrownBy(() -> client.routeTo(Address.parse("/no/port")))
                 .isInstanceOf(TransportException.class)

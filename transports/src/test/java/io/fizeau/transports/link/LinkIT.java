@@ -50,7 +50,7 @@ class LinkIT {
     void shouldAddDelayInBothDirections(final String kind, final String mode) throws Exception {
         LinkTestProcess.assumeAvailable(kind);
         final Map<String, String> results = LinkTestProcess.run(mode, kind, "delay=10ms", "50");
-        // Use the min, because host load may delay some samples but not all. A doubled delay would be 40 ms.
+        // Use the minimum, because host load may delay some samples but not all. A doubled delay would be 40 ms.
         assertThat(number(results, "leastNs")).isBetween(20_000_000L, 29_000_000L);
         assertThat(number(results, "link.toServer.delayErrorNs")).isPositive();
         assertThat(number(results, "link.toServer.delayed")).isGreaterThanOrEqualTo(50);

@@ -43,7 +43,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class LinkTestChild {
     private static final int DATAGRAM_BYTES = 64;
-    /** The max lead over the last received datagram, which fits a default socket buffer. */
+    /** The maximum lead over the last received datagram, which fits a default socket buffer. */
     private static final int WINDOW = 128;
 
     /** Long enough that only a fault reaches it, even on a busy host. */

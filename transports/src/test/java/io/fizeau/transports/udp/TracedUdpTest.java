@@ -64,9 +64,9 @@ class TracedUdpTest {
         final Trace client = of(traces, TraceRole.CLIENT);
         final Trace server = of(traces, TraceRole.SERVER);
         assertThat(client.header().connectionId()).isEqualTo(server.header().connectionId());
-        assertThat(client.header().node()).isEqualTo("near");
-        assertThat(server.header().node()).isEqualTo("far");
-        assertThat(client.header().clock()).isEqualTo(server.header().clock());
+        assertThat(client.header().nodeName()).isEqualTo("near");
+        assertThat(server.header().nodeName()).isEqualTo("far");
+        assertThat(client.header().clockId()).isEqualTo(server.header().clockId());
         assertThat(events(client)).containsExactly(DatagramTraceEvent.ACCEPTED, DatagramTraceEvent.SENT);
         assertThat(events(server)).containsExactly(DatagramTraceEvent.RECEIVED, DatagramTraceEvent.DELIVERED);
         assertThat(server.timestampNs(0)).isGreaterThanOrEqualTo(client.timestampNs(1));

@@ -59,49 +59,50 @@ public final class HostManifest {
     /** Reads the metadata that is available from files, in display order. */
     static Map<String, String> read(final HostFiles files) {
         final Map<String, String> metadata = new LinkedHashMap<>();
-        metadata.put("kernel", files.text("/proc/version"));
-        metadata.put("kernelCommandLine", files.text("/proc/cmdline"));
+        metadata.put("kernel", files.readText("/proc/version"));
+        metadata.put("kernelCommandLine", files.readText("/proc/cmdline"));
         CpuMetadata.addTo(metadata, files);
         addMemory(metadata, files);
         addVirtualization(metadata, files);
         NetworkMetadata.addTo(metadata, files);
-        metadata.put("loadAverage", files.text("/proc/loadavg"));
-        metadata.put("pressureCpu", firstLine(files.text("/proc/pressure/cpu")));
-        metadata.put("pressureMemory", firstLine(files.text("/proc/pressure/memory")));
+        metadata.put("loadAverage", files.readText("/proc/loadavg"));
+        metadata.put("pressureCpu", firstLine(files.readText("/proc/pressure/cpu")));
+        metadata.put("pressureMemory", firstLine(files.readText("/proc/pressure/memory")));
         return metadata;
     }
 
     private static void addMemory(final Map<String, String> metadata, final HostFiles files) {
-        metadata.put("memoryTotal", files.field("/proc/meminfo", "MemTotal"));
-        metadata.put("swapTotal", files.field("/proc/meminfo", "SwapTotal"));
-        metadata.put("transparentHugePages", files.choice("/sys/kernel/mm/transparent_hugepage/enabled"));
-        metadata.put("transparentHugePagesDefrag", files.choice("/sys/kernel/mm/transparent_hugepage/defrag"));
-        metadata.put("hugePages", files.field("/proc/meminfo", "HugePages_Total"));
-        metadata.put("numaBalancing", files.text("/proc/sys/kernel/numa_balancing"));
+        metadata.put("memoryTotal", files.readField("/proc/meminfo", "MemTotal"));
+        metadata.put("swapTotal", files.readField("/proc/meminfo", "SwapTotal"));
+        metadata.put("transparentHugePages", files.readSelectedValue("/sys/kernel/mm/transparent_hugepage/enabled"));
+        metadata.put(
+                "transparentHugePagesDefrag", files.readSelectedValue("/sys/kernel/mm/transparent_hugepage/defrag"));
+        metadata.put("hugePages", files.readField("/proc/meminfo", "HugePages_Total"));
+        metadata.put("numaBalancing", files.readText("/proc/sys/kernel/numa_balancing"));
         metadata.put("limitLockedMemory", limit(files, "Max locked memory"));
         metadata.put("limitOpenFiles", limit(files, "Max open files"));
     }
 
     private static void addVirtualization(final Map<String, String> metadata, final HostFiles files) {
-        final String flags = files.field("/proc/cpuinfo", "flags");
-        final String isGuest =
-                !HostFiles.isKnown(flags) ? flags : Boolean.toString((' ' + flags + ' ').contains(" hypervisor "));
-        metadata.put("virtualMachine", isGuest);
-        metadata.put("machineVendor", files.text("/sys/class/dmi/id/sys_vendor"));
-        metadata.put("machineProduct", files.text("/sys/class/dmi/id/product_name"));
+        final String flags = files.readField("/proc/cpuinfo", "flags");
+        final String virtualMachineValue =
+                !HostFiles.isAvailable(flags) ? flags : Boolean.toString((' ' + flags + ' ').contains(" hypervisor "));
+        metadata.put("virtualMachine", virtualMachineValue);
+        metadata.put("machineVendor", files.readText("/sys/class/dmi/id/sys_vendor"));
+        metadata.put("machineProduct", files.readText("/sys/class/dmi/id/product_name"));
         metadata.put("container", Boolean.toString(files.exists("/.dockerenv") || files.exists("/run/.containerenv")));
-        metadata.put("cgroup", files.text("/proc/self/cgroup").replace("\n", "; "));
+        metadata.put("cgroup", files.readText("/proc/self/cgroup").replace("\n", "; "));
         metadata.put("cgroupCpuMax", CgroupLimits.cpuMax(files));
         metadata.put("cgroupMemoryMax", CgroupLimits.memoryMax(files));
-        metadata.put("cgroupCpus", files.text("/sys/fs/cgroup/cpuset.cpus.effective"));
+        metadata.put("cgroupCpus", files.readText("/sys/fs/cgroup/cpuset.cpus.effective"));
     }
 
     /**
      * Returns the soft limit from a row of /proc/self/limits, whose columns are name, soft limit, hard limit and unit.
      */
     private static String limit(final HostFiles files, final String name) {
-        final String text = files.text("/proc/self/limits");
-        if (!HostFiles.isKnown(text)) {
+        final String text = files.readText("/proc/self/limits");
+        if (!HostFiles.isAvailable(text)) {
             return text;
         }
         return text.lines()
@@ -163,45 +164,48 @@ public final class HostManifest {
 
         static void addTo(final Map<String, String> metadata, final HostFiles files) {
             metadata.put("interfaces", interfaces(files));
-            metadata.put("congestionControl", files.text("/proc/sys/net/ipv4/tcp_congestion_control"));
-            metadata.put("congestionControls", files.text("/proc/sys/net/ipv4/tcp_available_congestion_control"));
-            metadata.put("defaultQdisc", files.text("/proc/sys/net/core/default_qdisc"));
-            metadata.put("tcpReceiveBuffer", files.text("/proc/sys/net/ipv4/tcp_rmem"));
-            metadata.put("tcpSendBuffer", files.text("/proc/sys/net/ipv4/tcp_wmem"));
-            metadata.put("maxReceiveBuffer", files.text("/proc/sys/net/core/rmem_max"));
-            metadata.put("maxSendBuffer", files.text("/proc/sys/net/core/wmem_max"));
-            metadata.put("busyPollUs", files.text("/proc/sys/net/core/busy_poll"));
+            metadata.put("congestionControl", files.readText("/proc/sys/net/ipv4/tcp_congestion_control"));
+            metadata.put("congestionControls", files.readText("/proc/sys/net/ipv4/tcp_available_congestion_control"));
+            metadata.put("defaultQdisc", files.readText("/proc/sys/net/core/default_qdisc"));
+            metadata.put("tcpReceiveBuffer", files.readText("/proc/sys/net/ipv4/tcp_rmem"));
+            metadata.put("tcpSendBuffer", files.readText("/proc/sys/net/ipv4/tcp_wmem"));
+            metadata.put("maxReceiveBuffer", files.readText("/proc/sys/net/core/rmem_max"));
+            metadata.put("maxSendBuffer", files.readText("/proc/sys/net/core/wmem_max"));
+            metadata.put("busyPollUs", files.readText("/proc/sys/net/core/busy_poll"));
         }
 
         /** Adds the settings that are available only through system calls. */
         static void addFromSystemCalls(final Map<String, String> metadata, final HostFiles files) {
-            final List<String> names = files.names(NET);
+            final List<String> names = files.listNames(NET);
             final Map<Integer, String> namesByIndex = new HashMap<>();
             for (final String name : names) {
-                final String index = files.text(NET + '/' + name + "/ifindex");
+                final String index = files.readText(NET + '/' + name + "/ifindex");
                 if (index.matches("\\d{1,9}")) {
                     namesByIndex.put(Integer.valueOf(index), name);
                 }
             }
-            metadata.put("offloads", Offloads.of(names));
+            metadata.put("offloads", Offloads.describe(names));
             metadata.put("qdisc", QueueDisciplines.read(namesByIndex));
         }
 
         private static String interfaces(final HostFiles files) {
-            final List<String> all =
-                    files.names(NET).stream().map(name -> describe(files, name)).toList();
-            return all.isEmpty() ? HostFiles.UNAVAILABLE + NET + " lists none" : String.join("; ", all);
+            final List<String> descriptions = files.listNames(NET).stream()
+                    .map(name -> describe(files, name))
+                    .toList();
+            return descriptions.isEmpty()
+                    ? HostFiles.UNAVAILABLE + NET + " lists none"
+                    : String.join("; ", descriptions);
         }
 
         private static String describe(final HostFiles files, final String name) {
             final String directory = NET + '/' + name;
-            return name + " mtu " + files.text(directory + "/mtu") + ' ' + files.text(directory + "/operstate")
+            return name + " mtu " + files.readText(directory + "/mtu") + ' ' + files.readText(directory + "/operstate")
                     + speed(files, name);
         }
 
         private static String speed(final HostFiles files, final String name) {
-            final String speed = files.text(NET + '/' + name + "/speed");
-            return HostFiles.isKnown(speed) && !speed.startsWith("-") ? ' ' + speed + " Mbit/s" : "";
+            final String speed = files.readText(NET + '/' + name + "/speed");
+            return HostFiles.isAvailable(speed) && !speed.startsWith("-") ? ' ' + speed + " Mbit/s" : "";
         }
 
         static String describeInterface(final HostFiles files, final InetAddress address) {
@@ -212,7 +216,7 @@ public final class HostManifest {
                 }
                 return networkInterface.getName() + " mtu " + networkInterface.getMTU()
                         + speed(files, networkInterface.getName()) + "; "
-                        + Offloads.of(List.of(networkInterface.getName()));
+                        + Offloads.describe(List.of(networkInterface.getName()));
             } catch (final SocketException e) {
                 return HostFiles.UNAVAILABLE + e.getMessage();
             }
@@ -230,44 +234,45 @@ public final class HostManifest {
 
         /** Returns the CPU limit in cgroup v2 format: the quota in microseconds or {@code max}, and the period. */
         static String cpuMax(final HostFiles files) {
-            String tightest = HostFiles.UNAVAILABLE + ROOT + " has no cpu.max and no cpu.cfs_quota_us";
+            String tightestLimit = HostFiles.UNAVAILABLE + ROOT + " has no cpu.max and no cpu.cfs_quota_us";
             double minLimit = Double.POSITIVE_INFINITY;
             for (final String group : groups(files, "cpu")) {
-                final String quota = files.text(group + "/cpu.cfs_quota_us");
-                final String text = HostFiles.isKnown(quota)
-                        ? (quota.startsWith("-") ? "max" : quota) + ' ' + files.text(group + "/cpu.cfs_period_us")
-                        : files.text(group + "/cpu.max");
+                final String quota = files.readText(group + "/cpu.cfs_quota_us");
+                final String text = HostFiles.isAvailable(quota)
+                        ? (quota.startsWith("-") ? "max" : quota) + ' ' + files.readText(group + "/cpu.cfs_period_us")
+                        : files.readText(group + "/cpu.max");
                 final double cpuCount = quotaInCpus(text);
-                if (cpuCount < minLimit || (!HostFiles.isKnown(tightest) && HostFiles.isKnown(text))) {
-                    tightest = text;
+                if (cpuCount < minLimit || (!HostFiles.isAvailable(tightestLimit) && HostFiles.isAvailable(text))) {
+                    tightestLimit = text;
                     minLimit = cpuCount;
                 }
             }
-            return tightest;
+            return tightestLimit;
         }
 
         /** Returns the memory limit in bytes, or {@code max}. */
         static String memoryMax(final HostFiles files) {
-            String tightest = HostFiles.UNAVAILABLE + ROOT + " has no memory.max and no memory.limit_in_bytes";
+            String tightestLimit = HostFiles.UNAVAILABLE + ROOT + " has no memory.max and no memory.limit_in_bytes";
             double minLimit = Double.POSITIVE_INFINITY;
             for (final String group : groups(files, "memory")) {
-                final String v1Limit = files.text(group + "/memory.limit_in_bytes");
+                final String v1Limit = files.readText(group + "/memory.limit_in_bytes");
                 // cgroup v1 encodes "no limit" as a very large number.
-                final String text = HostFiles.isKnown(v1Limit)
+                final String text = HostFiles.isAvailable(v1Limit)
                         ? parseLimit(v1Limit) > Long.MAX_VALUE / 2.0 ? "max" : v1Limit
-                        : files.text(group + "/memory.max");
-                if (parseLimit(text) < minLimit || (!HostFiles.isKnown(tightest) && HostFiles.isKnown(text))) {
-                    tightest = text;
+                        : files.readText(group + "/memory.max");
+                if (parseLimit(text) < minLimit
+                        || (!HostFiles.isAvailable(tightestLimit) && HostFiles.isAvailable(text))) {
+                    tightestLimit = text;
                     minLimit = parseLimit(text);
                 }
             }
-            return tightest;
+            return tightestLimit;
         }
 
         /** Returns the v1 and v2 directories of this process's cgroups and their ancestors. */
         private static List<String> groups(final HostFiles files, final String controller) {
             final List<String> groups = new ArrayList<>();
-            files.text("/proc/self/cgroup").lines().forEach(line -> {
+            files.readText("/proc/self/cgroup").lines().forEach(line -> {
                 final String[] fields = line.split(":", 3);
                 if (fields.length == 3 && fields[1].isEmpty()) {
                     addWithAncestors(groups, ROOT, fields[2]);

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
  * included with the cause.
  */
 public final class JvmManifest {
-    /** HotSpot's collectors, as in {@code -XX:+Use<name>GC}. Other flags have the same form. */
+    /**
+     * The names of HotSpot's collectors, as in {@code -XX:+Use<name>GC}. The list is needed because unrelated flags
+     * also match that pattern.
+     */
     public static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z", "Shenandoah", "Epsilon");
 
     /** A flag as {@code VM.flags} shows it: {@code -XX:+Name}, {@code -XX:-Name} or {@code -XX:Name=value}. */
@@ -44,23 +47,23 @@ public final class JvmManifest {
 
     /** Adds the non-default flags from the output of {@code VM.flags}. */
     static void addFlags(final Map<String, String> metadata, final String text) {
-        if (!HostFiles.isKnown(text)) {
+        if (!HostFiles.isAvailable(text)) {
             metadata.put("collector", text);
             metadata.put("flags", text);
             return;
         }
-        final Matcher flag = FLAG.matcher(text);
-        while (flag.find()) {
-            final String name = flag.group(2) == null ? flag.group(3) : flag.group(2);
-            final String value = flag.group(1) == null
-                    ? flag.group(4)
-                    : Boolean.toString(flag.group(1).equals("+"));
+        final Matcher matcher = FLAG.matcher(text);
+        while (matcher.find()) {
+            final String name = matcher.group(2) == null ? matcher.group(3) : matcher.group(2);
+            final String value = matcher.group(1) == null
+                    ? matcher.group(4)
+                    : Boolean.toString(matcher.group(1).equals("+"));
             metadata.put("flag." + name, value);
         }
         addCollector(metadata);
     }
 
-    /** Adds the entry {@code collector}, which it derives from the entries {@code flag.<name>}. */
+    /** Adds the entry {@code collector}, which is derived from the entries {@code flag.<name>}. */
     public static void addCollector(final Map<String, String> manifest) {
         manifest.put(
                 "collector",

@@ -42,17 +42,17 @@ enum Offloads {
     }
 
     /** Returns the state of each offload on each interface, or a {@link HostFiles#UNAVAILABLE} value. */
-    static String of(final List<String> interfaces) {
+    static String describe(final List<String> interfaceNames) {
         if (!Platform.isLinux()) {
             return HostFiles.UNAVAILABLE + "requires Linux";
         }
         try {
             final int socket = NetworkCalls.socket(AF_INET, SOCK_DGRAM, 0);
             try {
-                return interfaces.isEmpty()
+                return interfaceNames.isEmpty()
                         ? HostFiles.UNAVAILABLE + "no interfaces are listed"
-                        : interfaces.stream()
-                                .map(name -> name + ' ' + of(socket, name))
+                        : interfaceNames.stream()
+                                .map(name -> name + ' ' + describeInterface(socket, name))
                                 .collect(Collectors.joining("; "));
             } finally {
                 NetworkCalls.close(socket);
@@ -64,7 +64,7 @@ enum Offloads {
         }
     }
 
-    private static String of(final int socket, final String name) {
+    private static String describeInterface(final int socket, final String name) {
         return Stream.of(values())
                 .map(offload -> offload.label + ' ' + offload.state(socket, name))
                 .collect(Collectors.joining(", "));

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks against the limit on open file descriptors ({@code RLIMIT_NOFILE}). */
+/** Checks whether the limit on open file descriptors ({@code RLIMIT_NOFILE}) permits a number of connections. */
 public final class OpenFiles {
     private static final Pattern LIMIT_ROW = Pattern.compile("(?m)^Max open files\\s+(\\S+)\\s+(\\S+)");
 
@@ -21,7 +21,7 @@ public final class OpenFiles {
      * @return the limit, or empty if it is unlimited or unknown.
      */
     public static OptionalLong hardLimit() {
-        return hardLimit(HostFiles.ofThisHost().text("/proc/self/limits"));
+        return hardLimit(HostFiles.ofThisHost().readText("/proc/self/limits"));
     }
 
     /**
@@ -30,19 +30,19 @@ public final class OpenFiles {
      * @param socketsPerConnection 1, or 2 if client and server share a process.
      * @return a one-line error that states the limit and the remedy, or empty if the limit is sufficient or unknown.
      */
-    public static Optional<String> limitError(final long connections, final int socketsPerConnection) {
-        return limitError(connections, socketsPerConnection, hardLimit());
+    public static Optional<String> limitError(final long connectionCount, final int socketsPerConnection) {
+        return limitError(connectionCount, socketsPerConnection, hardLimit());
     }
 
     static Optional<String> limitError(
-            final long connections, final int socketsPerConnection, final OptionalLong hardLimit) {
-        final long needed = socketsPerConnection * connections + RESERVED_DESCRIPTORS;
-        return hardLimit.isPresent() && needed > hardLimit.getAsLong()
-                ? Optional.of(connections + " connections need " + needed
+            final long connectionCount, final int socketsPerConnection, final OptionalLong hardLimit) {
+        final long requiredDescriptors = socketsPerConnection * connectionCount + RESERVED_DESCRIPTORS;
+        return hardLimit.isPresent() && requiredDescriptors > hardLimit.getAsLong()
+                ? Optional.of(connectionCount + " connections need " + requiredDescriptors
                         + " open files "
                         + (socketsPerConnection > 1 ? "in a process that has both ends" : "at each end")
                         + ", and a process may have " + hardLimit.getAsLong()
-                        + ": raise the hard limit (ulimit -Hn " + 2L * socketsPerConnection * connections + ")")
+                        + ": raise the hard limit (ulimit -Hn " + 2L * socketsPerConnection * connectionCount + ")")
                 : Optional.empty();
     }
 

@@ -50,7 +50,7 @@ public record ProcessMemory(long heapBytes, OptionalLong offHeapBytes) {
         // Return freed native memory to the kernel so that it is not counted as resident. Not all JVMs support this.
         DiagnosticCommands.run("systemTrimNativeHeap");
         return new ProcessMemory(
-                heapBytes, offHeapResidentBytes(HostFiles.ofThisHost().text("/proc/self/smaps"), heapInfo));
+                heapBytes, offHeapResidentBytes(HostFiles.ofThisHost().readText("/proc/self/smaps"), heapInfo));
     }
 
     /**
@@ -60,15 +60,15 @@ public record ProcessMemory(long heapBytes, OptionalLong offHeapBytes) {
      * @param heapInfo the output of {@code jcmd PID GC.heap_info}, whose lowest and highest addresses delimit the heap.
      */
     static OptionalLong offHeapResidentBytes(final String smaps, final String heapInfo) {
-        long low = Long.MAX_VALUE;
-        long high = 0;
+        long heapStart = Long.MAX_VALUE;
+        long heapEnd = 0;
         final Matcher addresses = ADDRESS.matcher(heapInfo);
         while (addresses.find()) {
             final long address = Long.parseUnsignedLong(addresses.group(1), HEX);
-            low = Math.min(low, address);
-            high = Math.max(high, address);
+            heapStart = Math.min(heapStart, address);
+            heapEnd = Math.max(heapEnd, address);
         }
-        if (high == 0 || !HostFiles.isKnown(smaps)) {
+        if (heapEnd == 0 || !HostFiles.isAvailable(smaps)) {
             return OptionalLong.empty();
         }
         long bytes = 0;
@@ -78,8 +78,9 @@ public record ProcessMemory(long heapBytes, OptionalLong offHeapBytes) {
             final Matcher mapping = MAPPING.matcher(line);
             final Matcher resident = RESIDENT.matcher(line);
             if (mapping.matches()) {
-                final long from = Long.parseUnsignedLong(mapping.group(1), HEX);
-                isHeap = Long.compareUnsigned(from, low) >= 0 && Long.compareUnsigned(from, high) < 0;
+                final long mappingStart = Long.parseUnsignedLong(mapping.group(1), HEX);
+                isHeap = Long.compareUnsigned(mappingStart, heapStart) >= 0
+                        && Long.compareUnsigned(mappingStart, heapEnd) < 0;
             } else if (!isHeap && resident.find()) {
                 bytes += Long.parseLong(resident.group(1)) * KIB;
             }

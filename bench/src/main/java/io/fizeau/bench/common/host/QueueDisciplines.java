@@ -32,9 +32,9 @@ final class QueueDisciplines {
     private static final int ATTRIBUTE_HEADER_BYTES = 4;
     private static final short TCA_KIND = 1;
     private static final int ALIGNMENT = 4;
-    private static final int REPLY_BYTES = 64 << 10;
-    /** Bounds the receive loop. Each reply covers several interfaces. */
-    private static final int MAX_REPLIES = 64;
+    private static final int RESPONSE_BYTES = 64 << 10;
+    /** Bounds the receive loop. Each response covers several interfaces. */
+    private static final int MAX_RESPONSES = 64;
 
     private QueueDisciplines() {}
 
@@ -61,14 +61,15 @@ final class QueueDisciplines {
         final byte[] request = dumpRequest();
         NetworkCalls.send(socket, request, new NativeLong(request.length), 0);
         final List<String> qdiscs = new ArrayList<>();
-        final byte[] reply = new byte[REPLY_BYTES];
+        final byte[] response = new byte[RESPONSE_BYTES];
         boolean isDone = false;
-        for (int replies = 0; !isDone && replies < MAX_REPLIES; replies++) {
-            // The kernel queues the reply before send returns.
-            final int length = NetworkCalls.recv(socket, reply, new NativeLong(reply.length), MSG_DONTWAIT)
+        for (int responseCount = 0; !isDone && responseCount < MAX_RESPONSES; responseCount++) {
+            // The kernel queues the response before send returns.
+            final int length = NetworkCalls.recv(socket, response, new NativeLong(response.length), MSG_DONTWAIT)
                     .intValue();
             isDone = length <= 0
-                    || parseReply(qdiscs, ByteBuffer.wrap(reply, 0, length).slice(), interfaces);
+                    || parseResponse(
+                            qdiscs, ByteBuffer.wrap(response, 0, length).slice(), interfaces);
         }
         return qdiscs.isEmpty() ? HostFiles.UNAVAILABLE + "the kernel reports no qdisc" : String.join("; ", qdiscs);
     }
@@ -79,39 +80,39 @@ final class QueueDisciplines {
         return bytes.array();
     }
 
-    /** Adds the root qdiscs in one reply, and returns true if it was the last reply. */
-    static boolean parseReply(
-            final List<String> qdiscs, final ByteBuffer reply, final Map<Integer, String> interfaces) {
-        reply.order(ByteOrder.nativeOrder());
+    /** Adds the root qdiscs in one response, and returns true if it was the last response. */
+    static boolean parseResponse(
+            final List<String> qdiscs, final ByteBuffer response, final Map<Integer, String> interfaces) {
+        response.order(ByteOrder.nativeOrder());
         int offset = 0;
-        while (offset <= reply.limit() - HEADER_BYTES) {
-            final int length = reply.getInt(offset);
-            final short type = reply.getShort(offset + Integer.BYTES);
-            if (type != RTM_NEWQDISC || length < HEADER_BYTES + TCMSG_BYTES || length > reply.limit() - offset) {
+        while (offset <= response.limit() - HEADER_BYTES) {
+            final int length = response.getInt(offset);
+            final short type = response.getShort(offset + Integer.BYTES);
+            if (type != RTM_NEWQDISC || length < HEADER_BYTES + TCMSG_BYTES || length > response.limit() - offset) {
                 return type == NLMSG_DONE || type != RTM_NEWQDISC;
             }
-            final int message = offset + HEADER_BYTES;
-            if (reply.getInt(message + PARENT_OFFSET) == TC_H_ROOT) {
-                final int ifindex = reply.getInt(message + IFINDEX_OFFSET);
+            final int messageOffset = offset + HEADER_BYTES;
+            if (response.getInt(messageOffset + PARENT_OFFSET) == TC_H_ROOT) {
+                final int ifindex = response.getInt(messageOffset + IFINDEX_OFFSET);
                 qdiscs.add(interfaces.getOrDefault(ifindex, "interface " + ifindex)
                         + ' '
-                        + kind(reply, message + TCMSG_BYTES, offset + length));
+                        + kind(response, messageOffset + TCMSG_BYTES, offset + length));
             }
             offset += aligned(length);
         }
         return false;
     }
 
-    private static String kind(final ByteBuffer reply, final int start, final int end) {
+    private static String kind(final ByteBuffer response, final int start, final int end) {
         int offset = start;
         while (offset <= end - ATTRIBUTE_HEADER_BYTES) {
-            final int length = reply.getShort(offset) & 0xffff;
+            final int length = response.getShort(offset) & 0xffff;
             if (length < ATTRIBUTE_HEADER_BYTES || length > end - offset) {
                 break;
             }
-            if (reply.getShort(offset + Short.BYTES) == TCA_KIND) {
+            if (response.getShort(offset + Short.BYTES) == TCA_KIND) {
                 final byte[] name = new byte[length - ATTRIBUTE_HEADER_BYTES];
-                reply.get(offset + ATTRIBUTE_HEADER_BYTES, name);
+                response.get(offset + ATTRIBUTE_HEADER_BYTES, name);
                 return new String(name, StandardCharsets.US_ASCII).replace("\0", "");
             }
             offset += aligned(length);

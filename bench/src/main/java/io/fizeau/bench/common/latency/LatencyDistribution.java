@@ -30,7 +30,7 @@ public final class LatencyDistribution implements Serializable {
     /** The precision of the histogram, which corresponds to 0.1%. */
     public static final int SIGNIFICANT_DIGITS = 3;
 
-    /** The min number of samples, and of episodes, above a supported percentile. */
+    /** The minimum number of samples, and of episodes, above a supported percentile. */
     public static final int MIN_TAIL_COUNT = 10;
 
     private static final double HUNDRED = 100.0;
@@ -38,19 +38,19 @@ public final class LatencyDistribution implements Serializable {
     private static final double ROUNDING_TOLERANCE = 1e-6;
 
     private final Histogram values;
-    private final @Nullable Histogram risesFrom;
-    private final @Nullable Histogram risesTo;
+    private final @Nullable Histogram riseStarts;
+    private final @Nullable Histogram riseEnds;
 
     private LatencyDistribution(
-            final Histogram values, final @Nullable Histogram risesFrom, final @Nullable Histogram risesTo) {
+            final Histogram values, final @Nullable Histogram riseStarts, final @Nullable Histogram riseEnds) {
         this.values = values;
-        this.risesFrom = risesFrom;
-        this.risesTo = risesTo;
+        this.riseStarts = riseStarts;
+        this.riseEnds = riseEnds;
     }
 
     static LatencyDistribution of(
-            final Histogram values, final @Nullable Histogram risesFrom, final @Nullable Histogram risesTo) {
-        return new LatencyDistribution(values, risesFrom, risesTo);
+            final Histogram values, final @Nullable Histogram riseStarts, final @Nullable Histogram riseEnds) {
+        return new LatencyDistribution(values, riseStarts, riseEnds);
     }
 
     /**
@@ -66,73 +66,77 @@ public final class LatencyDistribution implements Serializable {
     /**
      * Merges distributions into a new one. The operation is associative and commutative.
      *
-     * @param parts at least one distribution. The result has episode counts only if all parts have them.
+     * @param distributions at least one distribution. The result has episode counts only if all inputs have them.
      */
-    public static LatencyDistribution merge(final Collection<LatencyDistribution> parts) {
-        final boolean hasEpisodes = parts.stream().allMatch(part -> part.risesFrom != null);
+    public static LatencyDistribution merge(final Collection<LatencyDistribution> distributions) {
+        final boolean hasEpisodes = distributions.stream().allMatch(distribution -> distribution.riseStarts != null);
         final Histogram values = newHistogram();
-        final Histogram from = hasEpisodes ? newHistogram() : null;
-        final Histogram to = hasEpisodes ? newHistogram() : null;
-        for (final LatencyDistribution part : parts) {
-            values.add(part.values);
-            if (from != null && to != null && part.risesFrom != null && part.risesTo != null) {
-                from.add(part.risesFrom);
-                to.add(part.risesTo);
+        final Histogram mergedRiseStarts = hasEpisodes ? newHistogram() : null;
+        final Histogram mergedRiseEnds = hasEpisodes ? newHistogram() : null;
+        for (final LatencyDistribution distribution : distributions) {
+            values.add(distribution.values);
+            if (mergedRiseStarts != null
+                    && mergedRiseEnds != null
+                    && distribution.riseStarts != null
+                    && distribution.riseEnds != null) {
+                mergedRiseStarts.add(distribution.riseStarts);
+                mergedRiseEnds.add(distribution.riseEnds);
             }
         }
-        return new LatencyDistribution(values, from, to);
+        return new LatencyDistribution(values, mergedRiseStarts, mergedRiseEnds);
     }
 
     /**
      * Merges distributions that different threads recorded over the same period. A stall that affects several threads
      * is one episode, but episodes cannot be matched across threads afterwards. The episode count at each threshold is
-     * therefore the max over the parts, which is a lower bound.
+     * therefore the maximum over the inputs, which is a lower bound.
      *
-     * @param parts at least one distribution. The result has episode counts only if all parts have them.
+     * @param distributions at least one distribution. The result has episode counts only if all inputs have them.
      */
-    public static LatencyDistribution mergeConcurrent(final List<LatencyDistribution> parts) {
-        if (parts.size() == 1) {
-            return parts.get(0);
+    public static LatencyDistribution mergeConcurrent(final List<LatencyDistribution> distributions) {
+        if (distributions.size() == 1) {
+            return distributions.get(0);
         }
-        final LatencyDistribution merged = merge(parts);
-        if (merged.risesFrom == null || merged.risesTo == null) {
+        final LatencyDistribution merged = merge(distributions);
+        if (merged.riseStarts == null || merged.riseEnds == null) {
             return merged;
         }
-        final Histogram from = newHistogram();
-        final Histogram to = newHistogram();
-        final long[] episodeCounts = new long[parts.size()];
-        long previousMax = 0;
-        for (final long level : levels(merged.risesFrom, merged.risesTo)) {
+        final Histogram mergedRiseStarts = newHistogram();
+        final Histogram mergedRiseEnds = newHistogram();
+        final long[] episodeCounts = new long[distributions.size()];
+        long previousMaxEpisodes = 0;
+        for (final long thresholdNs : thresholds(merged.riseStarts, merged.riseEnds)) {
             long maxEpisodes = 0;
             for (int i = 0; i < episodeCounts.length; i++) {
-                episodeCounts[i] += parts.get(i).episodeDeltaAt(level);
+                episodeCounts[i] += distributions.get(i).episodeDeltaAt(thresholdNs);
                 maxEpisodes = Math.max(maxEpisodes, episodeCounts[i]);
             }
-            (maxEpisodes > previousMax ? from : to).recordValueWithCount(level, Math.abs(maxEpisodes - previousMax));
-            previousMax = maxEpisodes;
+            (maxEpisodes > previousMaxEpisodes ? mergedRiseStarts : mergedRiseEnds)
+                    .recordValueWithCount(thresholdNs, Math.abs(maxEpisodes - previousMaxEpisodes));
+            previousMaxEpisodes = maxEpisodes;
         }
-        return new LatencyDistribution(merged.values, from, to);
+        return new LatencyDistribution(merged.values, mergedRiseStarts, mergedRiseEnds);
     }
 
-    /** Returns the change in the episode count from the next lower level to this one. */
-    private long episodeDeltaAt(final long level) {
-        return risesFrom == null || risesTo == null
+    /** Returns the change in the episode count from the next lower threshold to the given threshold. */
+    private long episodeDeltaAt(final long thresholdNs) {
+        return riseStarts == null || riseEnds == null
                 ? 0
-                : risesFrom.getCountAtValue(level) - risesTo.getCountAtValue(level);
+                : riseStarts.getCountAtValue(thresholdNs) - riseEnds.getCountAtValue(thresholdNs);
     }
 
-    /** Returns the levels at which the episode count may change, in ascending order. */
-    private static SortedSet<Long> levels(final Histogram... rises) {
-        final SortedSet<Long> levels = new TreeSet<>();
+    /** Returns the thresholds at which the episode count may change, in ascending order. */
+    private static SortedSet<Long> thresholds(final Histogram... rises) {
+        final SortedSet<Long> thresholds = new TreeSet<>();
         for (final Histogram histogram : rises) {
-            histogram.recordedValues().forEach(value -> levels.add(value.getValueIteratedTo()));
+            histogram.recordedValues().forEach(value -> thresholds.add(value.getValueIteratedTo()));
         }
-        return levels;
+        return thresholds;
     }
 
     /** Merges at least one distribution, like {@link #merge(Collection)}. */
-    public static LatencyDistribution merge(final LatencyDistribution... parts) {
-        return merge(List.of(parts));
+    public static LatencyDistribution merge(final LatencyDistribution... distributions) {
+        return merge(List.of(distributions));
     }
 
     private static Histogram newHistogram() {
@@ -158,24 +162,25 @@ public final class LatencyDistribution implements Serializable {
         return count() == 0 ? 0 : values.getMean();
     }
 
-    /** Returns the max, or 0 if there are no samples. */
+    /** Returns the maximum latency, or 0 if there are no samples. */
     public long maxNs() {
         return count() == 0 ? 0 : values.getMaxValue();
     }
 
     /** Returns the number of episodes above a threshold, or -1 if episodes were not recorded. */
-    public long episodesAbove(final long levelNs) {
-        if (risesFrom == null || risesTo == null) {
+    public long episodesAbove(final long thresholdNs) {
+        if (riseStarts == null || riseEnds == null) {
             return -1;
         }
-        final long upTo = values.highestEquivalentValue(levelNs);
-        return risesFrom.getCountBetweenValues(0, upTo) - risesTo.getCountBetweenValues(0, upTo);
+        final long highestEquivalentNs = values.highestEquivalentValue(thresholdNs);
+        return riseStarts.getCountBetweenValues(0, highestEquivalentNs)
+                - riseEnds.getCountBetweenValues(0, highestEquivalentNs);
     }
 
     /**
      * Returns whether there is enough data to report a percentile. This requires at least {@value #MIN_TAIL_COUNT}
-     * samples above it. From p90 upwards, where one event can dominate the tail, it also requires as many episodes, if
-     * they were recorded.
+     * samples above the percentile. From p90 upwards, where one event can dominate the tail, it also requires
+     * {@value #MIN_TAIL_COUNT} episodes above the percentile, if episodes were recorded.
      *
      * @param percentile from 0 inclusive to 100 exclusive.
      */

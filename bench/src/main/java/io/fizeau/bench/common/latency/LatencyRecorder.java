@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LatencyRecorder {
     private final LatencyCounts values = new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS);
-    private final @Nullable LatencyCounts risesFrom;
-    private final @Nullable LatencyCounts risesTo;
+    private final @Nullable LatencyCounts riseStarts;
+    private final @Nullable LatencyCounts riseEnds;
     private int previousIndex;
     private int slowestIndex; // used by recordConcurrent, as is the next field
     private long slowestReceivedNs = Long.MIN_VALUE;
 
-    private LatencyRecorder(final boolean countsEpisodes) {
-        this.risesFrom = countsEpisodes ? new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS) : null;
-        this.risesTo = countsEpisodes ? new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS) : null;
+    private LatencyRecorder(final boolean shouldCountEpisodes) {
+        this.riseStarts = shouldCountEpisodes ? new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS) : null;
+        this.riseEnds = shouldCountEpisodes ? new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS) : null;
     }
 
     /** Returns a new recorder that also counts episodes. */
@@ -66,11 +66,11 @@ public final class LatencyRecorder {
 
     private void record(final int index, final int fromIndex) {
         values.add(index, 1);
-        if (risesFrom != null && risesTo != null) {
+        if (riseStarts != null && riseEnds != null) {
             // Use the sign bit instead of a branch, because the comparison is unpredictable.
             final int rise = (fromIndex - index) >>> (Integer.SIZE - 1);
-            risesFrom.add(fromIndex, rise);
-            risesTo.add(index, rise);
+            riseStarts.add(fromIndex, rise);
+            riseEnds.add(index, rise);
         }
     }
 
@@ -86,9 +86,9 @@ public final class LatencyRecorder {
         if (count > 0) {
             values.add(Math.min(LatencyDistribution.MAX_LATENCY_NS, deadlineNs), count);
         }
-        if (episodes > 0 && risesFrom != null && risesTo != null) {
-            risesFrom.add(0L, episodes);
-            risesTo.add(LatencyDistribution.MAX_LATENCY_NS, episodes);
+        if (episodes > 0 && riseStarts != null && riseEnds != null) {
+            riseStarts.add(0L, episodes);
+            riseEnds.add(LatencyDistribution.MAX_LATENCY_NS, episodes);
         }
     }
 
@@ -97,17 +97,17 @@ public final class LatencyRecorder {
         resetSequence();
         return LatencyDistribution.of(
                 histogramOf(values),
-                risesFrom == null ? null : histogramOf(risesFrom),
-                risesTo == null ? null : histogramOf(risesTo));
+                riseStarts == null ? null : histogramOf(riseStarts),
+                riseEnds == null ? null : histogramOf(riseEnds));
     }
 
     /** Discards the recorded values. Unlike {@link #drain()}, it does not allocate. */
     public void reset() {
         resetSequence();
         values.reset();
-        if (risesFrom != null && risesTo != null) {
-            risesFrom.reset();
-            risesTo.reset();
+        if (riseStarts != null && riseEnds != null) {
+            riseStarts.reset();
+            riseEnds.reset();
         }
     }
 
@@ -136,7 +136,7 @@ public final class LatencyRecorder {
 
     /**
      * A bare counts array with HdrHistogram's bucket layout for three significant digits. Recording is a shift and an
-     * increment, without the min, max and total that {@link Histogram#recordValue} maintains. {@link #drainTo} produces
+     * increment, without the minimum, max and total that {@link Histogram#recordValue} maintains. {@link #drainTo} produces
      * the same histogram as direct recording. Not thread-safe.
      */
     static final class LatencyCounts {
@@ -150,13 +150,14 @@ public final class LatencyRecorder {
         private static final int SPILL_THRESHOLD = Integer.MAX_VALUE;
 
         private final int[] counts;
-        private final Histogram spilled;
+        private final Histogram overflowHistogram;
         private int[] snapshotCounts = {}; // the counts at the last call of recentMedian
 
-        /** Creates counts for values from 0 to the given max. */
+        /** Creates counts for values from 0 to the given maximum. */
         LatencyCounts(final long maxValue) {
             this.counts = new int[index(maxValue) + 1];
-            this.spilled = new Histogram(LatencyDistribution.MAX_LATENCY_NS, LatencyDistribution.SIGNIFICANT_DIGITS);
+            this.overflowHistogram =
+                    new Histogram(LatencyDistribution.MAX_LATENCY_NS, LatencyDistribution.SIGNIFICANT_DIGITS);
         }
 
         /** Adds 0 or 1 to the count at an {@link #index}. */
@@ -168,7 +169,7 @@ public final class LatencyRecorder {
         }
 
         void add(final long value, final long count) {
-            spilled.recordValueWithCount(value, count);
+            overflowHistogram.recordValueWithCount(value, count);
         }
 
         /** Adds the counts to a histogram and resets them. */
@@ -178,8 +179,8 @@ public final class LatencyRecorder {
                     spill(index);
                 }
             }
-            target.add(spilled);
-            spilled.reset();
+            target.add(overflowHistogram);
+            overflowHistogram.reset();
             Arrays.fill(snapshotCounts, 0);
         }
 
@@ -192,7 +193,9 @@ public final class LatencyRecorder {
                 total += counts[index] - snapshotCounts[index];
             }
             int index = -1;
-            for (long seen = 0; 2 * seen < total; seen += counts[index] - snapshotCounts[index]) {
+            for (long cumulativeCount = 0;
+                    2 * cumulativeCount < total;
+                    cumulativeCount += counts[index] - snapshotCounts[index]) {
                 index++;
             }
             System.arraycopy(counts, 0, snapshotCounts, 0, counts.length);
@@ -203,11 +206,11 @@ public final class LatencyRecorder {
         void reset() {
             Arrays.fill(counts, 0);
             Arrays.fill(snapshotCounts, 0);
-            spilled.reset();
+            overflowHistogram.reset();
         }
 
         private void spill(final int index) {
-            spilled.recordValueWithCount(value(index), counts[index]);
+            overflowHistogram.recordValueWithCount(value(index), counts[index]);
             counts[index] = 0;
         }
 

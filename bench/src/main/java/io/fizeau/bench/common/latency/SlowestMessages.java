@@ -53,8 +53,8 @@ public final class SlowestMessages {
         }
     }
 
-    private void siftUp(final int from, final long latency, final long intendedNs) {
-        int index = from;
+    private void siftUp(final int startIndex, final long latency, final long intendedNs) {
+        int index = startIndex;
         while (index > 0) {
             final int parent = (index - 1) >>> 1;
             if (latencyNs[parent] <= latency) {
@@ -85,8 +85,8 @@ public final class SlowestMessages {
         put(index, latency, intendedNs);
     }
 
-    private void move(final int from, final int to) {
-        put(to, latencyNs[from], intendedSendNs[from]);
+    private void move(final int sourceIndex, final int targetIndex) {
+        put(targetIndex, latencyNs[sourceIndex], intendedSendNs[sourceIndex]);
     }
 
     private void put(final int index, final long latency, final long intendedNs) {

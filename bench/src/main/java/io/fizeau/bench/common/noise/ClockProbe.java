@@ -18,18 +18,18 @@ public record ClockProbe(double costNs, double tickNs) {
         double costNs = Double.MAX_VALUE;
         final int[] stepCounts = new int[MAX_STEP_NS];
         for (int batch = 0; batch < BATCHES; batch++) {
-            final long start = System.nanoTime();
-            long last = start;
+            final long startNs = System.nanoTime();
+            long previousNs = startNs;
             for (int i = 0; i < READS_PER_BATCH; i++) {
-                final long now = System.nanoTime();
-                final long step = now - last;
-                if (step > 0 && step < MAX_STEP_NS) {
-                    stepCounts[(int) step]++;
+                final long nowNs = System.nanoTime();
+                final long stepNs = nowNs - previousNs;
+                if (stepNs > 0 && stepNs < MAX_STEP_NS) {
+                    stepCounts[(int) stepNs]++;
                 }
-                last = now;
+                previousNs = nowNs;
             }
             // Take the minimum: the first batches run interpreted, and preemption only adds time.
-            costNs = Math.min(costNs, (double) (last - start) / READS_PER_BATCH);
+            costNs = Math.min(costNs, (double) (previousNs - startNs) / READS_PER_BATCH);
         }
         return new ClockProbe(costNs, estimateTickNs(stepCounts));
     }
@@ -42,17 +42,19 @@ public record ClockProbe(double costNs, double tickNs) {
      * @return the granularity; the step itself if only one is frequent; 0 if the clock never advanced.
      */
     public static double estimateTickNs(final int[] stepCounts) {
-        int first = 0;
-        int second = 0;
-        for (int step = 1; step < stepCounts.length; step++) {
-            if (stepCounts[step] > stepCounts[first]) {
-                second = first;
-                first = step;
-            } else if (stepCounts[step] > stepCounts[second]) {
-                second = step;
+        int mostFrequentStep = 0;
+        int secondMostFrequentStep = 0;
+        for (int stepNs = 1; stepNs < stepCounts.length; stepNs++) {
+            if (stepCounts[stepNs] > stepCounts[mostFrequentStep]) {
+                secondMostFrequentStep = mostFrequentStep;
+                mostFrequentStep = stepNs;
+            } else if (stepCounts[stepNs] > stepCounts[secondMostFrequentStep]) {
+                secondMostFrequentStep = stepNs;
             }
         }
-        // A rare second step is caused by preemption on a coarse clock.
-        return second == 0 || stepCounts[second] < stepCounts[first] / 1_000 ? first : Math.abs(first - second);
+        // If the second most frequent step is rare, it was caused by preemption on a coarse clock.
+        return secondMostFrequentStep == 0 || stepCounts[secondMostFrequentStep] < stepCounts[mostFrequentStep] / 1_000
+                ? mostFrequentStep
+                : Math.abs(mostFrequentStep - secondMostFrequentStep);
     }
 }

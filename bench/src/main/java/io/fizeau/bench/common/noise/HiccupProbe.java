@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The host stalls seen by a thread that spins on the clock.
  *
- * @param maxGapNs the max gap between two clock reads.
+ * @param maxGapNs the maximum gap between two clock reads.
  * @param stalledFraction the fraction of time spent in gaps longer than {@link #GAP_THRESHOLD_NS}.
  */
 public record HiccupProbe(long maxGapNs, double stalledFraction) {
@@ -18,15 +18,15 @@ public record HiccupProbe(long maxGapNs, double stalledFraction) {
         final long endNs = startNs + duration.toNanos();
         long maxGapNs = 0;
         long stalledNs = 0;
-        long last = startNs;
-        while (last - endNs < 0) {
-            final long now = System.nanoTime();
-            final long gapNs = now - last;
+        long previousNs = startNs;
+        while (previousNs - endNs < 0) {
+            final long nowNs = System.nanoTime();
+            final long gapNs = nowNs - previousNs;
             if (gapNs > GAP_THRESHOLD_NS) {
                 stalledNs += gapNs;
                 maxGapNs = Math.max(maxGapNs, gapNs);
             }
-            last = now;
+            previousNs = nowNs;
         }
         return new HiccupProbe(maxGapNs, (double) stalledNs / duration.toNanos());
     }

@@ -43,16 +43,16 @@ record KernelSnapshot(
 
     static KernelSnapshot read(final HostFiles files) {
         return new KernelSnapshot(
-                parseStealTicks(files.text(STAT)),
+                parseStealTicks(files.readText(STAT)),
                 readInvoluntarySwitches(files),
-                parsePressureUs(files.text(PRESSURE)),
+                parsePressureUs(files.readText(PRESSURE)),
                 readDatagramDrops(files),
-                parseBacklogDrops(files.text(SOFTNET)),
-                parseLoadAverage(files.text(LOAD)));
+                parseBacklogDrops(files.readText(SOFTNET)),
+                parseLoadAverage(files.readText(LOAD)));
     }
 
     /**
-     * Returns the deltas since an earlier snapshot. A counter that is missing in either, or that decreased, is
+     * Returns the deltas since an earlier snapshot. A counter that is missing in either snapshot, or that decreased, is
      * unavailable.
      */
     Map<NoiseMetric, NoiseValue> since(final KernelSnapshot earlier) {
@@ -85,14 +85,14 @@ record KernelSnapshot(
         return entry -> Math.max(0, entry.getValue() - earlier.getOrDefault(entry.getKey(), 0L));
     }
 
-    private static NoiseValue difference(final String now, final String before, final double unit) {
-        if (!HostFiles.isKnown(now) || !HostFiles.isKnown(before)) {
-            return NoiseValue.unavailable(HostFiles.isKnown(now) ? before : now);
+    private static NoiseValue difference(final String current, final String previous, final double divisor) {
+        if (!HostFiles.isAvailable(current) || !HostFiles.isAvailable(previous)) {
+            return NoiseValue.unavailable(HostFiles.isAvailable(current) ? previous : current);
         }
-        final long difference = Long.parseLong(now) - Long.parseLong(before);
+        final long difference = Long.parseLong(current) - Long.parseLong(previous);
         return difference < 0
-                ? NoiseValue.unavailable("the counter fell from " + before + " to " + now)
-                : NoiseValue.of(difference / unit);
+                ? NoiseValue.unavailable("the counter fell from " + previous + " to " + current)
+                : NoiseValue.of(difference / divisor);
     }
 
     private static Map<String, Long> parseStealTicks(final String stat) {
@@ -108,9 +108,9 @@ record KernelSnapshot(
 
     private static Map<String, Long> readInvoluntarySwitches(final HostFiles files) {
         final Map<String, Long> switches = new HashMap<>();
-        for (final String task : files.names(TASKS)) {
+        for (final String task : files.listNames(TASKS)) {
             // A thread that exits meanwhile has no status file, so its last switches are lost.
-            addNumber(switches, task, files.field(TASKS + '/' + task + "/status", INVOLUNTARY_SWITCHES_FIELD));
+            addNumber(switches, task, files.readField(TASKS + '/' + task + "/status", INVOLUNTARY_SWITCHES_FIELD));
         }
         return switches;
     }
@@ -123,26 +123,26 @@ record KernelSnapshot(
     }
 
     private static String parsePressureUs(final String text) {
-        if (!HostFiles.isKnown(text)) {
+        if (!HostFiles.isAvailable(text)) {
             return text;
         }
-        final String some = text.lines()
+        final String someLine = text.lines()
                 .filter(line -> line.startsWith("some "))
                 .findFirst()
                 .orElse("");
-        final String total = some.substring(some.lastIndexOf('=') + 1).strip();
+        final String total = someLine.substring(someLine.lastIndexOf('=') + 1).strip();
         return parseCounter(total) >= 0 ? total : HostFiles.UNAVAILABLE + PRESSURE + " has no total of 'some'";
     }
 
     /** Sums the IPv4 and IPv6 drops. The IPv6 file may be missing. */
     private static String readDatagramDrops(final HostFiles files) {
-        final String text = files.text(SNMP);
-        if (!HostFiles.isKnown(text)) {
+        final String text = files.readText(SNMP);
+        if (!HostFiles.isAvailable(text)) {
             return text;
         }
         final long dropped = ProtocolCounters.parse(text, "Udp").getOrDefault("RcvbufErrors", -1L);
         if (dropped >= 0) {
-            return Long.toString(dropped + datagramDrops6(files.text(SNMP6)));
+            return Long.toString(dropped + datagramDrops6(files.readText(SNMP6)));
         }
         return HostFiles.UNAVAILABLE + SNMP + " has no RcvbufErrors of Udp";
     }
@@ -157,7 +157,7 @@ record KernelSnapshot(
 
     /** Sums the drops. The file has one hexadecimal line per CPU: processed, dropped, ... */
     private static String parseBacklogDrops(final String text) {
-        if (!HostFiles.isKnown(text)) {
+        if (!HostFiles.isAvailable(text)) {
             return text;
         }
         try {
@@ -172,7 +172,7 @@ record KernelSnapshot(
     }
 
     private static String parseLoadAverage(final String text) {
-        return HostFiles.isKnown(text) ? text.split("\\s+", 2)[0] : text;
+        return HostFiles.isAvailable(text) ? text.split("\\s+", 2)[0] : text;
     }
 
     /** Parses a counter value, or returns -1. */

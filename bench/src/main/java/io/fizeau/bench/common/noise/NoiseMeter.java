@@ -100,15 +100,15 @@ public final class NoiseMeter implements AutoCloseable {
 
         static JvmSnapshot read(final HostFiles files) {
             long count = 0;
-            long ms = 0;
+            long timeMs = 0;
             final List<GarbageCollectorMXBean> beans = ManagementFactory.getGarbageCollectorMXBeans();
             for (final GarbageCollectorMXBean bean : beans) {
                 count = count < 0 || bean.getCollectionCount() < 0 ? -1 : count + bean.getCollectionCount();
-                ms = ms < 0 || bean.getCollectionTime() < 0 ? -1 : ms + bean.getCollectionTime();
+                timeMs = timeMs < 0 || bean.getCollectionTime() < 0 ? -1 : timeMs + bean.getCollectionTime();
             }
             return new JvmSnapshot(
                     beans.isEmpty() ? -1 : count,
-                    beans.isEmpty() ? -1 : ms,
+                    beans.isEmpty() ? -1 : timeMs,
                     safepoint(HotSpotPerfCounters.read(
                             files, ProcessHandle.current().pid())));
         }
@@ -135,10 +135,10 @@ public final class NoiseMeter implements AutoCloseable {
                     : NoiseValue.of(ticks * MS_PER_SECOND / ticksPerSecond);
         }
 
-        private static NoiseValue difference(final long now, final long before) {
-            return now < 0 || before < 0
+        private static NoiseValue difference(final long current, final long previous) {
+            return current < 0 || previous < 0
                     ? NoiseValue.unavailable("this JVM's collector reports no statistics")
-                    : NoiseValue.of(now - before);
+                    : NoiseValue.of(current - previous);
         }
     }
 
@@ -169,9 +169,9 @@ public final class NoiseMeter implements AutoCloseable {
 
         /** Returns the numeric counters of a process, or an empty map if it has no file. */
         static Map<String, Long> read(final HostFiles files, final long pid) {
-            for (final String name : files.names(DIRECTORY)) {
+            for (final String name : files.listNames(DIRECTORY)) {
                 if (name.startsWith(PREFIX)) {
-                    final byte[] bytes = files.bytes(DIRECTORY + '/' + name + '/' + pid);
+                    final byte[] bytes = files.readBytes(DIRECTORY + '/' + name + '/' + pid);
                     if (bytes.length > 0) {
                         return parse(ByteBuffer.wrap(bytes));
                     }
@@ -190,24 +190,25 @@ public final class NoiseMeter implements AutoCloseable {
                 return counters;
             }
             file.order(file.get(BYTE_ORDER_OFFSET) == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
-            int entry = file.getInt(FIRST_ENTRY_FIELD_OFFSET);
+            int entryOffset = file.getInt(FIRST_ENTRY_FIELD_OFFSET);
             for (int remaining = file.getInt(ENTRY_COUNT_OFFSET);
-                    remaining > 0 && entry >= HEADER_BYTES && entry <= file.limit() - ENTRY_HEADER_BYTES;
+                    remaining > 0 && entryOffset >= HEADER_BYTES && entryOffset <= file.limit() - ENTRY_HEADER_BYTES;
                     remaining--) {
-                final int length = file.getInt(entry);
-                final int data = entry + file.getInt(entry + DATA_FIELD_OFFSET);
-                final int name = entry + file.getInt(entry + NAME_FIELD_OFFSET);
+                final int length = file.getInt(entryOffset);
+                final int dataOffset = entryOffset + file.getInt(entryOffset + DATA_FIELD_OFFSET);
+                final int nameOffset = entryOffset + file.getInt(entryOffset + NAME_FIELD_OFFSET);
                 if (length <= 0
-                        || data < entry
-                        || data > file.limit() - Long.BYTES
-                        || name < entry
-                        || name > file.limit()) {
+                        || dataOffset < entryOffset
+                        || dataOffset > file.limit() - Long.BYTES
+                        || nameOffset < entryOffset
+                        || nameOffset > file.limit()) {
                     return counters;
                 }
-                if (file.get(entry + TYPE_OFFSET) == TYPE_LONG && file.getInt(entry + VECTOR_LENGTH_OFFSET) == 0) {
-                    counters.put(readCString(file, name), file.getLong(data));
+                if (file.get(entryOffset + TYPE_OFFSET) == TYPE_LONG
+                        && file.getInt(entryOffset + VECTOR_LENGTH_OFFSET) == 0) {
+                    counters.put(readCString(file, nameOffset), file.getLong(dataOffset));
                 }
-                entry += length;
+                entryOffset += length;
             }
             return counters;
         }
@@ -232,8 +233,8 @@ public final class NoiseMeter implements AutoCloseable {
      */
     static final class HiccupMeter implements AutoCloseable {
         /**
-         * Short enough to catch every 10 ms stall. With a 1 ms period, the meter itself showed up in a closed loop's
-         * p99.
+         * The sleep period, which is short enough to catch every 10 ms stall. With a 1 ms period, the meter itself
+         * affected the p99 of a closed loop.
          */
         private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -247,7 +248,7 @@ public final class NoiseMeter implements AutoCloseable {
         private final SingleWriterRecorder recorder =
                 new SingleWriterRecorder(LOWEST_DISCERNIBLE_NS, HIGHEST_TRACKABLE_NS, SIGNIFICANT_DIGITS);
         private final Thread thread = new Thread(this::runSleepLoop, "fizeau-hiccup-meter");
-        private Histogram interval = recorder.getIntervalHistogram();
+        private Histogram intervalHistogram = recorder.getIntervalHistogram();
         /** Written by the meter's thread. */
         private volatile long lastWakeNs = System.nanoTime();
 
@@ -271,22 +272,22 @@ public final class NoiseMeter implements AutoCloseable {
          * does not report a quiet host.
          */
         synchronized Map<NoiseMetric, NoiseValue> sampleInterval(final long nowNs) {
-            interval = recorder.getIntervalHistogram(interval);
+            intervalHistogram = recorder.getIntervalHistogram(intervalHistogram);
             final long pendingNs = isRunning ? Math.max(0, nowNs - lastWakeNs - PERIOD_NS) : 0;
-            if (pendingNs > Math.max(COUNT_THRESHOLD_NS, interval.getMaxValue())) {
-                interval.recordValue(Math.min(pendingNs, HIGHEST_TRACKABLE_NS));
+            if (pendingNs > Math.max(COUNT_THRESHOLD_NS, intervalHistogram.getMaxValue())) {
+                intervalHistogram.recordValue(Math.min(pendingNs, HIGHEST_TRACKABLE_NS));
             }
-            if (interval.getTotalCount() == 0) {
-                final NoiseValue none = NoiseValue.unavailable(
+            if (intervalHistogram.getTotalCount() == 0) {
+                final NoiseValue unavailable = NoiseValue.unavailable(
                         isRunning
                                 ? "the interval was shorter than one 10 ms sleep"
                                 : "the process detects its stalls itself, or is time-sliced");
-                return toMetrics(none, none, none);
+                return toMetrics(unavailable, unavailable, unavailable);
             }
             return toMetrics(
-                    NoiseValue.of(interval.getMaxValue() / NS_PER_MS),
-                    NoiseValue.of(interval.getValueAtPercentile(P99) / NS_PER_MS),
-                    NoiseValue.of(interval.getCountBetweenValues(COUNT_THRESHOLD_NS, HIGHEST_TRACKABLE_NS)));
+                    NoiseValue.of(intervalHistogram.getMaxValue() / NS_PER_MS),
+                    NoiseValue.of(intervalHistogram.getValueAtPercentile(P99) / NS_PER_MS),
+                    NoiseValue.of(intervalHistogram.getCountBetweenValues(COUNT_THRESHOLD_NS, HIGHEST_TRACKABLE_NS)));
         }
 
         private static Map<NoiseMetric, NoiseValue> toMetrics(

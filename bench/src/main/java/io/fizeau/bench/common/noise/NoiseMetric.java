@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** A metric of system noise. Unless stated otherwise, it covers the interval between two snapshots. */
 public enum NoiseMetric {
-    /** The max hiccup: the wake-up delay of a thread that sleeps for 10 ms. */
+    /** The maximum hiccup: the wake-up delay of a thread that sleeps for 10 ms. */
     HICCUP_MAX("hiccup.max", "ms", NoiseScope.PROCESS),
     /** The 99th percentile of hiccups. */
     HICCUP_P99("hiccup.p99", "ms", NoiseScope.PROCESS),

@@ -16,11 +16,11 @@ public record NoiseReport(long durationNs, Map<NoiseMetric, NoiseValue> values) 
 
     /** Copies the map and marks missing metrics as unavailable. */
     public NoiseReport {
-        final Map<NoiseMetric, NoiseValue> all = new EnumMap<>(NoiseMetric.class);
+        final Map<NoiseMetric, NoiseValue> completeValues = new EnumMap<>(NoiseMetric.class);
         for (final NoiseMetric metric : NoiseMetric.values()) {
-            all.put(metric, values.getOrDefault(metric, NoiseValue.unavailable("not read")));
+            completeValues.put(metric, values.getOrDefault(metric, NoiseValue.unavailable("not read")));
         }
-        values = Collections.unmodifiableMap(all);
+        values = Collections.unmodifiableMap(completeValues);
     }
 
     /** Returns the value of a metric, which may be unavailable. */
@@ -29,7 +29,7 @@ public record NoiseReport(long durationNs, Map<NoiseMetric, NoiseValue> values) 
     }
 
     /** Returns the metrics of one scope in declaration order. */
-    public Map<NoiseMetric, NoiseValue> of(final NoiseScope scope) {
+    public Map<NoiseMetric, NoiseValue> valuesIn(final NoiseScope scope) {
         final Map<NoiseMetric, NoiseValue> filtered = new EnumMap<>(NoiseMetric.class);
         values.forEach((metric, value) -> {
             if (metric.scope() == scope) {

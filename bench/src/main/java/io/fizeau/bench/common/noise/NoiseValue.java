@@ -15,7 +15,7 @@ public record NoiseValue(double value, String reason) {
     public NoiseValue {
         if (Double.isNaN(value) == reason.isEmpty()) {
             throw new IllegalArgumentException(
-                    "value=" + value + " reason='" + reason + "': a value is a number or has a reason");
+                    "value=" + value + " reason='" + reason + "': exactly one of value and reason must be present");
         }
     }
 
@@ -35,7 +35,8 @@ public record NoiseValue(double value, String reason) {
      * @param reason the reason, optionally prefixed with {@link HostFiles#UNAVAILABLE}.
      */
     public static NoiseValue unavailable(final String reason) {
-        final String bareReason = HostFiles.isKnown(reason) ? reason : reason.substring(HostFiles.UNAVAILABLE.length());
+        final String bareReason =
+                HostFiles.isAvailable(reason) ? reason : reason.substring(HostFiles.UNAVAILABLE.length());
         return new NoiseValue(Double.NaN, bareReason);
     }
 
@@ -53,7 +54,7 @@ public record NoiseValue(double value, String reason) {
 
     /** Parses the output of {@link #text()}. Malformed text yields an unavailable value. */
     public static NoiseValue parse(final String text) {
-        if (!HostFiles.isKnown(text)) {
+        if (!HostFiles.isAvailable(text)) {
             return unavailable(text);
         }
         try {

@@ -17,13 +17,13 @@ public final class CpuAffinity {
     private CpuAffinity() {}
 
     /**
-     * Returns the CPUs that this process may use, or as many as the JVM reports if that is unknown. Pinning does not
-     * affect the result, which is the affinity of the idle launcher thread.
+     * Returns the CPUs that this process may use. If they are unknown, returns as many CPUs as the JVM reports. Pinning
+     * does not affect the result, which is the affinity of the idle launcher thread.
      */
     public static CpuSet allowed() {
-        final String allowed = HostFiles.ofThisHost().field("/proc/self/status", "Cpus_allowed_list");
+        final String allowed = HostFiles.ofThisHost().readField("/proc/self/status", "Cpus_allowed_list");
         try {
-            if (HostFiles.isKnown(allowed)) {
+            if (HostFiles.isAvailable(allowed)) {
                 return CpuSet.parse(allowed);
             }
         } catch (final IllegalArgumentException e) {

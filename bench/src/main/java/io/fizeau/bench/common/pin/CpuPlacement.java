@@ -30,25 +30,26 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
 
     /**
      * Resolves the placement. Automatic placement picks two CPUs on different cores and avoids the first core if
-     * possible, because it handles the most interrupts. With a single core, it pins nothing.
+     * possible, because that core handles the most interrupts. With a single core, no thread is pinned.
      *
-     * @param clientCpu {@value #AUTO}, {@value #NONE} or a CPU number.
-     * @param serverCpu the same for the server.
-     * @param allowed the CPUs that this process may use.
+     * @param clientCpu the client's CPU: {@value #AUTO}, {@value #NONE} or a CPU number.
+     * @param serverCpu the server's CPU: {@value #AUTO}, {@value #NONE} or a CPU number.
+     * @param allowedCpus the CPUs that this process may use.
      * @throws TransportException if a value is invalid or the CPU is not allowed.
      */
-    public static CpuPlacement choose(final String clientCpu, final String serverCpu, final CpuSet allowed) {
-        final List<Integer> cores = oneCpuPerCore(allowed);
-        final int first = cores.size() > 2 ? 1 : 0;
-        final OptionalInt autoClient = cores.size() > 1 ? OptionalInt.of(cores.get(first)) : OptionalInt.empty();
-        final OptionalInt autoServer = cores.size() > 1 ? OptionalInt.of(cores.get(first + 1)) : OptionalInt.empty();
-        final OptionalInt resolvedClient = resolveCpu("clientCpu", clientCpu, autoClient, allowed);
-        final OptionalInt resolvedServer = resolveCpu("serverCpu", serverCpu, autoServer, allowed);
-        final boolean collides = resolvedClient.isPresent() && resolvedClient.equals(resolvedServer);
-        if (collides && serverCpu.equals(AUTO)) {
+    public static CpuPlacement choose(final String clientCpu, final String serverCpu, final CpuSet allowedCpus) {
+        final List<Integer> cores = oneCpuPerCore(allowedCpus);
+        final int firstIndex = cores.size() > 2 ? 1 : 0;
+        final OptionalInt autoClient = cores.size() > 1 ? OptionalInt.of(cores.get(firstIndex)) : OptionalInt.empty();
+        final OptionalInt autoServer =
+                cores.size() > 1 ? OptionalInt.of(cores.get(firstIndex + 1)) : OptionalInt.empty();
+        final OptionalInt resolvedClient = resolveCpu("clientCpu", clientCpu, autoClient, allowedCpus);
+        final OptionalInt resolvedServer = resolveCpu("serverCpu", serverCpu, autoServer, allowedCpus);
+        final boolean isSameCpu = resolvedClient.isPresent() && resolvedClient.equals(resolvedServer);
+        if (isSameCpu && serverCpu.equals(AUTO)) {
             return new CpuPlacement(resolvedClient, autoClient);
         }
-        if (collides && clientCpu.equals(AUTO)) {
+        if (isSameCpu && clientCpu.equals(AUTO)) {
             return new CpuPlacement(autoServer, resolvedServer);
         }
         return new CpuPlacement(resolvedClient, resolvedServer);
@@ -74,70 +75,74 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
     }
 
     /** Returns the CPUs for the client's driver threads, best first; none if the client is not pinned. */
-    public List<Integer> clientSpareCpus(final CpuSet allowed) {
-        return spareCpus(true, allowed, CpuPlacement::smtSiblings);
+    public List<Integer> clientSpareCpus(final CpuSet allowedCpus) {
+        return spareCpus(true, allowedCpus, CpuPlacement::smtSiblings);
     }
 
     /** Returns the CPUs for the server's driver threads, disjoint from the client's; none if the server is not pinned. */
-    public List<Integer> serverSpareCpus(final CpuSet allowed) {
-        return spareCpus(false, allowed, CpuPlacement::smtSiblings);
+    public List<Integer> serverSpareCpus(final CpuSet allowedCpus) {
+        return spareCpus(false, allowedCpus, CpuPlacement::smtSiblings);
     }
 
-    /** Prefers unused cores, then their SMT siblings, then the siblings of client and server. CPU 0 is last in its group. */
-    List<Integer> spareCpus(final boolean isClient, final CpuSet allowed, final IntFunction<CpuSet> coreOf) {
+    /**
+     * Returns the spare CPUs of one side in order of preference: one CPU of each unused core, then the SMT siblings of
+     * those CPUs, then the SMT siblings of the client's and the server's CPU. Within each of these groups, CPU 0 comes
+     * last.
+     */
+    List<Integer> spareCpus(final boolean isClient, final CpuSet allowedCpus, final IntFunction<CpuSet> coreOf) {
         if ((isClient ? client : server).isEmpty()) {
             return List.of();
         }
-        final List<Integer> pinned =
+        final List<Integer> pinnedCpus =
                 IntStream.concat(client.stream(), server.stream()).boxed().toList();
-        final List<CpuSet> pinnedCores = pinned.stream().map(coreOf::apply).toList();
-        final Set<CpuSet> seen = new HashSet<>();
+        final List<CpuSet> pinnedCores = pinnedCpus.stream().map(coreOf::apply).toList();
+        final Set<CpuSet> seenCores = new HashSet<>();
         final Map<Integer, Integer> ranks = new TreeMap<>();
-        for (final int cpu : allowed.toArray()) {
+        for (final int cpu : allowedCpus.toArray()) {
             final CpuSet core = coreOf.apply(cpu);
-            if (!pinned.contains(cpu)) {
-                ranks.put(cpu, pinnedCores.contains(core) ? 2 : seen.add(core) ? 0 : 1);
+            if (!pinnedCpus.contains(cpu)) {
+                ranks.put(cpu, pinnedCores.contains(core) ? 2 : seenCores.add(core) ? 0 : 1);
             }
         }
-        final List<Integer> ordered = ranks.entrySet().stream()
+        final List<Integer> rankedCpus = ranks.entrySet().stream()
                 .sorted(Map.Entry.<Integer, Integer>comparingByValue().thenComparing(entry -> entry.getKey() == 0))
                 .map(Map.Entry::getKey)
                 .toList();
-        return IntStream.range(0, ordered.size())
-                .filter(i -> pinned.size() == 1 || i % 2 == (isClient ? 0 : 1))
-                .mapToObj(ordered::get)
+        return IntStream.range(0, rankedCpus.size())
+                .filter(i -> pinnedCpus.size() == 1 || i % 2 == (isClient ? 0 : 1))
+                .mapToObj(rankedCpus::get)
                 .toList();
     }
 
     private static OptionalInt resolveCpu(
-            final String name, final String text, final OptionalInt auto, final CpuSet allowed) {
+            final String name, final String text, final OptionalInt autoCpu, final CpuSet allowedCpus) {
         if (text.equals(AUTO)) {
-            return auto;
+            return autoCpu;
         }
         if (text.equals(NONE)) {
             return OptionalInt.empty();
         }
         try {
             final int cpu = Integer.parseInt(text);
-            if (allowed.contains(cpu)) {
+            if (allowedCpus.contains(cpu)) {
                 return OptionalInt.of(cpu);
             }
             throw TransportException.badRequest(
-                    name + "=" + text + " is not among the CPUs that this process may use: " + allowed);
+                    name + "=" + text + " is not among the CPUs that this process may use: " + allowedCpus);
         } catch (final NumberFormatException e) {
             throw TransportException.badRequest(name + "=" + text + " must be auto, none or a CPU number", e);
         }
     }
 
-    private static List<Integer> oneCpuPerCore(final CpuSet allowed) {
-        final List<Integer> chosen = new ArrayList<>();
+    private static List<Integer> oneCpuPerCore(final CpuSet allowedCpus) {
+        final List<Integer> selectedCpus = new ArrayList<>();
         final Set<CpuSet> cores = new HashSet<>();
-        for (final int cpu : allowed.toArray()) {
+        for (final int cpu : allowedCpus.toArray()) {
             if (cores.add(smtSiblings(cpu))) {
-                chosen.add(cpu);
+                selectedCpus.add(cpu);
             }
         }
-        return chosen;
+        return selectedCpus;
     }
 
     private static CpuSet smtSiblings(final int cpu) {

@@ -9,40 +9,44 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Assigns the spare CPUs of one process to a transport's driver and housekeeping threads. Thread-safe. */
 public final class DriverCpus {
-    /** A sender and a receiver get their CPUs before housekeeping gets one. */
+    /**
+     * The number of spare CPUs that are reserved for driver threads (a sender and a receiver) before housekeeping
+     * threads get a CPU.
+     */
     private static final int DRIVER_THREAD_COUNT = 2;
 
-    private final List<Integer> exclusive;
-    private final CpuSet housekeeping;
-    private final CpuSet allowed;
-    private final Set<CpuSet> assigned = ConcurrentHashMap.newKeySet();
+    private final List<Integer> exclusiveCpus;
+    private final CpuSet housekeepingCpus;
+    private final CpuSet allowedCpus;
+    private final Set<CpuSet> assignedCpus = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the pool.
      *
-     * @param spare the CPUs that no other pinned thread uses, best first.
-     * @param allowed the affinity of threads for which no spare CPU is left.
+     * @param spareCpus the CPUs that no other pinned thread uses, best first.
+     * @param allowedCpus the affinity of threads for which no spare CPU is left.
      */
-    public DriverCpus(final List<Integer> spare, final CpuSet allowed) {
-        final List<Integer> cpus = new ArrayList<>(spare);
-        this.housekeeping = cpus.size() > DRIVER_THREAD_COUNT ? CpuSet.of(cpus.remove(DRIVER_THREAD_COUNT)) : allowed;
-        this.exclusive = List.copyOf(cpus);
-        this.allowed = allowed;
+    public DriverCpus(final List<Integer> spareCpus, final CpuSet allowedCpus) {
+        final List<Integer> cpus = new ArrayList<>(spareCpus);
+        this.housekeepingCpus =
+                cpus.size() > DRIVER_THREAD_COUNT ? CpuSet.of(cpus.remove(DRIVER_THREAD_COUNT)) : allowedCpus;
+        this.exclusiveCpus = List.copyOf(cpus);
+        this.allowedCpus = allowedCpus;
     }
 
     CpuSet acquire(final ThreadRole role) {
         if (role.kind() == ThreadRoleKind.HOUSEKEEPING && !role.spins()) {
-            return housekeeping;
+            return housekeepingCpus;
         }
-        for (final int cpu : exclusive) {
-            if (assigned.add(CpuSet.of(cpu))) {
+        for (final int cpu : exclusiveCpus) {
+            if (assignedCpus.add(CpuSet.of(cpu))) {
                 return CpuSet.of(cpu);
             }
         }
-        return allowed;
+        return allowedCpus;
     }
 
     void release(final CpuSet cpus) {
-        assigned.remove(cpus);
+        assignedCpus.remove(cpus);
     }
 }

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * HotSpot's compiler threads in one or more JVMs. On two CPUs, a compilation preempts a measuring thread. The threads are found
- * in {@code /proc}; on other platforms they count as idle. Not thread-safe.
+ * A monitor of HotSpot's compiler threads in one or more JVMs. On a host with two CPUs, a compilation preempts a
+ * measuring thread. The threads are found in {@code /proc}; on other platforms they count as idle. Not thread-safe.
  */
 public final class JitCompilers implements AutoCloseable {
     /** Bounds the wait, so that a program that never stops compiling is still measured. */
@@ -83,12 +83,12 @@ public final class JitCompilers implements AutoCloseable {
      * instead of preempting a measuring thread. Do not call this on an oversubscribed host: a starved compiler thread
      * delays safepoints by hundreds of milliseconds (priority inversion).
      */
-    public void deprioritise() {
+    public void deprioritize() {
         taskDirectories.forEach(this::discoverThreads);
         threads.forEach(thread -> ThreadPriority.setIdle(thread.id));
     }
 
-    /** Undoes {@link #deprioritise()}. Has no effect in an unprivileged process. */
+    /** Undoes {@link #deprioritize()}. Has no effect in an unprivileged process. */
     public void restorePriority() {
         threads.forEach(thread -> ThreadPriority.setNormal(thread.id));
     }
@@ -103,13 +103,18 @@ public final class JitCompilers implements AutoCloseable {
         return threads.stream().anyMatch(thread -> thread.name.startsWith("C2"));
     }
 
-    /** Finds new compiler threads, and returns the total CPU time of all. Never decreases. */
+    /**
+     * Finds new compiler threads, and returns the total CPU time of all compiler threads. The result never decreases.
+     */
     public long cpuNs() {
         taskDirectories.forEach(this::discoverThreads);
         return knownCpuNs();
     }
 
-    /** Returns the total CPU time of the threads found so far. HotSpot never ends the first thread of each compiler. */
+    /**
+     * Returns the total CPU time of the threads found so far. HotSpot never terminates the first thread of each
+     * compiler.
+     */
     public long knownCpuNs() {
         long sumNs = 0;
         for (int i = 0; i < threads.size(); i++) {
@@ -125,17 +130,17 @@ public final class JitCompilers implements AutoCloseable {
         return sumNs;
     }
 
-    private void discoverThreads(final Path tasks) {
-        final String[] ids = tasks.toFile().list();
-        if (ids == null) {
+    private void discoverThreads(final Path taskDirectory) {
+        final String[] threadIds = taskDirectory.toFile().list();
+        if (threadIds == null) {
             return;
         }
-        for (final String id : ids) {
-            final String name = knownThreadIds.add(id) ? read(tasks + "/" + id + "/comm") : "";
+        for (final String id : threadIds) {
+            final String name = knownThreadIds.add(id) ? read(taskDirectory + "/" + id + "/comm") : "";
             // The kernel truncates names to 15 characters: C1 CompilerThre, C2 CompilerThre.
             if (name.contains(" CompilerThre")) {
                 try {
-                    threads.add(new CompilerThread(name, tasks.resolve(id)));
+                    threads.add(new CompilerThread(name, taskDirectory.resolve(id)));
                 } catch (final IOException ignored) {
                     // The thread has just ended.
                 }

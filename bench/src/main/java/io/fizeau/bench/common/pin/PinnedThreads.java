@@ -92,9 +92,9 @@ public final class PinnedThreads implements ThreadFactory {
     }
 
     private void onThreadExit() {
-        final NodeThread terminated = nodeThreads.remove(Thread.currentThread());
-        if (terminated != null) {
-            driverCpus.release(terminated.cpus());
+        final NodeThread nodeThread = nodeThreads.remove(Thread.currentThread());
+        if (nodeThread != null) {
+            driverCpus.release(nodeThread.cpus());
         }
         final ThreadMXBean bean = bean();
         // A concurrent reader may count this thread twice or not at all.
@@ -115,8 +115,8 @@ public final class PinnedThreads implements ThreadFactory {
         return sum(terminatedAllocatedBytes, ALLOCATED_BYTES);
     }
 
-    private long sum(final AtomicLong terminated, final LongUnaryOperator perThreadCounter) {
-        long sum = terminated.get();
+    private long sum(final AtomicLong terminatedTotal, final LongUnaryOperator perThreadCounter) {
+        long sum = terminatedTotal.get();
         for (final Thread thread : snapshot()) {
             sum += Math.max(0, perThreadCounter.applyAsLong(thread.getId()));
         }
@@ -134,7 +134,7 @@ public final class PinnedThreads implements ThreadFactory {
         snapshot = null;
     }
 
-    /** Returns the threads from {@link #newThread(Runnable)} that have not ended. */
+    /** Returns the threads from {@link #newThread(Runnable)} that have not terminated. */
     List<NodeThread> nodeThreads() {
         return List.copyOf(nodeThreads.values());
     }

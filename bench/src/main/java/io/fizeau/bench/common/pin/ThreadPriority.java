@@ -31,7 +31,7 @@ final class ThreadPriority {
                 SchedulerPolicyCalls.sched_setscheduler(threadId, policy, new int[] {0});
             }
         } catch (final LinkageError ignored) {
-            // The thread keeps its priority, and its CPU time is reported as before.
+            // The thread keeps its scheduling policy, and its CPU time is still reported.
         }
     }
 

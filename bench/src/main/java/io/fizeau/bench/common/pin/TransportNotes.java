@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** Converts the settings and threads that a transport reports into the notes of a fork. Stateless. */
+/**
+ * Converts the settings and threads that a transport reports into the notes of a fork: the key-value metadata in which
+ * the fork records its setup. Stateless.
+ */
 public final class TransportNotes {
     private TransportNotes() {}
 
@@ -21,32 +24,33 @@ public final class TransportNotes {
      */
     public static Map<String, String> of(
             final String side, final ConfiguredTransport transport, final PinnedThreads threads) {
-        final EffectiveSettings effective = transport.effectiveSettings();
-        final List<NodeThread> all = threads.nodeThreads();
+        final EffectiveSettings effectiveSettings = transport.effectiveSettings();
+        final List<NodeThread> nodeThreads = threads.nodeThreads();
         final Map<String, String> notes = new LinkedHashMap<>();
         notes.put(side + "Settings", transport.effectiveSpec().text());
         notes.put(
-                side + "TransportThreads", describe(all, threads.pinningError().isEmpty()));
-        if (effective.batchBytes() > 0) {
-            notes.put(side + "BatchBytes", Integer.toString(effective.batchBytes()));
+                side + "TransportThreads",
+                describe(nodeThreads, threads.pinningError().isEmpty()));
+        if (effectiveSettings.batchBytes() > 0) {
+            notes.put(side + "BatchBytes", Integer.toString(effectiveSettings.batchBytes()));
         }
-        if (!effective.driverMode().isEmpty()) {
-            notes.put(side + "Driver", effective.driverMode());
+        if (!effectiveSettings.driverMode().isEmpty()) {
+            notes.put(side + "Driver", effectiveSettings.driverMode());
         }
-        final long spinning = all.stream()
+        final long spinningCount = nodeThreads.stream()
                 .map(NodeThread::role)
                 .filter(role -> role.spins() && role.kind() != ThreadRoleKind.WORKER)
                 .count();
-        if (spinning > 0) {
-            notes.put(side + "DriverSpins", Long.toString(spinning));
+        if (spinningCount > 0) {
+            notes.put(side + "DriverSpins", Long.toString(spinningCount));
         }
-        final long unpinned = all.stream()
+        final long unpinnedCount = nodeThreads.stream()
                 .filter(thread -> thread.role().kind() == ThreadRoleKind.DRIVER)
                 .filter(thread ->
                         thread.cpus().size() != 1 || !threads.pinningError().isEmpty())
                 .count();
-        if (unpinned > 0) {
-            notes.put(side + "DriverUnpinned", Long.toString(unpinned));
+        if (unpinnedCount > 0) {
+            notes.put(side + "DriverUnpinned", Long.toString(unpinnedCount));
         }
         return notes;
     }

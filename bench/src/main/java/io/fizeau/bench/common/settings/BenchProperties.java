@@ -18,7 +18,10 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the path of the notes file. */
     public static final String NOTES_PROPERTY = "fizeau.notes";
 
-    /** The property with the time limit of the adaptive warm-up. It requires at least two warm-up iterations. */
+    /**
+     * The property with the time limit of the adaptive warm-up. The adaptive warm-up requires at least two warm-up
+     * iterations.
+     */
     public static final String WARM_UP_LIMIT_MS_PROPERTY = "fizeau.warmUpLimitMs";
 
     /** The property with the path of the emulated link's control socket. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The default JVM options of a fork. Its servers inherit the fork's options, see {@link JvmCommand}.
- * {@code JvmDescription} in the results module lists them too, to distinguish them from the user's.
+ * The default JVM options of a fork. The fork's servers inherit its options; see {@link JvmCommand}.
+ * {@code JvmDescription} in the results module also lists the defaults, to distinguish them from the user's options.
  */
 public final class BenchmarkJvm {
     /** Opens the JDK-internal package that Agrona uses. */
@@ -22,18 +22,19 @@ public final class BenchmarkJvm {
     /** Avoids GC threads that compete with pinned threads. Measured code should not allocate. */
     public static final String COLLECTOR = "-XX:+UseSerialGC";
 
-    /** The initial heap size, equal to the max so that the heap is never resized. */
+    /** The initial heap size. It equals the maximum heap size, so that the heap is never resized. */
     public static final String HEAP_MIN = "-Xms512m";
 
-    /** The max heap size. */
+    /** The maximum heap size. */
     public static final String HEAP_MAX = "-Xmx512m";
 
     /** Keeps HotSpot from echoing the following compile commands. */
     public static final String COMPILE_QUIETLY = "-XX:CompileCommand=quiet";
 
     /**
-     * Compiles JMH's measurement loop during warm-up. It iterates too slowly to reach the default thresholds by then, and
-     * its late compilation would preempt a measuring thread. Transport code keeps the default thresholds.
+     * Compiles JMH's measurement loop during warm-up. The loop iterates too slowly to reach the default compile
+     * thresholds before the warm-up ends, and a late compilation would preempt a measuring thread. Transport code keeps
+     * the default thresholds.
      */
     public static final String COMPILE_STUBS_EARLY = "-XX:CompileCommand=CompileThresholdScaling,*_jmhTest::*,0.02";
 
@@ -57,25 +58,33 @@ public final class BenchmarkJvm {
 
     private BenchmarkJvm() {}
 
-    /** Returns a benchmark's JVM options and the user's. Any heap size removes both default sizes, which could contradict it. */
+    /**
+     * Merges a benchmark's default JVM options with the user's options. If the user sets any heap size, both default
+     * heap sizes are removed, because they could conflict with it.
+     */
     public static List<String> override(final List<String> defaults, final List<String> overrides) {
         return merge(defaults, overrides, List.of(COLLECTOR_REGEX, MIN_HEAP_REGEX + '|' + MAX_HEAP_REGEX));
     }
 
-    /** Returns the shared JVM options and a variant's, whose collector, min heap and max heap each replace the shared one. */
-    public static List<String> inherit(final List<String> shared, final List<String> variantOptions) {
-        return merge(shared, variantOptions, List.of(COLLECTOR_REGEX, MIN_HEAP_REGEX, MAX_HEAP_REGEX));
+    /**
+     * Merges the shared JVM options with a variant's options. The variant's collector, minimum heap size and maximum
+     * heap size each replace the corresponding shared option.
+     */
+    public static List<String> inherit(final List<String> sharedOptions, final List<String> variantOptions) {
+        return merge(sharedOptions, variantOptions, List.of(COLLECTOR_REGEX, MIN_HEAP_REGEX, MAX_HEAP_REGEX));
     }
 
     private static List<String> merge(
-            final List<String> first, final List<String> second, final List<String> exclusive) {
-        final List<String> options = new ArrayList<>(first);
-        for (final String group : exclusive) {
-            if (second.stream().anyMatch(option -> option.matches(group))) {
-                options.removeIf(option -> option.matches(group));
+            final List<String> baseOptions,
+            final List<String> overridingOptions,
+            final List<String> exclusiveGroupRegexes) {
+        final List<String> options = new ArrayList<>(baseOptions);
+        for (final String groupRegex : exclusiveGroupRegexes) {
+            if (overridingOptions.stream().anyMatch(option -> option.matches(groupRegex))) {
+                options.removeIf(option -> option.matches(groupRegex));
             }
         }
-        options.addAll(second);
+        options.addAll(overridingOptions);
         return List.copyOf(options);
     }
 

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The notes in which a client or server describes its own JVM and build. Equal values on both sides show that a variant
- * applied to both. Thread-safe.
+ * The notes (key-value metadata of a fork) in which a client or server describes its own JVM and build. Equal values on
+ * both sides show that a variant was applied to both. Thread-safe.
  */
 public final class JvmNotes {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -34,13 +34,13 @@ public final class JvmNotes {
     /**
      * Returns the notes of this process in a new, mutable map.
      *
-     * @param role the prefix of each name, {@code client} or {@code server}.
+     * @param side the prefix of each name, {@code client} or {@code server}.
      * @return {@code Jvm} (such as {@code 17.0.9 G1 heap 512m}), {@code JvmArgs} (the options that servers share),
      *     {@code Build} (a checksum of the jar) and, if there are plug-ins, {@code Plugins} (a checksum of their files).
      */
-    public static Map<String, String> of(final String role) {
+    public static Map<String, String> of(final String side) {
         final Map<String, String> notes = new LinkedHashMap<>();
-        NOTES.forEach((name, value) -> notes.put(role + name, value));
+        NOTES.forEach((name, value) -> notes.put(side + name, value));
         return notes;
     }
 
@@ -83,7 +83,10 @@ public final class JvmNotes {
         }
     }
 
-    /** Uses CRC-32C, because SHA-256 of the jar would delay each fork and each server noticeably. */
+    /**
+     * Returns a checksum of the files. Uses CRC-32C, because SHA-256 of the jar would delay each fork and each server
+     * noticeably.
+     */
     private static String checksum(final List<Path> roots) {
         final CRC32C crc = new CRC32C();
         final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);

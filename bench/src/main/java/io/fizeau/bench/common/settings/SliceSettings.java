@@ -14,12 +14,12 @@ public record SliceSettings(int warmUpSlices, int slicesPerInterval, Path socket
     /** The system property that holds the settings. */
     public static final String PROPERTY = "fizeau.slices";
 
-    private static final Optional<SliceSettings> OF_THIS_PROCESS =
+    private static final Optional<SliceSettings> PROCESS_SETTINGS =
             Optional.ofNullable(System.getProperty(PROPERTY)).map(SliceSettings::parse);
 
     /** Returns the settings of this process; empty if it is not sliced. */
     public static Optional<SliceSettings> ofThisProcess() {
-        return OF_THIS_PROCESS;
+        return PROCESS_SETTINGS;
     }
 
     private static SliceSettings parse(final String text) {
@@ -33,9 +33,10 @@ public record SliceSettings(int warmUpSlices, int slicesPerInterval, Path socket
     }
 
     /**
-     * Returns whether an iteration starts an interval. The warm-up has two, because the adaptive warm-up runs between them.
+     * Returns whether an iteration starts an interval. The warm-up has two intervals, because the adaptive warm-up runs
+     * between them.
      *
-     * @param iteration from 0, including the warm-up.
+     * @param iteration the zero-based index of the iteration, including the warm-up iterations.
      */
     public boolean startsInterval(final int iteration) {
         return iteration < warmUpSlices ? iteration <= 1 : (iteration - warmUpSlices) % slicesPerInterval == 0;

@@ -8,41 +8,48 @@ import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /**
- * Two distributions that bracket the latency without host stalls. {@code docs/methodology/stall-correction.md} explains the method.
+ * Two distributions that bound the latency without host stalls. {@code docs/methodology/stall-correction.md} explains
+ * the method.
  *
- * @param low all messages, less every delay that a stall may have caused.
- * @param high the raw latencies of the messages that were not excluded.
- * @param independence the test that permits exclusion; empty for a closed loop, which excludes nothing.
+ * @param low the lower bound: the latencies of all messages, minus every delay that a stall may have caused.
+ * @param high the upper bound: the raw latencies of the messages that were not excluded.
+ * @param independence the test that must pass before messages are excluded; empty for a closed loop, which excludes no
+ *     messages.
  */
 public record LatencyBounds(
         LatencyDistribution low, LatencyDistribution high, Optional<IndependenceCheck> independence) {
     /**
-     * The recovery window, as a fraction of the stall: enough to drain the backlog at a utilisation of one third. It must
-     * not depend on the observed queue, or long queues would be excluded more often than short ones.
+     * The length of the recovery window after a stall, as a fraction of the stall's duration. It is enough to drain the
+     * backlog at a utilization of one third. The length must not depend on the observed queue, or long queues would be
+     * excluded more often than short ones.
      */
     private static final double RECOVERY_FRACTION = 0.5;
 
-    /** Beyond this, the remaining messages are not a representative sample. */
+    /**
+     * The maximum fraction of messages that may be excluded. Above it, the remaining messages are not a representative
+     * sample.
+     */
     private static final double MAX_EXCLUDED_FRACTION = 0.5;
 
     /**
      * Computes the bounds of a closed loop. A stall delays only one message, so the raw latency is the upper bound.
      *
      * @param raw all round trips; not empty.
-     * @param slow the round trips that exceeded {@link StallDetector#THRESHOLD_NS}.
+     * @param slowMessages the round trips that exceeded {@link StallDetector#THRESHOLD_NS}.
      */
     public static LatencyBounds ofClosedLoop(
-            final LatencyDistribution raw, final MessageLog slow, final StallWindow stalls) {
+            final LatencyDistribution raw, final MessageLog slowMessages, final StallWindow stalls) {
         final Histogram low = raw.histogram().copy();
-        final Histogram replaced = new Histogram(low);
+        final Histogram replacedValues = new Histogram(low);
         final long minNs = low.getMinValue();
-        for (int i = 0; i < slow.size(); i++) {
-            final long rawNs = slow.latencyNs(i);
-            final long stalledNs = stalls.log().stalledNs(slow.intendedNs(i), slow.intendedNs(i) + rawNs);
-            replaced.recordValue(rawNs);
+        for (int i = 0; i < slowMessages.size(); i++) {
+            final long rawNs = slowMessages.latencyNs(i);
+            final long stalledNs =
+                    stalls.log().stalledNs(slowMessages.intendedNs(i), slowMessages.intendedNs(i) + rawNs);
+            replacedValues.recordValue(rawNs);
             low.recordValue(Math.max(minNs, rawNs - stalledNs));
         }
-        low.subtract(replaced);
+        low.subtract(replacedValues);
         return new LatencyBounds(LatencyDistribution.of(low), raw, Optional.empty());
     }
 
@@ -64,7 +71,8 @@ public record LatencyBounds(
         if (independence.hasFailed() || excluded.cardinality() > MAX_EXCLUDED_FRACTION * rawNs.length) {
             excluded.clear();
         }
-        // The transport's or the JVM's own threads may have caused some stalls. Assume that these were the worst.
+        // Background threads of the transport or the JVM may have caused some stalls. Assume that those stalls delayed
+        // the slowest messages.
         readmitSlowest(excluded, rawNs, (long) (stalls.backgroundFraction() * rawNs.length));
         final LatencyRecorder high = LatencyRecorder.withEpisodes();
         for (int i = excluded.nextClearBit(0); i < rawNs.length; i = excluded.nextClearBit(i + 1)) {
@@ -91,23 +99,29 @@ public record LatencyBounds(
         }
     }
 
-    /** A stall can overflow a socket buffer. Returns the losses beyond the loss rate outside the stalls. */
+    /**
+     * Returns the number of losses in excess of the loss rate outside stalls. A stall causes losses if it overflows a
+     * socket buffer.
+     */
     private static long lossesCausedByStalls(final MessageLog messages, final StallLog stalls) {
-        long lost = 0;
-        long outside = 0;
-        long lostOutside = 0;
+        long lostCount = 0;
+        long outsideStallCount = 0;
+        long lostOutsideStallCount = 0;
         for (int i = 0; i < messages.size(); i++) {
             final int loss = messages.isLost(i) ? 1 : 0;
-            lost += loss;
+            lostCount += loss;
             if (!stalls.contains(messages.intendedNs(i))) {
-                outside++;
-                lostOutside += loss;
+                outsideStallCount++;
+                lostOutsideStallCount += loss;
             }
         }
-        return lost - lostOutside * messages.size() / Math.max(1, outside);
+        return lostCount - lostOutsideStallCount * messages.size() / Math.max(1, outsideStallCount);
     }
 
-    /** A message that queues behind its predecessor inherits that message's delay, as in Lindley's recursion. */
+    /**
+     * Subtracts the stalled time from each latency. A message that queues behind its predecessor inherits the
+     * predecessor's delay, as in Lindley's recursion.
+     */
     private static LatencyDistribution subtractStalls(
             final MessageLog messages, final long[] rawNs, final StallLog stalls) {
         final long minNs = Arrays.stream(rawNs).min().orElseThrow();

@@ -12,24 +12,24 @@ public final class MessageLog {
 
     private long[] entries = {};
     private int size;
-    private boolean isOverflowed;
+    private boolean hasOverflowed;
 
     /** Clears the log and allocates space for a number of messages, up to {@link #MAX_MESSAGES}. */
-    public void reserve(final long messages) {
-        entries = new long[2 * (int) Math.min(MAX_MESSAGES, messages)];
+    public void reserve(final long messageCount) {
+        entries = new long[2 * (int) Math.min(MAX_MESSAGES, messageCount)];
         clear();
     }
 
     /** Removes all messages. */
     public void clear() {
         size = 0;
-        isOverflowed = false;
+        hasOverflowed = false;
     }
 
     /** Appends a message, which counts as lost until {@link #onResponse}. Returns its index, from 0. */
     public int onSend(final long intendedNs) {
         if (2 * size == entries.length) {
-            isOverflowed = true;
+            hasOverflowed = true;
             return size;
         }
         entries[2 * size] = intendedNs;
@@ -46,7 +46,7 @@ public final class MessageLog {
 
     /** Returns whether the log had space for all messages. */
     public boolean isComplete() {
-        return !isOverflowed;
+        return !hasOverflowed;
     }
 
     /** Removes the messages that were appended since {@link #size()} returned the given value. */

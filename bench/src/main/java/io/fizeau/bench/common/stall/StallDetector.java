@@ -14,9 +14,9 @@ import org.openjdk.jmh.annotations.CompilerControl;
  * A detector of host stalls in one spinning thread. A stall is time in which the thread was runnable but had no CPU:
  * preemption or steal time. CPU work, interrupts, sleeps and GC pauses are not stalls.
  *
- * <p>The harness's loops emit heartbeats; transports do not cooperate. After a gap between two heartbeats, the
- * scheduler's counters show how much of it was a stall. Only the owning thread may emit heartbeats, which do not
- * allocate. Any thread may call {@link #drain()}.
+ * <p>The harness's loops emit heartbeats, so transports need no instrumentation. After a gap between two heartbeats,
+ * the scheduler's counters show how much of the gap was a stall. Only the owning thread may emit heartbeats, which do
+ * not allocate. Any thread may call {@link #drain()}.
  */
 public final class StallDetector implements AutoCloseable {
     /** The shortest stall that is logged. */
@@ -40,22 +40,22 @@ public final class StallDetector implements AutoCloseable {
     private final Thread owner = Thread.currentThread();
     private final long[] ring;
     private final long[] timespec = new long[2];
-    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong writeIndex = new AtomicLong();
     private final AtomicLong shortPreemptionsNs = new AtomicLong();
 
     // Written by the owning thread.
     private int pollsUntilHeartbeat;
-    private long heartbeatNs;
-    private long sampleNs;
+    private long lastHeartbeatNs;
+    private long lastSampleNs;
     private long sampleCpuNs;
     private long sampleProcessCpuNs;
     private long gcCount;
 
     // Guarded by this.
-    private long drained;
+    private long readIndex;
     private long backgroundCpuNs;
     private long pausedCpuNs;
-    private Thread drainer = owner;
+    private Thread drainingThread = owner;
     private boolean isPaused;
     private boolean isClosed;
 
@@ -72,8 +72,8 @@ public final class StallDetector implements AutoCloseable {
             return DISABLED;
         }
         final StallDetector detector = new StallDetector(stats.get());
-        detector.heartbeatNs = System.nanoTime();
-        detector.sample(stats.get(), detector.heartbeatNs);
+        detector.lastHeartbeatNs = System.nanoTime();
+        detector.sample(stats.get(), detector.lastHeartbeatNs);
         OPEN_COUNT.incrementAndGet();
         return detector;
     }
@@ -91,10 +91,10 @@ public final class StallDetector implements AutoCloseable {
     /** Emits a heartbeat at a {@link System#nanoTime()} that the caller has just read. */
     public void heartbeat(final long nowNs) {
         if (stats != null) {
-            if (nowNs - heartbeatNs > THRESHOLD_NS || nowNs - sampleNs > SAMPLE_INTERVAL_NS) {
+            if (nowNs - lastHeartbeatNs > THRESHOLD_NS || nowNs - lastSampleNs > SAMPLE_INTERVAL_NS) {
                 sample(stats, nowNs);
             }
-            heartbeatNs = nowNs;
+            lastHeartbeatNs = nowNs;
             pollsUntilHeartbeat = POLLS_PER_HEARTBEAT;
         }
     }
@@ -106,14 +106,18 @@ public final class StallDetector implements AutoCloseable {
         }
     }
 
-    /** Counts a poll, and emits a heartbeat after several, so that clock reads do not delay most messages. */
+    /** Counts a poll, and emits a heartbeat only every few polls, so that clock reads do not delay most messages. */
     public void onPoll() {
         if (stats != null && --pollsUntilHeartbeat <= 0) {
             heartbeat(System.nanoTime());
         }
     }
 
-    /** The clock is read before the CPU time because that system call can reschedule: the next gap then has the stall. */
+    /**
+     * Samples the scheduler's counters and logs a stall if there was one. The caller reads the clock before this method
+     * reads the CPU time, because that system call can reschedule the thread; such a stall then falls into the next
+     * gap.
+     */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // a rare branch must not deoptimise the measured loop
     private void sample(final SchedulerStats counters, final long nowNs) {
         final long voluntarySwitches = counters.voluntarySwitches();
@@ -123,23 +127,23 @@ public final class StallDetector implements AutoCloseable {
         final long processCpuNs = SchedulerStats.processCpuNs(timespec);
         final long stalledNs;
         if (counters.voluntarySwitches() == voluntarySwitches) {
-            stalledNs = nowNs - sampleNs - (cpuNs - sampleCpuNs);
+            stalledNs = nowNs - lastSampleNs - (cpuNs - sampleCpuNs);
         } else {
             // The host prolongs a GC pause by the time in which no thread of the process has a CPU.
-            final long gcStalledNs = hasCollected() ? nowNs - sampleNs - (processCpuNs - sampleProcessCpuNs) : 0;
+            final long gcStalledNs = hasCollected() ? nowNs - lastSampleNs - (processCpuNs - sampleProcessCpuNs) : 0;
             stalledNs = Math.max(gcStalledNs, counters.runQueueNs() - runQueueNs);
         }
         sampleProcessCpuNs = processCpuNs;
-        sampleNs = nowNs;
+        lastSampleNs = nowNs;
         sampleCpuNs = cpuNs;
-        final long gapNs = nowNs - heartbeatNs;
+        final long gapNs = nowNs - lastHeartbeatNs;
         if (Math.min(stalledNs, gapNs) >= THRESHOLD_NS) {
-            // The position in the gap is unknown. The latest one never hides the slow operation that began the gap.
-            // The margin covers the context switches, which count as the thread's CPU time.
-            final long index = written.getPlain();
+            // The position of the stall within the gap is unknown. Placing it at the end never hides a slow operation
+            // at the start of the gap. The margin covers the context switches, which count as the thread's CPU time.
+            final long index = writeIndex.getPlain();
             ring[slot(index)] = nowNs - Math.min(gapNs, stalledNs + THRESHOLD_NS);
             ring[slot(index) + 1] = nowNs;
-            written.setRelease(index + 1);
+            writeIndex.setRelease(index + 1);
         } else if (stalledNs > 0) {
             shortPreemptionsNs.setRelease(
                     shortPreemptionsNs.getPlain() + Math.min(stalledNs, counters.runQueueNs() - runQueueNs));
@@ -148,51 +152,53 @@ public final class StallDetector implements AutoCloseable {
 
     /**
      * Returns the stalls since the previous call, or empty if the detector is disabled or its buffer has overflowed.
-     * The log's background CPU time is that of all threads of this process except the owner and the caller, so
-     * consecutive calls must come from the same thread. Preemptions below the threshold stay in every latency and are
-     * deducted from that time; the result is negative if the peer's threads caused them.
+     *
+     * <p>The log's background CPU time is the CPU time of all threads of this process except the owner and the caller,
+     * so consecutive calls must come from the same thread. Preemptions below the threshold are never subtracted from
+     * latencies, so their duration is deducted from the background CPU time. That time can become negative if the
+     * peer's threads caused the preemptions.
      */
     public synchronized Optional<StallLog> drain() {
         if (stats == null || isClosed) {
             return Optional.empty();
         }
         final long previousCpuNs = backgroundCpuNs;
-        drainer = Thread.currentThread();
+        drainingThread = Thread.currentThread();
         backgroundCpuNs = (isPaused ? 0 : otherThreadsCpuNs()) - pausedCpuNs;
-        final long first = drained;
-        drained = written.getAcquire();
-        if (drained - first >= CAPACITY) {
+        final long firstIndex = readIndex;
+        readIndex = writeIndex.getAcquire();
+        if (readIndex - firstIndex >= CAPACITY) {
             return Optional.empty();
         }
-        final long[] intervals = new long[2 * (int) (drained - first)];
+        final long[] intervals = new long[2 * (int) (readIndex - firstIndex)];
         for (int i = 0; i < intervals.length; i += 2) {
-            System.arraycopy(ring, slot(first + i / 2), intervals, i, 2);
+            System.arraycopy(ring, slot(firstIndex + i / 2), intervals, i, 2);
         }
         return Optional.of(new StallLog(intervals, backgroundCpuNs - previousCpuNs));
     }
 
     /** Stops or resumes counting background CPU time, and emits a heartbeat. Only the owning thread may call it. */
-    public synchronized void setPaused(final boolean pauses) {
-        if (stats != null && pauses != isPaused) {
+    public synchronized void setPaused(final boolean shouldPause) {
+        if (stats != null && shouldPause != isPaused) {
             heartbeat();
-            isPaused = pauses;
-            pausedCpuNs += pauses ? -otherThreadsCpuNs() : otherThreadsCpuNs();
+            isPaused = shouldPause;
+            pausedCpuNs += shouldPause ? -otherThreadsCpuNs() : otherThreadsCpuNs();
         }
     }
 
     private long otherThreadsCpuNs() {
         final long foregroundCpuNs = THREADS.getThreadCpuTime(owner.getId())
-                + (owner.equals(drainer) ? 0 : THREADS.getThreadCpuTime(drainer.getId()));
+                + (owner.equals(drainingThread) ? 0 : THREADS.getThreadCpuTime(drainingThread.getId()));
         return SchedulerStats.processCpuNs(new long[2]) - foregroundCpuNs - shortPreemptionsNs.getAcquire();
     }
 
     private boolean hasCollected() {
-        final long previous = gcCount;
+        final long previousGcCount = gcCount;
         gcCount = 0;
         for (final GarbageCollectorMXBean collector : COLLECTORS) {
             gcCount += collector.getCollectionCount();
         }
-        return gcCount != previous;
+        return gcCount != previousGcCount;
     }
 
     private static int slot(final long index) {

@@ -22,7 +22,8 @@ public final class StallLog {
         this.cumulativeNs = new long[startsNs.length + 1];
         Arrays.setAll(startsNs, i -> intervals[2 * i]);
         Arrays.setAll(endsNs, i -> intervals[2 * i + 1]);
-        // A union does not depend on which end belongs to which start.
+        // Starts and ends can be sorted separately, because a union does not depend on which end belongs to which
+        // start.
         Arrays.sort(startsNs);
         Arrays.sort(endsNs);
         int count = 0;
@@ -59,12 +60,13 @@ public final class StallLog {
     /**
      * Returns the union of the client's and the server's log, both drained by the client.
      *
-     * @param isSameProcess whether both run in one JVM, where only the server's background CPU time excludes both threads.
+     * @param isSameProcess whether client and server run in one JVM. In that case only the server's background CPU time
+     *     is used, because it already excludes both measuring threads.
      */
     public static StallLog union(final StallLog client, final StallLog server, final boolean isSameProcess) {
-        final long[] both = Arrays.copyOf(client.intervals(0), 2 * (client.size + server.size));
-        System.arraycopy(server.intervals(0), 0, both, 2 * client.size, 2 * server.size);
-        return new StallLog(both, server.backgroundCpuNs + (isSameProcess ? 0 : client.backgroundCpuNs));
+        final long[] mergedIntervals = Arrays.copyOf(client.intervals(0), 2 * (client.size + server.size));
+        System.arraycopy(server.intervals(0), 0, mergedIntervals, 2 * client.size, 2 * server.size);
+        return new StallLog(mergedIntervals, server.backgroundCpuNs + (isSameProcess ? 0 : client.backgroundCpuNs));
     }
 
     /** Returns the parts of the stalls that lie within windows, given as pairs of start and end. */
@@ -89,7 +91,7 @@ public final class StallLog {
         return Math.max(0, stalledUntilNs(toNs) - stalledUntilNs(fromNs));
     }
 
-    /** Returns the CPU time of the other threads of client and server, which may have caused stalls. */
+    /** Returns the CPU time of the client's and the server's background threads, which may have caused stalls. */
     long backgroundCpuNs() {
         return backgroundCpuNs;
     }
@@ -100,8 +102,8 @@ public final class StallLog {
     }
 
     boolean contains(final long timeNs) {
-        final int started = countStarted(timeNs);
-        return started > 0 && timeNs < endsNs[started - 1];
+        final int startedCount = countStarted(timeNs);
+        return startedCount > 0 && timeNs < endsNs[startedCount - 1];
     }
 
     /** Returns the number of stalls that started before the instant. */
@@ -111,24 +113,24 @@ public final class StallLog {
     }
 
     /** Returns the longest stall, clipped to the two instants. */
-    long maxNs(final long fromNs, final long toNs) {
-        long maxNs = 0;
+    long maxStallNs(final long fromNs, final long toNs) {
+        long maxStallNs = 0;
         for (int i = 0; i < size; i++) {
-            maxNs = Math.max(maxNs, Math.min(toNs, endsNs[i]) - Math.max(fromNs, startsNs[i]));
+            maxStallNs = Math.max(maxStallNs, Math.min(toNs, endsNs[i]) - Math.max(fromNs, startsNs[i]));
         }
-        return maxNs;
+        return maxStallNs;
     }
 
     private long stalledUntilNs(final long timeNs) {
-        final int started = countStarted(timeNs);
-        return started == 0 ? 0 : cumulativeNs[started] - Math.max(0, endsNs[started - 1] - timeNs);
+        final int startedCount = countStarted(timeNs);
+        return startedCount == 0 ? 0 : cumulativeNs[startedCount] - Math.max(0, endsNs[startedCount - 1] - timeNs);
     }
 
-    private long[] intervals(final double extension) {
+    private long[] intervals(final double extensionFraction) {
         final long[] intervals = new long[2 * size];
         for (int i = 0; i < size; i++) {
             intervals[2 * i] = startsNs[i];
-            intervals[2 * i + 1] = endsNs[i] + (long) (extension * (endsNs[i] - startsNs[i]));
+            intervals[2 * i + 1] = endsNs[i] + (long) (extensionFraction * (endsNs[i] - startsNs[i]));
         }
         return intervals;
     }

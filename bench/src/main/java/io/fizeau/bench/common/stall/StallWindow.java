@@ -37,11 +37,14 @@ public record StallWindow(StallLog log, long startNs, long endNs, long pausedNs)
     }
 
     /** Returns the duration of the longest stall. */
-    public long maxNs() {
-        return log.maxNs(startNs, endNs);
+    public long maxStallNs() {
+        return log.maxStallNs(startNs, endNs);
     }
 
-    /** Returns the part of {@link #stalledFraction()} that other threads of client and server may have caused. */
+    /**
+     * Returns the part of {@link #stalledFraction()} that background threads of the client and the server may have
+     * caused.
+     */
     public double backgroundFraction() {
         return Math.min(stalledFraction(), (double) Math.max(0, log.backgroundCpuNs()) / measuredNs());
     }

@@ -36,65 +36,68 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class CheckCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Path cache;
+    private final Path cacheDirectory;
 
     @Parameters(paramLabel = "SPEC", description = "the transport, such as tcp-nio or aeron-udp?mtu=8192")
     private String spec = "";
 
-    @Option(names = "--only", paramLabel = "TEST", description = "only tests whose name contains this, such as Retry")
-    private String only = "";
+    @Option(
+            names = "--only",
+            paramLabel = "TEST",
+            description = "run only the tests whose name contains this text, such as Retry")
+    private String testFilter = "";
 
     @Option(
             names = "--repeat",
             defaultValue = "1",
             paramLabel = "N",
-            description = "repeat the tests, to find an intermittent failure; default: ${DEFAULT-VALUE}")
-    private int repeat;
+            description = "run the tests N times, to find an intermittent failure; default: ${DEFAULT-VALUE}")
+    private int repetitions;
 
     @Mixin
-    private PluginOption options = new PluginOption();
+    private PluginOption pluginOption = new PluginOption();
 
     CheckCommand(final LaunchSettings settings) {
         this.terminal = settings.terminal();
-        this.cache = settings.cacheDirectory().resolve("tck");
+        this.cacheDirectory = settings.cacheDirectory().resolve("tck");
     }
 
     @Override
     public Integer call() {
-        final Transports registry = options.transports();
+        final Transports registry = pluginOption.transports();
         final ConfiguredTransport transport = registry.resolve(spec);
         final Availability availability = transport.availability();
         if (!availability.isAvailable()) {
             throw TransportException.badRequest(spec + " cannot run here: " + availability.reason());
         }
-        if (repeat < 1) {
-            throw TransportException.badRequest("--repeat " + repeat + " must be at least 1");
+        if (repetitions < 1) {
+            throw TransportException.badRequest("--repeat " + repetitions + " must be at least 1");
         }
         KeyProvisioner.prepare(registry, transport, terminal.out());
         terminal.out().println("Checking " + spec + " (passed/run, each test in every threading mode) ...");
         final TckProgressPrinter printer = new TckProgressPrinter(terminal);
-        final List<TckTestResult> outcomes = new ArrayList<>();
-        try (GracefulShutdown interruption = new GracefulShutdown()) {
-            for (int count = 0; count < repeat && !interruption.isRequested(); count++) {
-                outcomes.addAll(interruption.interruptibly(
-                        () -> TckRunner.run(spec, Thread.currentThread().getContextClassLoader(), only, printer::add)
-                                .results()));
-                if (outcomes.isEmpty()) {
-                    throw TransportException.badRequest("--only " + only
+        final List<TckTestResult> results = new ArrayList<>();
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            for (int repetition = 0; repetition < repetitions && !shutdown.isRequested(); repetition++) {
+                results.addAll(shutdown.runInterruptibly(() -> TckRunner.run(
+                                spec, Thread.currentThread().getContextClassLoader(), testFilter, printer::add)
+                        .results()));
+                if (results.isEmpty()) {
+                    throw TransportException.badRequest("--only " + testFilter
                             + " matches no TCK test: without it, 'fizeau check " + spec + "' shows all names");
                 }
             }
-            final TckReport report = new TckReport(spec, outcomes);
-            if (only.isEmpty() && !interruption.isRequested()) {
+            final TckReport report = new TckReport(spec, results);
+            if (testFilter.isEmpty() && !shutdown.isRequested()) {
                 // Cached for the next 'fizeau run'.
-                new TckCache(cache).store(transport.spec().text(), TckResults.of(report));
+                new TckCache(cacheDirectory).store(transport.spec().text(), TckResults.toEntry(report));
             }
             printer.printCurrentTest();
-            return summarise(report);
+            return summarize(report);
         }
     }
 
-    private int summarise(final TckReport report) {
+    private int summarize(final TckReport report) {
         final String verdict = report.isPassed()
                 ? "meets its guarantees"
                 : report.count(TckTestStatus.FAILED) == 0 ? "NOTHING WAS TESTED" : "VIOLATES its guarantees";
@@ -114,43 +117,43 @@ final class CheckCommand implements Callable<Integer> {
         private static final String CLEAR_LINE = "\r\033[K";
 
         private final Terminal terminal;
-        private final List<TckTestResult> current = new ArrayList<>();
-        private int count;
+        private final List<TckTestResult> currentResults = new ArrayList<>();
+        private int testCount;
 
         TckProgressPrinter(final Terminal terminal) {
             this.terminal = terminal;
         }
 
-        void add(final TckTestResult outcome) {
-            if (!current.isEmpty() && !current.get(0).test().equals(outcome.test())) {
+        void add(final TckTestResult result) {
+            if (!currentResults.isEmpty() && !currentResults.get(0).test().equals(result.test())) {
                 printCurrentTest();
             }
-            current.add(outcome);
-            count++;
+            currentResults.add(result);
+            testCount++;
             if (terminal.isInteractive()) {
-                terminal.out().print(CLEAR_LINE + terminal.truncate("  " + count + " tests  " + outcome.name()));
+                terminal.out().print(CLEAR_LINE + terminal.truncate("  " + testCount + " tests  " + result.name()));
             }
         }
 
         /** Prints the result of the current test. */
         void printCurrentTest() {
-            if (current.isEmpty()) {
+            if (currentResults.isEmpty()) {
                 return;
             }
             final Set<String> reasons = new LinkedHashSet<>();
             double seconds = 0;
-            for (final TckTestResult outcome : current) {
-                seconds += outcome.duration().toNanos() / 1e9;
-                if (outcome.status() == TckTestStatus.FAILED || outcome.status() == TckTestStatus.WARNING) {
-                    reasons.add((outcome.config().isEmpty() ? "" : outcome.config() + ": ")
-                            + outcome.reason()
+            for (final TckTestResult result : currentResults) {
+                seconds += result.duration().toNanos() / 1e9;
+                if (result.status() == TckTestStatus.FAILED || result.status() == TckTestStatus.WARNING) {
+                    reasons.add((result.config().isEmpty() ? "" : result.config() + ": ")
+                            + result.reason()
                             + '\n'
-                            + outcome.trace());
-                } else if (outcome.status() == TckTestStatus.SKIPPED) {
-                    reasons.add("skipped: " + outcome.reason());
+                            + result.trace());
+                } else if (result.status() == TckTestStatus.SKIPPED) {
+                    reasons.add("skipped: " + result.reason());
                 }
             }
-            final TckReport report = new TckReport("", current);
+            final TckReport report = new TckReport("", currentResults);
             final String verdict = report.count(TckTestStatus.FAILED) > 0
                     ? "FAILED"
                     : report.count(TckTestStatus.WARNING) > 0
@@ -163,9 +166,9 @@ final class CheckCommand implements Callable<Integer> {
                             terminal.isInteractive() ? CLEAR_LINE : "",
                             verdict,
                             report.count(TckTestStatus.PASSED),
-                            current.size(),
+                            currentResults.size(),
                             seconds,
-                            current.get(0).test());
+                            currentResults.get(0).test());
             reasons.stream()
                     .limit(MAX_SHOWN_REASONS)
                     .flatMap(String::lines)
@@ -173,7 +176,7 @@ final class CheckCommand implements Callable<Integer> {
             if (reasons.size() > MAX_SHOWN_REASONS) {
                 terminal.out().println("            and " + (reasons.size() - MAX_SHOWN_REASONS) + " more");
             }
-            current.clear();
+            currentResults.clear();
         }
     }
 }

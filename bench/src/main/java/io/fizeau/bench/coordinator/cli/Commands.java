@@ -64,7 +64,7 @@ final class Commands {
     }
 
     /** Returns the error message for a name that is not registered. */
-    static String unknown(final String name) {
+    static String unknownCommandMessage(final String name) {
         return REMOVED.containsKey(name)
                 ? "The command '" + name + "' was removed. Use " + REMOVED.get(name) + '.'
                 : "Unknown command '" + name + "'." + CommandErrors.suggestion(name, names());

@@ -44,7 +44,9 @@ final class CompletionScript {
             complete -o default -F _fizeau fizeau
             """;
 
-    /** The candidates of arguments that declare none, by option name or parameter label. */
+    /**
+     * The completion candidates of arguments that do not declare their own, keyed by option name or parameter label.
+     */
     private final Map<String, List<String>> candidatesByName;
 
     private final List<String> cases = new ArrayList<>();
@@ -85,7 +87,8 @@ final class CompletionScript {
                 options.stream().map(OptionSpec::longestName).toList());
         command.positionalParameters().stream()
                 .findFirst()
-                .ifPresent(first -> addCase("'" + name + ' ' + name + " '*", candidates(first, first.paramLabel())));
+                .ifPresent(parameter ->
+                        addCase("'" + name + ' ' + name + " '*", candidates(parameter, parameter.paramLabel())));
     }
 
     private void addCase(final String pattern, final List<String> candidates) {
@@ -97,9 +100,9 @@ final class CompletionScript {
     }
 
     private List<String> candidates(final ArgSpec argument, final String name) {
-        final Iterable<String> declared = argument.completionCandidates();
+        final Iterable<String> declaredCandidates = argument.completionCandidates();
         final List<String> candidates = new ArrayList<>();
-        Objects.requireNonNullElse(declared, candidatesByName.getOrDefault(name, List.of()))
+        Objects.requireNonNullElse(declaredCandidates, candidatesByName.getOrDefault(name, List.of()))
                 .forEach(
                         value -> candidates.add(argument.typeInfo().isEnum() ? value.toLowerCase(Locale.ROOT) : value));
         return candidates;

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description = "Checks whether this machine, or each of several hosts, is suitable for measurements.",
-        footer = {"", "Exit status: 0, also with warnings; 1 if a check is BAD or an self-test FAILED; 2 for bad input."
+        footer = {"", "Exit status: 0, even with warnings; 1 if a check is BAD or a self-test FAILED; 2 for bad input."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -30,7 +30,7 @@ final class DoctorCommand implements Callable<Integer> {
     private final PrintStream out;
 
     @Mixin
-    private HostsOption hosts = new HostsOption();
+    private HostsOption hostsOption = new HostsOption();
 
     @Option(
             names = "--self-test",
@@ -39,7 +39,7 @@ final class DoctorCommand implements Callable<Integer> {
     private boolean isSelfTest;
 
     @Mixin
-    private SelfTestOptions selfTest;
+    private SelfTestOptions selfTestOptions;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -47,16 +47,16 @@ final class DoctorCommand implements Callable<Integer> {
     DoctorCommand(final LaunchSettings settings) {
         this.settings = settings;
         this.out = settings.terminal().out();
-        this.selfTest = new SelfTestOptions(settings);
+        this.selfTestOptions = new SelfTestOptions(settings);
     }
 
     @Override
     public Integer call() {
-        OptionRules.require(spec, isSelfTest, "--self-test", "--only", "--cases", "--format", "--out", "--wait");
-        return hosts.runOnEachHost(settings).orElseGet(isSelfTest ? selfTest::run : this::examine);
+        OptionRules.rejectUnless(spec, isSelfTest, "--self-test", "--only", "--cases", "--format", "--out", "--wait");
+        return hostsOption.runOnEachHost(settings).orElseGet(isSelfTest ? selfTestOptions::run : this::runDiagnostics);
     }
 
-    private int examine() {
+    private int runDiagnostics() {
         out.println("Examining this machine, about five seconds ...");
         final List<DiagnosticFinding> findings = Diagnostics.ofThisHost().findings();
         for (final DiagnosticFinding finding : findings) {
@@ -65,16 +65,16 @@ final class DoctorCommand implements Callable<Integer> {
                 out.printf(Locale.ROOT, "%-4s  %-20s -> %s%n", "", "", finding.advice());
             }
         }
-        final long bad = count(findings, DiagnosticLevel.BAD);
-        final long warnings = count(findings, DiagnosticLevel.WARN);
+        final long badCount = count(findings, DiagnosticLevel.BAD);
+        final long warningCount = count(findings, DiagnosticLevel.WARN);
         out.println(
-                bad > 0
-                        ? "Not suitable for measurements: " + bad + " BAD, " + warnings + " WARN."
-                        : warnings > 0
-                                ? "Suitable for measurements, with " + NumberFormats.pluralize(warnings, "warning")
+                badCount > 0
+                        ? "Not suitable for measurements: " + badCount + " BAD, " + warningCount + " WARN."
+                        : warningCount > 0
+                                ? "Suitable for measurements, with " + NumberFormats.pluralize(warningCount, "warning")
                                         + "."
                                 : "Suitable for measurements.");
-        return bad > 0 ? ExitStatus.FAILED : ExitStatus.OK;
+        return badCount > 0 ? ExitStatus.FAILED : ExitStatus.OK;
     }
 
     private static long count(final List<DiagnosticFinding> findings, final DiagnosticLevel level) {

@@ -38,8 +38,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * An experiment in YAML. Its keys are the options of the command in camel case, so the two cannot diverge, plus
- * {@code variants} and {@code jmh}. Every error is a {@link TransportException} that names the line. Not thread-safe.
+ * An experiment in YAML. Its keys are the command's options in camel case, so that the file format and the command line
+ * cannot diverge, plus {@code variants} and {@code jmh}. Every error is a {@link TransportException} that names the
+ * line. Not thread-safe.
  */
 final class ExperimentFile {
     static final String VARIANTS = "variants";
@@ -48,7 +49,7 @@ final class ExperimentFile {
     /** Splits a string of JVM options, but not a value that contains a space. */
     static final String JVM_OPTION_SEPARATOR = "\\s+(?=-)";
 
-    /** The options that describe one invocation, and not the experiment. */
+    /** The options that apply to a single invocation and are not part of the experiment. */
     private static final Set<String> INVOCATION_OPTIONS = Set.of("out", "wait", "dryRun", "debug", "help", "version");
 
     private static final Map<String, String> SYNONYMS =
@@ -58,9 +59,9 @@ final class ExperimentFile {
     private static final Pattern VARIANT_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
     private final Path path;
-    private final Map<String, Integer> lines = new HashMap<>();
+    private final Map<String, Integer> lineNumbers = new HashMap<>();
     private final List<PlannedVariant> variants = new ArrayList<>();
-    private final List<String> jmh = new ArrayList<>();
+    private final List<String> jmhArguments = new ArrayList<>();
 
     private ExperimentFile(final Path path) {
         this.path = path;
@@ -70,20 +71,20 @@ final class ExperimentFile {
     static ExperimentFile read(final Path path, final CommandSpec command) {
         final ExperimentFile file = new ExperimentFile(path);
         final Map<String, OptionSpec> options = keys(command);
-        final List<String> known = new ArrayList<>(options.keySet());
-        known.addAll(List.of(VARIANTS, JMH));
-        final ParseResult commandLine = command.commandLine().getParseResult();
-        file.entries(file.parse(), "", known).forEach((key, node) -> {
+        final List<String> knownKeys = new ArrayList<>(options.keySet());
+        knownKeys.addAll(List.of(VARIANTS, JMH));
+        final ParseResult parseResult = command.commandLine().getParseResult();
+        file.entries(file.parse(), "", knownKeys).forEach((key, node) -> {
             final OptionSpec option = options.get(key);
             if (option != null) {
                 final Object value = file.value(key, node, option);
-                if (commandLine.hasMatchedOption(option)) {
-                    file.lines.remove(key);
+                if (parseResult.hasMatchedOption(option)) {
+                    file.lineNumbers.remove(key);
                 } else {
                     option.setValue(value);
                 }
             } else if (key.equals(JMH)) {
-                file.jmh.addAll(file.texts(key, node, node instanceof ScalarNode ? "\\s+" : ""));
+                file.jmhArguments.addAll(file.texts(key, node, node instanceof ScalarNode ? "\\s+" : ""));
             } else {
                 file.entries(node, VARIANTS + '.', List.of()).forEach(file::addVariant);
             }
@@ -103,14 +104,14 @@ final class ExperimentFile {
         return keys;
     }
 
-    /** Returns the YAML of a map of keys, without those whose value is empty or false. */
+    /** Returns a document as YAML, omitting the keys whose value is empty or false. */
     static String write(final Map<String, ?> document) {
-        final DumperOptions style = new DumperOptions();
-        style.setSplitLines(false);
-        style.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
-        style.setIndicatorIndent(2);
-        style.setIndentWithIndicator(true);
-        return new Yaml(style).dump(withoutEmpty(document));
+        final DumperOptions dumperOptions = new DumperOptions();
+        dumperOptions.setSplitLines(false);
+        dumperOptions.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        dumperOptions.setIndicatorIndent(2);
+        dumperOptions.setIndentWithIndicator(true);
+        return new Yaml(dumperOptions).dump(withoutEmpty(document));
     }
 
     private static Map<Object, Object> withoutEmpty(final Map<?, ?> map) {
@@ -119,7 +120,7 @@ final class ExperimentFile {
             if (value instanceof Map<?, ?> nested) {
                 filtered.put(key, withoutEmpty(nested));
             } else if (value != null && !List.of("", false, List.of()).contains(value)) {
-                // A copy, because SnakeYAML writes an alias for an object that occurs twice.
+                // Copy the list, because SnakeYAML writes an alias for an object that occurs twice.
                 filtered.put(key, value instanceof List<?> list ? new ArrayList<>(list) : value);
             }
         });
@@ -130,17 +131,17 @@ final class ExperimentFile {
         return variants;
     }
 
-    List<String> jmh() {
-        return jmh;
+    List<String> jmhArguments() {
+        return jmhArguments;
     }
 
     /** Returns {@code FILE:LINE: } for a key, or an empty string if this file does not set it. */
     String locate(final String key) {
-        final int dot = key.lastIndexOf('.');
-        return Stream.of(key, key.substring(dot + 1), key.substring(0, Math.max(0, dot)))
-                .filter(lines::containsKey)
+        final int dotIndex = key.lastIndexOf('.');
+        return Stream.of(key, key.substring(dotIndex + 1), key.substring(0, Math.max(0, dotIndex)))
+                .filter(lineNumbers::containsKey)
                 .findFirst()
-                .map(found -> path + ":" + lines.get(found) + ": ")
+                .map(matchedKey -> path + ":" + lineNumbers.get(matchedKey) + ": ")
                 .orElse("");
     }
 
@@ -159,7 +160,7 @@ final class ExperimentFile {
         } catch (final IOException | YAMLException e) {
             final String reason;
             if (Files.isDirectory(path) || path.toString().endsWith(".zip")) {
-                reason = "is a run: to repeat it, name the " + RunFolder.EXPERIMENT + " inside it";
+                reason = "is a run: to repeat it, name the " + RunFolder.EXPERIMENT_FILE + " inside it";
             } else {
                 reason = Files.exists(path)
                         ? "cannot be read as UTF-8 text: " + e.getMessage()
@@ -169,32 +170,36 @@ final class ExperimentFile {
         }
     }
 
-    /** Returns the entries of a mapping, and records their lines. Any key is allowed if no known ones are given. */
-    private Map<String, Node> entries(final Node node, final String prefix, final List<String> known) {
+    /**
+     * Returns the entries of a mapping, and records their line numbers. If the list of known keys is empty, any key is
+     * allowed.
+     */
+    private Map<String, Node> entries(final Node node, final String prefix, final List<String> knownKeys) {
         if (!(node instanceof MappingNode mapping)) {
             throw error(
-                    node, "expected " + (known.isEmpty() ? "'NAME: {...}' for each variant" : "'KEY: VALUE' pairs"));
+                    node,
+                    "expected " + (knownKeys.isEmpty() ? "'NAME: {...}' for each variant" : "'KEY: VALUE' pairs"));
         }
         final Map<String, Node> entries = new LinkedHashMap<>();
         for (final NodeTuple entry : mapping.getValue()) {
             final String key = text("a key", entry.getKeyNode());
-            if (!known.isEmpty() && !known.contains(key)) {
-                throw error(entry.getKeyNode(), "unknown key '" + key + "'." + hint(key, known));
+            if (!knownKeys.isEmpty() && !knownKeys.contains(key)) {
+                throw error(entry.getKeyNode(), "unknown key '" + key + "'." + hint(key, knownKeys));
             }
             if (entries.put(key, entry.getValueNode()) != null) {
                 throw error(entry.getKeyNode(), "duplicate key '" + key + "'");
             }
-            lines.put(prefix + key, line(entry.getKeyNode()));
+            lineNumbers.put(prefix + key, line(entry.getKeyNode()));
         }
         return entries;
     }
 
-    private static String hint(final String key, final List<String> known) {
+    private static String hint(final String key, final List<String> knownKeys) {
         if (INVOCATION_OPTIONS.contains(camelCase(key))) {
             return " Give it on the command line.";
         }
-        final String suggestion = CommandErrors.suggestion(SYNONYMS.getOrDefault(key, camelCase(key)), known);
-        return suggestion.isEmpty() ? " The keys are " + String.join(", ", known) + '.' : suggestion;
+        final String suggestion = CommandErrors.suggestion(SYNONYMS.getOrDefault(key, camelCase(key)), knownKeys);
+        return suggestion.isEmpty() ? " The keys are " + String.join(", ", knownKeys) + '.' : suggestion;
     }
 
     private void addVariant(final String name, final Node node) {
@@ -203,19 +208,20 @@ final class ExperimentFile {
         }
         final Map<String, Node> fields =
                 node.getTag().equals(Tag.NULL) ? Map.of() : entries(node, VARIANTS + '.' + name + '.', VARIANT_KEYS);
-        final Function<String, String> single = key -> Optional.ofNullable(fields.get(key))
+        final Function<String, String> scalarField = key -> Optional.ofNullable(fields.get(key))
                 .map(value -> resolveIfPath(key, text(key, value)))
                 .orElse("");
-        final BiFunction<String, String, List<String>> list = (key, separator) -> Optional.ofNullable(fields.get(key))
-                .map(value -> texts(key, value, separator))
-                .orElse(List.of());
+        final BiFunction<String, String, List<String>> listField =
+                (key, separator) -> Optional.ofNullable(fields.get(key))
+                        .map(value -> texts(key, value, separator))
+                        .orElse(List.of());
         variants.add(new PlannedVariant(
                 name,
-                single.apply("transport"),
-                single.apply("build"),
-                list.apply("plugin", ""),
-                single.apply("java"),
-                list.apply("jvmArgs", JVM_OPTION_SEPARATOR)));
+                scalarField.apply("transport"),
+                scalarField.apply("build"),
+                listField.apply("plugin", ""),
+                scalarField.apply("java"),
+                listField.apply("jvmArgs", JVM_OPTION_SEPARATOR)));
     }
 
     private Object value(final String key, final Node node, final OptionSpec option) {

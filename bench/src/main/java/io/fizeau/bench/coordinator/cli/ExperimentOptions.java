@@ -22,33 +22,34 @@ final class ExperimentOptions {
             names = "--transports",
             split = ",",
             paramLabel = "SPEC",
-            description = "such as tcp-nio,aeron-udp?mtu=8192; default: those of --plugin, the four of the overview,"
-                    + " or all that fit the time budget")
+            description =
+                    "the transports to measure, such as tcp-nio,aeron-udp?mtu=8192; default: the plug-in's transports,"
+                            + " otherwise the profile's transports, or as many as fit its time budget")
     List<String> transports = new ArrayList<>();
 
-    @Option(names = "--sizes", split = ",", paramLabel = "BYTES", description = "message sizes")
+    @Option(names = "--sizes", split = ",", paramLabel = "BYTES", description = "the message sizes in bytes")
     List<Integer> sizes = new ArrayList<>();
 
     @Option(
             names = "--impair",
             split = ",",
-            paramLabel = "LINK",
-            description = "emulated links, such as loss=1%%:delay=2ms,loss=1%%:burst=4:rate=50mbit")
-    List<String> impair = new ArrayList<>();
+            paramLabel = "IMPAIRMENT",
+            description = "the network impairments to emulate, such as loss=1%%:delay=2ms,loss=1%%:burst=4:rate=50mbit")
+    List<String> impairments = new ArrayList<>();
 
     @Option(
             names = "--link",
             order = 1,
             paramLabel = "KIND",
-            description = "the network emulator: tun, nft or udp-proxy; default: the first that works here")
+            description = "the network emulator: tun, nft or udp-proxy; default: the first available")
     String link = "";
 
     @Option(
             names = "--against",
-            paramLabel = "OTHER",
+            paramLabel = "BASELINE",
             description = "compare with a baseline: a benchmarks.jar, a git revision, another version of the plug-in"
                     + " (repeatable), or 'self' for an A/A test")
-    List<String> against = new ArrayList<>();
+    List<String> baselines = new ArrayList<>();
 
     @Option(
             names = "--plugin",
@@ -61,7 +62,7 @@ final class ExperimentOptions {
             names = "--java",
             paramLabel = "JDK",
             description =
-                    "the JDK of client and server: a path, or a version such as 25; default: the one that runs Fizeau")
+                    "the JDK of client and server: a path, or a version such as 25; default: the JDK that runs Fizeau")
     String java = "";
 
     @Option(
@@ -76,29 +77,35 @@ final class ExperimentOptions {
     @Option(
             names = "--server",
             order = 1,
-            paramLabel = "WHERE",
-            description = "process (default), thread, or the address of a running 'fizeau serve'")
+            paramLabel = "LOCATION",
+            description =
+                    "where the server runs: process (default), thread, or the address of a running 'fizeau serve'")
     String server = "process";
 
     @Option(
             names = "--server-manifest",
             order = 1,
             paramLabel = "FILE",
-            description = "the file of 'fizeau serve --manifest', to store with the run")
+            description = "the manifest written by 'fizeau serve --manifest'; it is stored with the run")
     String serverManifest = "";
 
     @Mixin
-    final HostsOption hosts = new HostsOption();
+    final HostsOption hostsOption = new HostsOption();
 
     @Option(
             names = "--slurm",
             order = 1,
-            paramLabel = "PARTS",
-            description = "submit a Slurm job array; each part runs all rounds on its own nodes")
+            paramLabel = "N",
+            description =
+                    "submit a Slurm job array of N parts (array tasks); each part runs all rounds on its own nodes")
     @Nullable
     Integer slurmParts;
 
-    @Option(names = "--nodes", order = 1, paramLabel = "N", description = "the nodes of each Slurm part; default: 2")
+    @Option(
+            names = "--nodes",
+            order = 1,
+            paramLabel = "N",
+            description = "the number of nodes for each Slurm part; default: 2")
     @Nullable
     Integer nodes;
 
@@ -107,21 +114,22 @@ final class ExperimentOptions {
             order = 1,
             paramLabel = "OPTION",
             description = "an option for sbatch, such as --sbatch=--partition=net; repeatable")
-    List<String> sbatch = new ArrayList<>();
+    List<String> sbatchOptions = new ArrayList<>();
 
     @Option(
             names = "--seed",
             order = 1,
             paramLabel = "N",
-            description = "determines the order of forks; default: the time")
+            description = "the random seed for the fork order; default: the current time")
     @Nullable
     Long seed;
 
     @Option(
             names = "--skip-tck",
             order = 1,
-            description = "do not run the conformance tests; untested transports are invalid")
-    boolean skipsTck;
+            description =
+                    "do not run the conformance tests (TCK); the results of untested transports are marked invalid")
+    boolean skipTck;
 
     @Option(names = "--label", order = 1, paramLabel = "LABEL", description = "the suffix of the run folder's name")
     String label = "";
@@ -130,58 +138,63 @@ final class ExperimentOptions {
             names = "--redact",
             order = 1,
             description = "redact host names, addresses, user names and paths in the run folder")
-    boolean isRedacting;
+    boolean redact;
 
     @Option(
             names = "--out",
             order = 1,
             paramLabel = "DIR",
-            description = "the parent of the run folder; default: results/runs")
+            description = "the parent directory of the run folder; default: results/runs")
     @Nullable
-    Path out;
+    Path outputDirectory;
 
     @Option(
             names = "--dry-run",
             order = 1,
-            description = "validate, print the plan and its estimated duration, and measure nothing")
+            description = "validate the experiment and print the plan and its estimated duration, without measuring")
     boolean isDryRun;
 
     @Mixin
-    final LockOption lock = new LockOption();
+    final LockOption lockOption = new LockOption();
 
-    /** The coordinator's control socket, in the client's process of a run between hosts. */
-    @Option(names = "--network", hidden = true)
+    /** The path of the coordinator's control socket. Set only for the client of a multi-host run. */
+    @Option(names = "--control-socket", hidden = true)
     @Nullable
-    Path network;
+    Path controlSocket;
 
-    /** The experiment as the coordinator resolved it, to store in place of the client's copy. */
-    @Option(names = "--origin", hidden = true)
+    /**
+     * The file with the experiment as the coordinator resolved it. The run folder stores it instead of the client's
+     * copy.
+     */
+    @Option(names = "--resolved-experiment", hidden = true)
     @Nullable
-    Path origin;
+    Path resolvedExperiment;
 
-    @Option(names = "--lifeline", hidden = true)
-    boolean hasLifeline;
+    @Option(names = "--heartbeat", hidden = true)
+    boolean expectsHeartbeat;
 
-    /** Returns whether other hosts measure. */
+    /** Returns whether the run uses {@code --hosts} or {@code --slurm}. */
     boolean isRemote() {
         return slurmParts != null
-                || !ExperimentException.at("via", hosts::names).isEmpty();
+                || !ExperimentException.attributeTo("via", hostsOption::names).isEmpty();
     }
 
-    ServerLocation serverPlace() {
-        return ExperimentException.at(
+    ServerLocation serverLocation() {
+        return ExperimentException.attributeTo(
                 "server",
-                () -> new ServerLocation(server, network == null ? List.of() : new LinkClient(network).hosts()));
+                () -> new ServerLocation(
+                        server, controlSocket == null ? List.of() : new LinkClient(controlSocket).hosts()));
     }
 
-    /** Rejects the options that depend on another one that is missing, or that contradict each other. */
-    void check() {
-        final int hostCount = ExperimentException.at("via", hosts::names).size();
+    /** Validates the dependencies and conflicts between options. */
+    void validate() {
+        final int hostCount =
+                ExperimentException.attributeTo("via", hostsOption::names).size();
         if (hostCount == 1) {
             throw new ExperimentException(
                     "hosts", "--hosts takes the client's and the server's host, such as --hosts localhost,box2");
         }
-        if (slurmParts == null && (nodes != null || !sbatch.isEmpty())) {
+        if (slurmParts == null && (nodes != null || !sbatchOptions.isEmpty())) {
             final String key = nodes != null ? "nodes" : "sbatch";
             throw new ExperimentException(key, "--" + key + " has no effect without --slurm");
         }
@@ -195,11 +208,11 @@ final class ExperimentOptions {
             throw new ExperimentException(
                     "link", "--link cannot be combined with --hosts or --slurm: links are emulated on one host only");
         }
-        if (!serverManifest.isEmpty() && !serverPlace().isAddress()) {
+        if (!serverManifest.isEmpty() && !serverLocation().isExternal()) {
             throw new ExperimentException(
                     "serverManifest", "--server-manifest has no effect without --server HOST:PORT");
         }
-        ExperimentException.at("label", () -> RunFolder.checkedLabel(label));
+        ExperimentException.attributeTo("label", () -> RunFolder.validateLabel(label));
     }
 
     int nodeCount() {

@@ -52,11 +52,12 @@ public final class FizeauCommand implements Callable<Integer> {
 
     static int execute(final LaunchSettings settings) {
         final List<String> arguments = settings.commandLine();
-        // Picocli reflects on every command that it gets, so adding only those on the command line starts faster.
-        final List<CommandEntry> named = Commands.all().stream()
+        // Picocli inspects every registered command by reflection, so startup is faster if only the commands on the
+        // command line are registered.
+        final List<CommandEntry> namedCommands = Commands.all().stream()
                 .filter(entry -> arguments.contains(entry.name()))
                 .toList();
-        return commandLine(settings, named).execute(arguments.toArray(String[]::new));
+        return commandLine(settings, namedCommands).execute(arguments.toArray(String[]::new));
     }
 
     /** Returns the picocli model with all commands. */
@@ -84,7 +85,7 @@ public final class FizeauCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!unknownCommand.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), Commands.unknown(unknownCommand.get(0)));
+            throw new ParameterException(spec.commandLine(), Commands.unknownCommandMessage(unknownCommand.get(0)));
         }
         spec.commandLine().usage(spec.commandLine().getOut());
         return ExitStatus.OK;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** Prints the list of commands, the options of one command, or the shell completion script. */
 @Command(
         name = "help",
-        description = "Lists the commands, or describes the options of one.",
+        description = "Lists the commands, or describes the options of one command.",
         footer = {
             "",
             "To enable completion, add this line to ~/.bashrc or ~/.zshrc:",
@@ -68,7 +68,7 @@ final class HelpCommand implements Callable<Integer> {
             final CommandLine root = spec.root().commandLine();
             final CommandLine command = root.getSubcommands().get(name);
             if (command == null) {
-                throw new ParameterException(root, Commands.unknown(name));
+                throw new ParameterException(root, Commands.unknownCommandMessage(name));
             }
             command.usage(out);
         }

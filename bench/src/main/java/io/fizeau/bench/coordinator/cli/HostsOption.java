@@ -15,26 +15,30 @@ final class HostsOption {
             order = 1,
             split = ",",
             paramLabel = "HOST",
-            description = "the ssh names of the client's and the server's host, such as localhost,box2; HOST=ADDRESS"
-                    + " selects the network")
+            description = "the ssh host names of the client and the server, such as localhost,box2; HOST=ADDRESS"
+                    + " selects the IP address to use on that host")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--via", order = 1, paramLabel = "HOW", description = "ssh (default), or srun inside a Slurm job")
-    private String via = "";
+    @Option(
+            names = "--via",
+            order = 1,
+            paramLabel = "LAUNCHER",
+            description = "how to run commands on the hosts: ssh (default), or srun inside a Slurm job")
+    private String launcher = "";
 
-    /** Returns the hosts, the client's first; empty for this host only. */
+    /** Returns the host names, starting with the client's host, or an empty list if the run uses only this host. */
     List<String> names() {
-        if (!List.of("", "ssh", "srun").contains(via)) {
-            throw TransportException.badRequest("--via " + via + " is not allowed: it takes ssh or srun");
+        if (!List.of("", "ssh", "srun").contains(launcher)) {
+            throw TransportException.badRequest("--via " + launcher + " is not allowed: it takes ssh or srun");
         }
-        if (hosts.isEmpty() && !via.isEmpty()) {
+        if (hosts.isEmpty() && !launcher.isEmpty()) {
             throw TransportException.badRequest("--via has no effect without --hosts");
         }
         return hosts;
     }
 
     boolean usesSrun() {
-        return via.equals("srun");
+        return launcher.equals("srun");
     }
 
     /** Runs this command on each host, and returns the highest exit status; empty if there are no hosts. */

@@ -28,7 +28,8 @@ final class JdkLocator {
     /**
      * Returns the absolute path of an executable, which need not exist on this host.
      *
-     * @param value an executable, a JDK's directory, or the feature version of an installed JDK; empty returns empty.
+     * @param value an executable, a JDK's directory, or the feature version of an installed JDK. If it is empty, an
+     *     empty string is returned.
      * @throws TransportException if no JDK of the version is installed.
      */
     static String executable(final String value) {
@@ -54,20 +55,20 @@ final class JdkLocator {
                     .sorted()
                     .forEach(jdk -> homes.addAll(List.of(jdk, jdk.resolve("Contents/Home"))));
         }
-        final Map<String, Path> byVersion = new TreeMap<>();
-        homes.forEach(home -> version(home).ifPresent(found -> byVersion.putIfAbsent(found, home)));
-        final Path home = byVersion.get(version);
+        final Map<String, Path> homesByVersion = new TreeMap<>();
+        homes.forEach(home -> version(home).ifPresent(homeVersion -> homesByVersion.putIfAbsent(homeVersion, home)));
+        final Path home = homesByVersion.get(version);
         if (home == null) {
             throw TransportException.badRequest("no JDK " + version + " was found (installed: "
-                    + String.join(", ", byVersion.keySet()) + "): install it, or give its path");
+                    + String.join(", ", homesByVersion.keySet()) + "): install it, or give its path");
         }
         return home;
     }
 
     private static Optional<String> version(final Path home) {
         try {
-            final Matcher version = VERSION.matcher(Files.readString(home.resolve("release")));
-            return version.find() ? Optional.of(version.group(1)) : Optional.empty();
+            final Matcher matcher = VERSION.matcher(Files.readString(home.resolve("release")));
+            return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
         } catch (final IOException e) {
             return Optional.empty();
         }

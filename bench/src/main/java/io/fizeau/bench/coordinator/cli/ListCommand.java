@@ -35,11 +35,11 @@ final class ListCommand implements Callable<Integer> {
     private final PrintStream out;
 
     @Mixin
-    private PluginOption options = new PluginOption();
+    private PluginOption pluginOption = new PluginOption();
 
     @picocli.CommandLine.Option(
             names = {"-v", "--options"},
-            description = "show the options of each, with defaults and limits")
+            description = "show the options of each transport and layer, with defaults and limits")
     private boolean showOptions;
 
     ListCommand(final LaunchSettings settings) {
@@ -48,16 +48,16 @@ final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Transports registry = options.transports();
-        final List<ConfiguredTransport> all = new ArrayList<>();
-        registry.transports().keySet().forEach(name -> all.add(registry.resolve(name)));
-        final Set<Guarantee> shared = commonGuarantees(all);
-        out.println(all.isEmpty() ? "No transports are installed." : "Transports");
-        for (final ConfiguredTransport transport : all) {
-            print(transport, shared);
+        final Transports registry = pluginOption.transports();
+        final List<ConfiguredTransport> transports = new ArrayList<>();
+        registry.transports().keySet().forEach(name -> transports.add(registry.resolve(name)));
+        final Set<Guarantee> commonGuarantees = commonGuarantees(transports);
+        out.println(transports.isEmpty() ? "No transports are installed." : "Transports");
+        for (final ConfiguredTransport transport : transports) {
+            print(transport, commonGuarantees);
         }
-        if (!shared.isEmpty()) {
-            out.println("  all of them guarantee: " + labels(shared, Set.of()));
+        if (!commonGuarantees.isEmpty()) {
+            out.println("  all of them guarantee: " + labels(commonGuarantees, Set.of()));
         }
         if (!registry.layers().isEmpty()) {
             out.println(
@@ -73,14 +73,14 @@ final class ListCommand implements Callable<Integer> {
         return ExitStatus.OK;
     }
 
-    private void print(final ConfiguredTransport transport, final Set<Guarantee> shared) {
-        final String specific = labels(transport.guarantees().all(), shared);
+    private void print(final ConfiguredTransport transport, final Set<Guarantee> commonGuarantees) {
+        final String specificGuarantees = labels(transport.guarantees().all(), commonGuarantees);
         print(
                 transport.spec().text(),
                 transport.transport().description(),
                 transport.availability(),
                 "; up to " + formatSize(transport.guarantees().maxMessageBytes())
-                        + (specific.isEmpty() ? "" : "; " + specific),
+                        + (specificGuarantees.isEmpty() ? "" : "; " + specificGuarantees),
                 transport.transport().options());
     }
 
@@ -119,9 +119,9 @@ final class ListCommand implements Callable<Integer> {
                 Guarantee.DUPLEX,
                 Guarantee.FLOW_CONTROLLED);
         final Guarantees layered = layer.guarantees(settings, underlying);
-        final String added = labels(layered.all(), underlying.all());
+        final String addedGuarantees = labels(layered.all(), underlying.all());
         final int overheadBytes = REFERENCE_MAX_MESSAGE_BYTES - layered.maxMessageBytes();
-        return (added.isEmpty() ? "" : "; adds " + added)
+        return (addedGuarantees.isEmpty() ? "" : "; adds " + addedGuarantees)
                 + (overheadBytes == 0 ? "" : "; overhead up to " + overheadBytes + " B per message");
     }
 
@@ -136,11 +136,12 @@ final class ListCommand implements Callable<Integer> {
                 option.allowedValues());
     }
 
-    private static Set<Guarantee> commonGuarantees(final Collection<ConfiguredTransport> all) {
-        final EnumSet<Guarantee> shared =
-                all.size() < 2 ? EnumSet.noneOf(Guarantee.class) : EnumSet.allOf(Guarantee.class);
-        all.forEach(transport -> shared.retainAll(transport.guarantees().all()));
-        return shared;
+    private static Set<Guarantee> commonGuarantees(final Collection<ConfiguredTransport> transports) {
+        final EnumSet<Guarantee> commonGuarantees =
+                transports.size() < 2 ? EnumSet.noneOf(Guarantee.class) : EnumSet.allOf(Guarantee.class);
+        transports.forEach(
+                transport -> commonGuarantees.retainAll(transport.guarantees().all()));
+        return commonGuarantees;
     }
 
     private static String labels(final Set<Guarantee> guarantees, final Set<Guarantee> excluded) {

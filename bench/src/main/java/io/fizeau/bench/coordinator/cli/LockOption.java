@@ -12,11 +12,11 @@ final class LockOption {
     private static final int LOG_INTERVAL_SECONDS = 60;
 
     @Option(names = "--wait", order = 1, description = "wait until no other measurement runs on this machine")
-    private boolean isWaiting;
+    private boolean shouldWait;
 
-    /** Returns this option for a child process. */
+    /** Returns the arguments that pass this option on to a child process. */
     List<String> arguments() {
-        return isWaiting ? List.of("--wait") : List.of();
+        return shouldWait ? List.of("--wait") : List.of();
     }
 
     /**
@@ -27,6 +27,6 @@ final class LockOption {
     <T> T withLock(final Terminal terminal, final Supplier<T> task) {
         final LongConsumer onWaiting = seconds ->
                 terminal.showElapsed("waiting for another measurement to end", seconds, LOG_INTERVAL_SECONDS);
-        return JmhLock.withLock(isWaiting ? onWaiting : null, task);
+        return JmhLock.withLock(shouldWait ? onWaiting : null, task);
     }
 }

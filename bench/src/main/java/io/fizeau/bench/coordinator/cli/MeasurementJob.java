@@ -6,12 +6,12 @@ import java.util.List;
 
 /** A validated run or sweep that is ready to start. */
 interface MeasurementJob {
-    /** Returns the size and the estimated duration in one line, followed by what else the command does. */
+    /** Returns the lines that describe the job: first its size and estimated duration, then any further details. */
     List<String> description();
 
     /** Returns whether the results compare the variants with a baseline. */
     boolean hasBaseline();
 
-    /** Measures while no other JMH runs, and returns the exit status. */
-    int measure(RunLink link, GracefulShutdown interruption);
+    /** Runs the measurement and returns the exit status. The caller holds the JMH lock. */
+    int measure(RunLink link, GracefulShutdown shutdown);
 }

@@ -33,7 +33,10 @@ import picocli.CommandLine.Spec;
  */
 abstract class MeasuringCommand implements Callable<Integer> {
 
-    /** The keys that select other hosts, which the process on those hosts must not act on again. */
+    /**
+     * The keys that dispatch a run to other hosts. They are removed from the dispatched experiment, so that it is not
+     * dispatched again.
+     */
     private static final List<String> DISPATCH_KEYS = List.of("hosts", "via", "slurm", "nodes", "sbatch");
 
     final LaunchSettings settings;
@@ -44,9 +47,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "[FILE] [-- JMH]",
             hideParamSyntax = true,
-            description = "an experiment file in YAML, whose keys are these options in camel case and 'variants';"
-                    + " after '--', options for JMH, such as -r 2s -p connections=4")
-    private List<String> positional = new ArrayList<>();
+            description = "an experiment file in YAML, whose keys are these options in camel case, plus 'variants';"
+                    + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
+    private List<String> positionalArguments = new ArrayList<>();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -58,14 +61,15 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the experiment. Writes each default that depends on other options into its option, so that it is stored.
+     * Returns the experiment. A default value that depends on other options is written back into its option, so that it
+     * is stored with the run.
      *
      * @param jmhArguments the user's options for JMH.
      */
     abstract Experiment experiment(VariantSet variants, List<String> jmhArguments);
 
-    /** Validates this command's own options against the plan, and returns the measurement. */
-    abstract MeasurementJob measurement(PreparedRun run);
+    /** Validates the options that are specific to this command against the plan, and returns the measurement job. */
+    abstract MeasurementJob measurementJob(PreparedRun run);
 
     /** Returns the options for JMH, as the user gave them. */
     final List<String> jmhArguments() {
@@ -75,40 +79,40 @@ abstract class MeasuringCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         final List<String> arguments = spec.commandLine().getParseResult().expandedArgs();
-        final int jmhCount = arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
-        final List<String> files = positional.subList(0, positional.size() - jmhCount);
+        final int jmhArgumentCount = arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
+        final List<String> files = positionalArguments.subList(0, positionalArguments.size() - jmhArgumentCount);
         if (files.size() > 1) {
             throw TransportException.badRequest("unexpected argument '" + files.get(1)
                     + "': give one experiment file, separate values with commas, and put JMH's options after '--'");
         }
         final Optional<ExperimentFile> file =
                 files.stream().findFirst().map(name -> ExperimentFile.read(Path.of(name), spec));
-        file.ifPresent(found -> jmh.addAll(found.jmh()));
-        jmh.addAll(positional.subList(files.size(), positional.size()));
+        file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhArguments()));
+        jmh.addAll(positionalArguments.subList(files.size(), positionalArguments.size()));
         try {
             return execute(file.map(ExperimentFile::variants).orElse(List.of()));
         } catch (final ExperimentException e) {
             throw TransportException.badRequest(
-                    file.map(found -> found.locate(e.key())).orElse("") + e.getMessage(), e);
+                    file.map(experimentFile -> experimentFile.locate(e.key())).orElse("") + e.getMessage(), e);
         }
     }
 
-    private int execute(final List<PlannedVariant> declared) {
+    private int execute(final List<PlannedVariant> declaredVariants) {
         options.label = options.label.isEmpty() ? spec.name() : options.label;
         options.seed = Objects.requireNonNullElseGet(options.seed, System::currentTimeMillis);
-        options.check();
-        final VariantSet variants = variants(declared);
+        options.validate();
+        final VariantSet variants = variants(declaredVariants);
         if (!variants.missingClassPath().isEmpty()) {
             return Relaunch.withClassPath(variants.missingClassPath(), settings.commandLine());
         }
-        if (options.hasLifeline) {
+        if (options.expectsHeartbeat) {
             HeartbeatInputStream.exitWithParent();
         }
         final PreparedRun run =
                 new PreparedRun(settings, options, variants, experiment(variants, jmh), () -> storedYaml(variants));
-        final MeasurementJob measurement = measurement(run);
+        final MeasurementJob measurementJob = measurementJob(run);
         if (options.isDryRun || options.slurmParts != null) {
-            run.printSummary(measurement);
+            run.printSummary(measurementJob);
         }
         if (options.isDryRun) {
             run.printDetails();
@@ -119,7 +123,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
         }
         if (variants.hasRevisions()) {
             // The build would disturb another measurement.
-            options.lock.withLock(settings.terminal(), () -> {
+            options.lockOption.withLock(settings.terminal(), () -> {
                 variants.buildRevisions();
                 return variants;
             });
@@ -132,31 +136,36 @@ abstract class MeasuringCommand implements Callable<Integer> {
                             settings.terminal().out());
             return ExitStatus.OK;
         }
-        return options.isRemote() ? runOnHosts(run, variants) : run.measure(measurement);
+        return options.isRemote() ? runOnHosts(run, variants) : run.measure(measurementJob);
     }
 
-    private VariantSet variants(final List<PlannedVariant> declared) {
-        if (!declared.isEmpty() && !options.against.isEmpty()) {
+    private VariantSet variants(final List<PlannedVariant> declaredVariants) {
+        if (!declaredVariants.isEmpty() && !options.baselines.isEmpty()) {
             throw new ExperimentException(
-                    "against", "--against cannot be combined with variants: set 'build' or 'plugin' in one");
+                    "against", "--against cannot be combined with variants: set 'build' or 'plugin' in a variant");
         }
-        final PlannedVariant jmhVariant = ExperimentException.at(ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
+        final PlannedVariant jmhVariant = ExperimentException.attributeTo(
+                        ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
                 .jvm();
         if (!jmhVariant.java().isEmpty() && !options.java.isEmpty()) {
             throw new ExperimentException("java", "--java cannot be combined with JMH's -jvm: both select the JDK");
         }
-        final PlannedVariant shared =
-                jmhVariant.inheriting(new PlannedVariant("", "", "", options.plugins, options.java, options.jvmArgs));
-        final List<String> remaining = JmhArguments.withoutJvmOptions(jmh);
+        final PlannedVariant sharedSettings =
+                jmhVariant.withDefaults(new PlannedVariant("", "", "", options.plugins, options.java, options.jvmArgs));
+        final List<String> remainingArguments = JmhArguments.withoutJvmOptions(jmh);
         jmh.clear();
-        jmh.addAll(remaining);
+        jmh.addAll(remainingArguments);
         return new VariantSet(
                 settings,
-                shared,
-                options.against.isEmpty() ? declared : VariantSet.against(options.against, options.plugins));
+                sharedSettings,
+                options.baselines.isEmpty()
+                        ? declaredVariants
+                        : VariantSet.against(options.baselines, options.plugins));
     }
 
-    /** Returns an experiment with the shared options. A plug-in's transports are the default if there are any. */
+    /**
+     * Returns an experiment with the shared options. If a plug-in provides transports, they are the default transports.
+     */
     final Experiment experiment(
             final VariantSet variants,
             final Profile profile,
@@ -166,11 +175,11 @@ abstract class MeasuringCommand implements Callable<Integer> {
             final String baseline,
             final boolean isSliced,
             final List<String> jmhArguments) {
-        final List<PlannedVariant> all = variants.all();
+        final List<PlannedVariant> allVariants = variants.all();
         final List<String> pluginTransports = variants.pluginTransports();
-        if (options.transports.isEmpty() && all.get(0).transport().isEmpty() && !pluginTransports.isEmpty()) {
+        if (options.transports.isEmpty() && allVariants.get(0).transport().isEmpty() && !pluginTransports.isEmpty()) {
             options.transports = new ArrayList<>(pluginTransports);
-            if (!all.get(0).isNamed()) {
+            if (!allVariants.get(0).isNamed()) {
                 options.transports.add(0, ExperimentOptions.DEFAULT_TRANSPORT);
             }
         }
@@ -178,31 +187,31 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 profile,
                 suites,
                 options.transports,
-                all,
+                allVariants,
                 baseline,
                 options.sizes,
                 rates,
-                options.impair,
+                options.impairments,
                 rounds,
                 Objects.requireNonNull(options.seed),
-                options.serverPlace(),
+                options.serverLocation(),
                 isSliced,
                 options.link,
                 options.isRemote(),
-                ExperimentException.at(ExperimentFile.JMH, () -> JmhArguments.parse(jmhArguments)));
+                ExperimentException.attributeTo(ExperimentFile.JMH, () -> JmhArguments.parse(jmhArguments)));
     }
 
     private int runOnHosts(final PreparedRun run, final VariantSet variants) {
         final HostsRequest request = new HostsRequest(
-                options.hosts.names(),
-                options.hosts.usesSrun(),
+                options.hostsOption.names(),
+                options.hostsOption.usesSrun(),
                 variants.files(),
                 variants.jvms(),
                 run.serverTransports(),
-                run.out());
+                run.outputDirectory());
         return MultiHostRun.run(request, settings, run.redactedExperiment(), host -> {
             final List<String> command = new ArrayList<>(List.of(spec.name()));
-            command.addAll(options.lock.arguments());
+            command.addAll(options.lockOption.arguments());
             command.add(host.write("client.yaml", dispatchedYaml(variants.keys(host)))
                     .toString());
             return command;
@@ -215,16 +224,16 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 options.label,
                 Objects.requireNonNull(options.slurmParts),
                 options.nodeCount(),
-                options.sbatch,
+                options.sbatchOptions,
                 Objects.requireNonNull(options.seed),
-                Objects.requireNonNullElse(options.out, settings.runsDirectory())
+                Objects.requireNonNullElse(options.outputDirectory, settings.runsDirectory())
                         .toAbsolutePath()
                         .resolve(RunFolder.name(Instant.now(), options.label)),
                 settings.home());
     }
 
     private String storedYaml(final VariantSet variants) {
-        return "# Repeat this run with: fizeau " + spec.name() + ' ' + RunFolder.EXPERIMENT + '\n'
+        return "# Repeat this run with: fizeau " + spec.name() + ' ' + RunFolder.EXPERIMENT_FILE + '\n'
                 + ExperimentFile.write(document(variants.keys()));
     }
 

@@ -62,10 +62,13 @@ final class NewCommand implements Callable<Integer> {
 
     private final LaunchSettings settings;
 
-    @Parameters(index = "0", paramLabel = "transport|layer", description = "what to create")
+    @Parameters(index = "0", paramLabel = "transport|layer", description = "the kind of project to create")
     private ProjectKind kind = ProjectKind.TRANSPORT;
 
-    @Parameters(index = "1", paramLabel = "NAME", description = "its name in spec strings, such as my-wire")
+    @Parameters(
+            index = "1",
+            paramLabel = "NAME",
+            description = "the name of the transport or layer in spec strings, such as my-wire")
     private String name = "";
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "DIR", description = "the project directory; default: ./NAME")
@@ -110,32 +113,32 @@ final class NewCommand implements Callable<Integer> {
     }
 
     private void writeProject(final Path project, final String launcher, final String version) throws IOException {
-        final String type = Stream.of(name.split("-"))
+        final String className = Stream.of(name.split("-"))
                 .filter(word -> !word.isEmpty())
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
                 .collect(Collectors.joining());
-        final String templateType = kind == ProjectKind.LAYER ? "PlainSum" : "PlainUdp";
+        final String templateClassName = kind == ProjectKind.LAYER ? "PlainSum" : "PlainUdp";
         try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path root = templates.root().resolve(TEMPLATES);
-            for (final String part : List.of("common", kind.name().toLowerCase(Locale.ROOT))) {
-                for (final Path file : files(root.resolve(part), any -> true)) {
-                    final String relative = root.resolve(part)
+            for (final String templateName : List.of("common", kind.name().toLowerCase(Locale.ROOT))) {
+                for (final Path file : files(root.resolve(templateName), any -> true)) {
+                    final String relativePath = root.resolve(templateName)
                             .relativize(file)
                             .toString()
-                            .replace(templateType, type)
+                            .replace(templateClassName, className)
                             .replace("gitignore", ".gitignore");
                     final String text = substituteVersions(Files.readString(file), version)
                             .replace(kind.template, name)
-                            .replace(templateType, type)
+                            .replace(templateClassName, className)
                             .replace("@NAME@", name)
                             .replace("FIZEAU", launcher);
-                    write(project.resolve(relative), text);
+                    write(project.resolve(relativePath), text);
                 }
             }
         }
         write(
                 project.resolve("src/main/resources/META-INF/services/" + kind.service.getName()),
-                "example." + type + '\n');
+                "example." + className + '\n');
         if (!project.resolve("mvnw").toFile().setExecutable(true)) {
             throw new IOException("mvnw cannot be made executable");
         }
@@ -148,29 +151,29 @@ final class NewCommand implements Callable<Integer> {
      */
     private static String writeRepository(final Path artifact) throws IOException {
         Files.createDirectories(artifact);
-        final Path main = artifact.resolve("main.jar");
+        final Path mainJar = artifact.resolve("main.jar");
         final Path tckJar = artifact.resolve("kit.jar");
-        final Path sources = artifact.resolve("sources.jar");
-        final String tck = CORE + "/tck/";
-        pack(Transport.class, CORE, main, file -> !file.contains(tck));
+        final Path sourcesJar = artifact.resolve("sources.jar");
+        final String tckPrefix = CORE + "/tck/";
+        pack(Transport.class, CORE, mainJar, file -> !file.contains(tckPrefix));
         pack(
                 TransportConformance.class,
                 CORE,
                 tckJar,
-                file -> file.contains(tck) && !file.matches(".*IT(\\$.*)?\\.class"));
-        pack(NewCommand.class, TEMPLATES + "/sources", sources, file -> true);
+                file -> file.contains(tckPrefix) && !file.matches(".*IT(\\$.*)?\\.class"));
+        pack(NewCommand.class, TEMPLATES + "/sources", sourcesJar, file -> true);
         final String version = BuildInfo.currentVersion()
                 .replace(
                         "SNAPSHOT",
-                        (BuildInfo.sha256(main) + BuildInfo.sha256(tckJar)).replaceAll("(.{6}).{58}", "$1"));
+                        (BuildInfo.sha256(mainJar) + BuildInfo.sha256(tckJar)).replaceAll("(.{6}).{58}", "$1"));
         final Path directory = Files.createDirectories(artifact.resolve(version));
-        final String file = "fizeau-core-" + version;
-        Files.move(main, directory.resolve(file + ".jar"));
-        Files.move(tckJar, directory.resolve(file + "-tck.jar"));
-        Files.move(sources, directory.resolve(file + "-sources.jar"));
+        final String baseName = "fizeau-core-" + version;
+        Files.move(mainJar, directory.resolve(baseName + ".jar"));
+        Files.move(tckJar, directory.resolve(baseName + "-tck.jar"));
+        Files.move(sourcesJar, directory.resolve(baseName + "-sources.jar"));
         try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path pom = templates.root().resolve(TEMPLATES).resolve("fizeau-core.pom");
-            write(directory.resolve(file + ".pom"), substituteVersions(Files.readString(pom), version));
+            write(directory.resolve(baseName + ".pom"), substituteVersions(Files.readString(pom), version));
         }
         return version;
     }
@@ -184,11 +187,12 @@ final class NewCommand implements Callable<Integer> {
     private static void pack(
             final Class<?> anchorClass, final String directory, final Path jar, final Predicate<String> filter)
             throws IOException {
-        try (ClassPathRoot origin = ClassPathRoot.of(anchorClass);
+        try (ClassPathRoot classPathRoot = ClassPathRoot.of(anchorClass);
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            final Path base =
-                    directory.equals(CORE) ? origin.root() : origin.root().resolve(directory);
-            for (final Path file : files(origin.root().resolve(directory), filter)) {
+            final Path base = directory.equals(CORE)
+                    ? classPathRoot.root()
+                    : classPathRoot.root().resolve(directory);
+            for (final Path file : files(classPathRoot.root().resolve(directory), filter)) {
                 final JarEntry entry = new JarEntry(base.relativize(file).toString());
                 entry.setTime(0);
                 out.putNextEntry(entry);

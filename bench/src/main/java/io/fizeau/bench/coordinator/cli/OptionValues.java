@@ -12,7 +12,7 @@ final class OptionValues {
 
     private OptionValues() {}
 
-    /** Returns 0.03 for {@code 3%}; the limits are in percent. */
+    /** Parses a percentage and returns it as a fraction, such as 0.03 for {@code 3%}. The limits are in percent. */
     static double parseFraction(final String option, final String text, final double min, final double max) {
         final Matcher matcher = PERCENT.matcher(text);
         if (matcher.matches()) {

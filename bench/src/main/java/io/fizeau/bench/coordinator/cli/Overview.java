@@ -4,12 +4,18 @@ import io.fizeau.transports.link.Links;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The experiment of {@code fizeau run} without a selection: latency, throughput and loss recovery. Stateless. */
+/**
+ * The overview: the default experiment of {@code fizeau run} if the user selects nothing. It measures latency,
+ * throughput and loss recovery. Stateless.
+ */
 final class Overview {
     private static final List<String> TRANSPORTS = List.of("tcp-nio", "tcp-blocking", "aeron-udp", "aeron-ipc");
     private static final String LOSS = "loss=1%";
 
-    /** A row is invalid if the emulator is late by 10% of the delay, and CPU steal has made it late by 0.6 ms. */
+    /**
+     * The emulated delay. It is 10 ms because a row is invalid if the emulator lags by 10% of the delay, and CPU steal
+     * time has caused lags of 0.6 ms.
+     */
     private static final String DELAY = ":delay=10ms";
 
     private static final String PROXY = "udp-proxy";
@@ -20,17 +26,17 @@ final class Overview {
     static boolean applies(final ExperimentOptions options, final VariantSet variants) {
         return options.transports.isEmpty()
                 && options.plugins.isEmpty()
-                && options.impair.isEmpty()
+                && options.impairments.isEmpty()
                 && !variants.all().get(0).isNamed()
                 && !options.isRemote()
-                && options.network == null
+                && options.controlSocket == null
                 && options.server.equals("process");
     }
 
     /**
-     * Sets the options that are still empty, for the best network emulator that works here.
+     * Selects the best available network emulator, and sets the options that are still empty to defaults that suit it.
      *
-     * @return the suites.
+     * @return the suites to run.
      */
     static List<String> configure(final ExperimentOptions options) {
         if (options.link.isEmpty()) {
@@ -39,8 +45,8 @@ final class Overview {
                     .findFirst()
                     .orElse(PROXY);
         }
-        if (options.impair.isEmpty()) {
-            options.impair = List.of(options.link.equals("nft") ? LOSS : LOSS + DELAY);
+        if (options.impairments.isEmpty()) {
+            options.impairments = List.of(options.link.equals("nft") ? LOSS : LOSS + DELAY);
         }
         if (options.transports.isEmpty()) {
             options.transports = new ArrayList<>(TRANSPORTS);

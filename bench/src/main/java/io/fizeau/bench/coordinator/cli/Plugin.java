@@ -58,11 +58,11 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         boolean hasProvider = false;
         for (final Path entry : classPath) {
             hasProvider |= Files.isDirectory(entry)
-                    ? Files.exists(entry.resolve(service(Transport.class)))
-                            || Files.exists(entry.resolve(service(Layer.class)))
+                    ? Files.exists(entry.resolve(serviceFile(Transport.class)))
+                            || Files.exists(entry.resolve(serviceFile(Layer.class)))
                     : providesService(root, entry);
             try {
-                benchmarks.putAll(isFizeauBuild(entry) ? Map.of() : BenchmarkEntries.of(entry));
+                benchmarks.putAll(isFizeauBuild(entry) ? Map.of() : BenchmarkEntries.read(entry));
             } catch (final IOException e) {
                 throw invalidPlugin(entry, "cannot be read: " + e.getMessage(), e);
             }
@@ -70,7 +70,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         if (!hasProvider && benchmarks.isEmpty()) {
             throw invalidPlugin(
                     root,
-                    "provides no transport, layer or suite: it needs " + service(Transport.class) + ", .../"
+                    "provides no transport, layer or suite: it needs " + serviceFile(Transport.class) + ", .../"
                             + Layer.class.getSimpleName() + " or META-INF/BenchmarkList",
                     null);
         }
@@ -104,7 +104,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         } catch (final TransportException e) {
             final String names =
                     String.join(", ", plugins.stream().map(Plugin::path).toList());
-            throw new TransportException(e.nextStep(), "the plug-in " + names + ": " + e.getMessage(), e);
+            throw new TransportException(e.recoveryAction(), "the plug-in " + names + ": " + e.getMessage(), e);
         }
     }
 
@@ -114,7 +114,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 plugins.stream().map(Plugin::classPath).toList());
     }
 
-    /** Returns whether a row uses one of its benchmarks, transports or layers. */
+    /** Returns whether a row uses one of this plug-in's benchmarks, transports or layers. */
     boolean isUsedBy(final PlannedRow row) {
         if (benchmarks.containsKey(row.benchmark())) {
             return true;
@@ -122,12 +122,14 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         if (!row.params().containsKey(Suite.TRANSPORT)) {
             return false;
         }
-        final Transports own = load(List.of(this));
+        final Transports registry = load(List.of(this));
         final TransportSpec spec = TransportSpec.parse(row.transport());
         return Stream.<Object>concat(
-                        Stream.ofNullable(own.transports().get(spec.transport().name())),
+                        Stream.ofNullable(
+                                registry.transports().get(spec.transport().name())),
                         spec.layers().stream()
-                                .flatMap(layer -> Stream.ofNullable(own.layers().get(layer.name()))))
+                                .flatMap(layer ->
+                                        Stream.ofNullable(registry.layers().get(layer.name()))))
                 .anyMatch(PluginLoader::isPlugin);
     }
 
@@ -155,12 +157,12 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         }
     }
 
-    /** Rejects the output of a Maven project if a source file is newer than all of it. */
+    /** Rejects the build output of a Maven project if a source file is newer than every output file. */
     private static void requireUpToDate(final Path project, final Path output) {
-        final long builtMs = newest(output).map(File::lastModified).orElse(0L);
+        final long buildTimeMs = newestFile(output).map(File::lastModified).orElse(0L);
         Stream.of("src/main/java", "src/main/resources")
-                .flatMap(sources -> newest(project.resolve(sources)).stream())
-                .filter(source -> source.lastModified() > builtMs)
+                .flatMap(sources -> newestFile(project.resolve(sources)).stream())
+                .filter(source -> source.lastModified() > buildTimeMs)
                 .findFirst()
                 .ifPresent(source -> {
                     throw invalidPlugin(
@@ -170,7 +172,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 });
     }
 
-    private static Optional<File> newest(final Path root) {
+    private static Optional<File> newestFile(final Path root) {
         try (Stream<Path> files = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
             return files.map(Path::toFile)
                     .filter(file -> file.isFile() && !file.isHidden())
@@ -196,7 +198,8 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                             null);
                 }
             }
-            return file.getEntry(service(Transport.class)) != null || file.getEntry(service(Layer.class)) != null;
+            return file.getEntry(serviceFile(Transport.class)) != null
+                    || file.getEntry(serviceFile(Layer.class)) != null;
         } catch (final IOException e) {
             throw invalidPlugin(jar, "is not a valid jar: " + e.getMessage(), e);
         }
@@ -208,20 +211,20 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
      */
     private static List<Path> projectClassPath(final Path project) {
         final Path classes = project.resolve("target/classes");
-        final Path libraries = project.resolve("target/fizeau.classpath");
+        final Path classPathFile = project.resolve("target/fizeau.classpath");
         if (!Files.isDirectory(classes)) {
             throw invalidPlugin(project, "is not built: run 'mvn package' there", null);
         }
         requireUpToDate(project, classes);
         try {
-            if (!Files.exists(libraries)
-                    || Files.getLastModifiedTime(libraries)
+            if (!Files.exists(classPathFile)
+                    || Files.getLastModifiedTime(classPathFile)
                                     .compareTo(Files.getLastModifiedTime(project.resolve("pom.xml")))
                             < 0) {
-                resolveDependencies(project, libraries);
+                resolveDependencies(project, classPathFile);
             }
             final List<Path> classPath = new ArrayList<>(List.of(classes));
-            Stream.of(Files.readString(libraries).strip().split(File.pathSeparator))
+            Stream.of(Files.readString(classPathFile).strip().split(File.pathSeparator))
                     .filter(text -> !text.isEmpty())
                     .map(Path::of)
                     .forEach(classPath::add);
@@ -233,7 +236,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         }
     }
 
-    private static void resolveDependencies(final Path project, final Path libraries)
+    private static void resolveDependencies(final Path project, final Path classPathFile)
             throws IOException, InterruptedException {
         final String maven = Stream.of(project, LaunchSettings.fromSystem().home())
                 .map(directory -> directory.resolve("mvnw"))
@@ -243,7 +246,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 .orElse("mvn");
         final Path log = project.resolve("target/fizeau-maven.log");
         final ProcessBuilder builder = new ProcessBuilder(
-                maven, "-B", "-q", MAVEN_GOAL, "-DincludeScope=runtime", "-Dmdep.outputFile=" + libraries);
+                maven, "-B", "-q", MAVEN_GOAL, "-DincludeScope=runtime", "-Dmdep.outputFile=" + classPathFile);
         builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
         final Process process = builder.directory(project.toFile())
                 .redirectErrorStream(true)
@@ -259,7 +262,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         }
     }
 
-    private static String service(final Class<?> type) {
+    private static String serviceFile(final Class<?> type) {
         return "META-INF/services/" + type.getName();
     }
 

@@ -76,7 +76,7 @@ import java.util.stream.Stream;
 
 /** An experiment that is validated and planned, and has not started. Not thread-safe. */
 final class PreparedRun {
-    private static final long MAX_SECONDS_SHOWN = 120;
+    private static final long MAX_DISPLAYED_SECONDS = 120;
 
     private final LaunchSettings settings;
     private final ExperimentOptions options;
@@ -85,7 +85,7 @@ final class PreparedRun {
     private final Supplier<String> resolvedYaml;
     private final RunPlanner planner;
     private final RunPlan plan;
-    private final LinkRequirements demand;
+    private final LinkRequirements linkRequirements;
     private final Optional<LinkKind> link;
     private final String serverManifest;
     private final BuildInfo build;
@@ -110,15 +110,17 @@ final class PreparedRun {
         this.planner = new RunPlanner(BenchmarkCatalog.installed(), variants::registry);
         this.plan = planner.plan(experiment);
         variants.checkUse(plan);
-        this.demand = new LinkRequirements(plan.rows());
+        this.linkRequirements = new LinkRequirements(plan.rows());
         this.link = experiment.usesHosts()
                 ? Optional.empty()
-                : ExperimentException.at(options.link.isEmpty() ? "impair" : "link", () -> demand.choose(options.link));
+                : ExperimentException.attributeTo(
+                        options.link.isEmpty() ? "impair" : "link", () -> linkRequirements.choose(options.link));
         this.serverManifest = options.serverManifest.isEmpty()
                 ? ""
-                : ExperimentException.at("serverManifest", () -> RemoteManifest.read(Path.of(options.serverManifest)));
+                : ExperimentException.attributeTo(
+                        "serverManifest", () -> RemoteManifest.read(Path.of(options.serverManifest)));
         this.build = BuildInfo.read(settings.home());
-        RunFolder.check(out());
+        RunFolder.checkWritable(outputDirectory());
         for (final PlannedVariant variant : plan.variants()) {
             final Transports registry = variants.registry(variant);
             plan.rows(variant)
@@ -143,11 +145,12 @@ final class PreparedRun {
         SimulatedServersParams.validate(params);
     }
 
-    /** Skips the variants whose revision is not built yet. */
+    /** Deploys the variants, except those whose git revision is not built yet. */
     private void deploy() {
         for (final PlannedVariant variant : plan.variants()) {
             if (!deployments.containsKey(variant.name())) {
-                variants.deploy(variant, plan, build).ifPresent(found -> deployments.put(variant.name(), found));
+                variants.deploy(variant, plan, build)
+                        .ifPresent(deployment -> deployments.put(variant.name(), deployment));
             }
         }
     }
@@ -161,18 +164,21 @@ final class PreparedRun {
     }
 
     /** Returns the parent of the run folder. */
-    Path out() {
-        return Objects.requireNonNullElse(options.out, settings.runsDirectory());
+    Path outputDirectory() {
+        return Objects.requireNonNullElse(options.outputDirectory, settings.runsDirectory());
     }
 
-    /** Returns how the forks of each variant start, by its name. */
+    /** Returns the fork launch settings of each variant, keyed by variant name. */
     Map<String, ForkLaunch> launches() {
         final Map<String, ForkLaunch> launches = new HashMap<>();
         deployments.forEach((name, deployment) -> launches.put(name, deployment.launch()));
         return launches;
     }
 
-    /** Returns the transports that the client's host may plan. It can replace an unavailable default with a skipped one. */
+    /**
+     * Returns the transports for which the client's host may request a server. This includes the skipped default
+     * transports, because the client's host may plan one of them in place of a transport that is unavailable there.
+     */
     List<TransportSpec> serverTransports() {
         final Stream<String> skipped =
                 experiment.transports().isEmpty() ? plan.skipped().keySet().stream() : Stream.empty();
@@ -198,31 +204,31 @@ final class PreparedRun {
             }
             return Relaunch.inNamespace(arguments);
         }
-        return options.lock.withLock(settings.terminal(), () -> {
-            try (GracefulShutdown interruption = new GracefulShutdown();
-                    RunLink open = link.map(this::open).orElseGet(this::network)) {
+        return options.lockOption.withLock(settings.terminal(), () -> {
+            try (GracefulShutdown shutdown = new GracefulShutdown();
+                    RunLink runLink = link.map(this::openLink).orElseGet(this::unimpairedLink)) {
                 printSummary(measurement);
                 settings.terminal().out().println(Diagnostics.loadSummary());
-                return measurement.measure(open, interruption);
+                return measurement.measure(runLink, shutdown);
             }
         });
     }
 
-    private RunLink open(final LinkKind kind) {
-        final Link opened = kind.open();
+    private RunLink openLink(final LinkKind kind) {
+        final Link openedLink = kind.open();
         try {
             return new EmulatedRunLink(
-                    demand, kind, opened, error -> System.err.println("fizeau: link error: " + error));
+                    linkRequirements, kind, openedLink, error -> System.err.println("fizeau: link error: " + error));
         } catch (final RuntimeException | Error e) {
-            opened.close();
+            openedLink.close();
             throw e;
         }
     }
 
-    private RunLink network() {
-        return options.network == null
+    private RunLink unimpairedLink() {
+        return options.controlSocket == null
                 ? UnimpairedRunLink.LOOPBACK
-                : new UnimpairedRunLink(List.of("-D" + LinkControlServer.PROPERTY + '=' + options.network));
+                : new UnimpairedRunLink(List.of("-D" + LinkControlServer.PROPERTY + '=' + options.controlSocket));
     }
 
     /** Prints a measurement's description, the variants, and everything that the plan omits. */
@@ -241,17 +247,17 @@ final class PreparedRun {
                 out.println(name + ": " + describe(variant));
             }
         }
-        final long distinct =
+        final long distinctCount =
                 plan.variants().stream().map(PreparedRun::describe).distinct().count();
-        if (distinct < plan.variants().size()) {
+        if (distinctCount < plan.variants().size()) {
             out.println("Note: identical variants make an A/A test, in which every difference is noise.");
         }
         if (!experiment.hasVariants() && !baseline.isEmpty()) {
             out.println("Baseline: " + baseline);
         }
         LabeledText.byReason("Not measured", plan.skipped().entrySet().stream())
-                .forEach(fact -> out.println(fact.name() + ": " + fact.text()));
-        planner.partialOptions(experiment).forEach(line -> out.println("Note: " + line));
+                .forEach(entry -> out.println(entry.label() + ": " + entry.text()));
+        planner.partialOptionWarnings(experiment).forEach(line -> out.println("Note: " + line));
         deployments
                 .values()
                 .forEach(deployment -> deployment.warnings().forEach(line -> out.println("Warning: " + line)));
@@ -272,7 +278,8 @@ final class PreparedRun {
         final PrintStream out = settings.terminal().out();
         final String hosts = options.slurmParts != null
                 ? options.slurmParts + " Slurm parts of " + options.nodeCount() + " nodes"
-                : String.join(", ", options.hosts.names()) + (options.hosts.usesSrun() ? " by srun" : " by ssh");
+                : String.join(", ", options.hostsOption.names())
+                        + (options.hostsOption.usesSrun() ? " by srun" : " by ssh");
         out.println("Server: "
                 + (experiment.isRemote()
                         ? "a process; hosts: " + hosts
@@ -283,20 +290,20 @@ final class PreparedRun {
         link.ifPresent(kind -> out.println("Link emulator: " + kind.name()));
         deployments.forEach((name, deployment) -> {
             final String benchmark = plan.rows(deployment.variant()).get(0).benchmark();
-            final List<String> chosen = deployment.launch().jvmArgs(benchmark).stream()
+            final List<String> displayedOptions = deployment.launch().jvmArgs(benchmark).stream()
                     .filter(option -> !option.startsWith("--") && !option.startsWith("-XX:CompileCommand="))
                     .toList();
             out.println(Document.joinNonEmpty(" ", "JVM", name) + ": "
-                    + deployment.launch().java(benchmark) + ' ' + String.join(" ", chosen));
+                    + deployment.launch().java(benchmark) + ' ' + String.join(" ", displayedOptions));
         });
         out.println("Conformance tests: "
-                + (options.skipsTck ? "skipped" : "once for each transport and build; not in the estimate"));
-        out.println(
-                "Run folder: " + out().resolve("TIME-" + options.label) + (options.isRedacting ? ", redacted" : ""));
+                + (options.skipTck ? "skipped" : "once for each transport and build; not in the estimate"));
+        out.println("Run folder: " + outputDirectory().resolve("TIME-" + options.label)
+                + (options.redact ? ", redacted" : ""));
         plan.rows().stream()
                 .map(row ->
                         "Each fork of " + Suites.forPlanning(row.benchmark()).label() + ": "
-                                + Optional.ofNullable(plan.slices().sliced().get(row))
+                                + Optional.ofNullable(plan.slices().slicedRows().get(row))
                                         .map(Slicing::describe)
                                         .orElseGet(() -> experiment
                                                 .jmh()
@@ -312,23 +319,23 @@ final class PreparedRun {
     /** Returns a rounded duration in seconds or minutes. */
     static String formatRounded(final Duration time) {
         final long seconds = time.toSeconds();
-        return seconds < MAX_SECONDS_SHOWN ? seconds + " s" : (seconds + 30) / 60 + " min";
+        return seconds < MAX_DISPLAYED_SECONDS ? seconds + " s" : (seconds + 30) / 60 + " min";
     }
 
     /**
-     * Collects the manifest's metadata. Runs the TCK where needed, and the probes of the machine.
+     * Collects the metadata for the manifest. Runs the TCK where needed, and probes the host.
      *
      * @param profile the manifest's name for the kind of run.
      */
-    RunMetadata metadata(final String profile, final ProgressListener progress, final GracefulShutdown interruption) {
+    RunMetadata metadata(final String profile, final ProgressListener progress, final GracefulShutdown shutdown) {
         final Instant startedAt = Instant.now();
         final List<VariantEntry> entries = new ArrayList<>();
         final Map<String, MeasuredTransportEntry> transports = new LinkedHashMap<>();
         for (final PlannedVariant variant : plan.variants()) {
             final Deployment deployment = Objects.requireNonNull(deployments.get(variant.name()));
-            final List<MeasuredTransportEntry> own = deployment.transports(
-                    settings.cacheDirectory().resolve("tck"), options.skipsTck, progress, interruption);
-            own.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
+            final List<MeasuredTransportEntry> variantTransports = deployment.transportEntries(
+                    settings.cacheDirectory().resolve("tck"), options.skipTck, progress, shutdown);
+            variantTransports.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
             entries.add(new VariantEntry(
                     variant.name(),
                     variant.transport().isEmpty()
@@ -341,20 +348,20 @@ final class PreparedRun {
                     deployment.build(),
                     Map.of(),
                     Map.of(),
-                    own));
+                    variantTransports));
         }
         progress.onStep("probing the clock and the machine");
         final HostProbes probes = new HostProbes(experiment.server().hosts());
-        probes.runBefore();
+        probes.probeBeforeRun();
         return new RunMetadata(
                 options.label,
                 startedAt,
                 profile,
                 isLoopback() ? "LOOPBACK" : "NETWORK",
-                demand.describe(link),
-                options.network == null
+                linkRequirements.describe(link),
+                options.controlSocket == null
                         ? settings.commandLine()
-                        : List.of(settings.commandLine().get(0), RunFolder.EXPERIMENT),
+                        : List.of(settings.commandLine().get(0), RunFolder.EXPERIMENT_FILE),
                 entries.get(0).build(),
                 HostManifest.read(),
                 List.copyOf(transports.values()),
@@ -373,11 +380,14 @@ final class PreparedRun {
 
     /** Creates the run folder, with the resolved experiment in it. */
     RunFolder createFolder(final RunMetadata metadata) {
-        final RunFolder folder = RunFolder.create(out(), metadata.startedAt(), options.label, redaction());
+        final RunFolder folder = RunFolder.create(outputDirectory(), metadata.startedAt(), options.label, redaction());
         try {
-            folder.writeExperiment(options.origin == null ? resolvedYaml.get() : Files.readString(options.origin));
+            folder.writeExperiment(
+                    options.resolvedExperiment == null
+                            ? resolvedYaml.get()
+                            : Files.readString(options.resolvedExperiment));
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + options.origin + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot read " + options.resolvedExperiment + ": " + e.getMessage(), e);
         }
         if (!serverManifest.isEmpty()) {
             folder.writeRemoteManifest(serverManifest);
@@ -387,17 +397,17 @@ final class PreparedRun {
 
     /** Returns the resolved experiment as a run folder stores it. */
     String redactedExperiment() {
-        return redaction().input(resolvedYaml.get());
+        return redaction().redactText(resolvedYaml.get());
     }
 
     private Redaction redaction() {
-        if (!options.isRedacting) {
+        if (!options.redact) {
             return Redaction.NONE;
         }
         final List<String> names = new ArrayList<>(List.of(
                 HostManifest.read().getOrDefault("hostName", ""),
-                HostFiles.ofThisHost().text("/proc/sys/kernel/hostname")));
-        options.hosts.names().forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
+                HostFiles.ofThisHost().readText("/proc/sys/kernel/hostname")));
+        options.hostsOption.names().forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
         return redaction(names, experiment.server(), serverManifest, UserIdentity.read());
     }
 
@@ -425,41 +435,41 @@ final class PreparedRun {
                 .filter(name -> !name.matches("[0-9.]*") && name.indexOf(':') < 0)
                 .map(name -> name.split("\\.", 2)[0])
                 .toList());
-        return Redaction.of(names.stream().filter(HostFiles::isKnown).toList(), users.toArray(UserIdentity[]::new));
+        return Redaction.of(names.stream().filter(HostFiles::isAvailable).toList(), users.toArray(UserIdentity[]::new));
     }
 
     /**
      * Prints the results, writes the report, and returns the exit status.
      *
-     * @param verdict returns the exit status for the results of a complete run without failed forks.
+     * @param exitStatusFunction returns the exit status for the results of a complete run without failed forks.
      */
     int reportResults(
             final Path folder,
             final RunOutcome outcome,
             final ComparisonOptions comparison,
-            final ToIntFunction<RunResults> verdict) {
+            final ToIntFunction<RunResults> exitStatusFunction) {
         final PrintStream out = settings.terminal().out();
         Optional<RunResults> results = Optional.empty();
         try {
-            final RunResults read = RunResults.read(folder, comparison);
-            out.println(read.summaryText());
-            results = Optional.of(read);
+            final RunResults runResults = RunResults.read(folder, comparison);
+            out.println(runResults.summaryText());
+            results = Optional.of(runResults);
         } catch (final ResultsException e) {
             out.println(e.getMessage());
         }
         out.println(outcome.notice() + "Run folder: " + folder);
         if (!outcome.isComplete()) {
-            return status(outcome);
+            return exitStatus(outcome);
         }
-        results.ifPresent(found -> RunReports.write(found, out));
-        final int status = results.map(verdict::applyAsInt).orElse(ExitStatus.FAILED);
-        return status == ExitStatus.OK ? status(outcome) : status;
+        results.ifPresent(runResults -> RunReports.write(runResults, out));
+        final int exitStatus = results.map(exitStatusFunction::applyAsInt).orElse(ExitStatus.FAILED);
+        return exitStatus == ExitStatus.OK ? exitStatus(outcome) : exitStatus;
     }
 
     /** Returns the exit status of a run, regardless of its results. */
-    static int status(final RunOutcome outcome) {
+    static int exitStatus(final RunOutcome outcome) {
         if (!outcome.isComplete()) {
-            return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.UNWRITABLE;
+            return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.IO_ERROR;
         }
         return outcome.failedForks() > 0 ? ExitStatus.FAILED : ExitStatus.OK;
     }

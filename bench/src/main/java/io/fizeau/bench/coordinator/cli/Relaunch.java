@@ -21,21 +21,21 @@ final class Relaunch {
 
     private Relaunch() {}
 
-    /** Runs it in a new network namespace. */
+    /** Runs the command in a new network namespace. */
     static int inNamespace(final List<String> arguments) {
         final Process child =
                 NetworkNamespace.start(builder(BenchProperties.read().classPath(), arguments));
         return await(child, () -> NetworkNamespace.terminate(child, EXIT_TIMEOUT));
     }
 
-    /** Runs it with more class path entries, because JMH finds benchmarks only there. */
+    /** Runs the command with additional class path entries, because JMH finds benchmarks only on the class path. */
     static int withClassPath(final List<Path> entries, final List<String> arguments) {
         final String classPath = BenchProperties.read().classPath()
                 + File.pathSeparator
                 + PluginLoader.toPropertyValue(List.of(entries));
-        try (ProcessReaper guardian = new ProcessReaper()) {
+        try (ProcessReaper reaper = new ProcessReaper()) {
             final Process child = builder(classPath, arguments).start();
-            guardian.guard(List.of(child.toHandle()));
+            reaper.guard(List.of(child.toHandle()));
             return await(child, () -> {
                 child.destroy();
                 child.onExit()
@@ -66,7 +66,7 @@ final class Relaunch {
             return status;
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
-        } catch (final IllegalStateException shuttingDown) {
+        } catch (final IllegalStateException e) {
             return child.exitValue();
         }
     }

@@ -66,15 +66,17 @@ final class RunCommand extends MeasuringCommand {
             split = ",",
             paramLabel = "SUITE",
             completionCandidates = SuiteNames.class,
-            description = "${COMPLETION-CANDIDATES}, or Class.method of a benchmark; default: roundtrip,throughput and"
-                    + " loss recovery in the overview; otherwise roundtrip,openloop,throughput, or with --impair"
-                    + " losses,goodput,blackout")
+            description =
+                    "the suites to run: ${COMPLETION-CANDIDATES}, or Class.method of a benchmark; default: roundtrip,throughput and"
+                            + " loss recovery in the overview profile; otherwise roundtrip,openloop,throughput, or with --impair"
+                            + " losses,goodput,blackout")
     private List<String> suites = new ArrayList<>();
 
     @Option(
             names = "--baseline",
             paramLabel = "NAME",
-            description = "the variant, or the transport, policy or codec, to compare with; default: the first")
+            description =
+                    "the variant, transport, policy or codec with which the others are compared; default: the first")
     private String baseline = "";
 
     @Option(
@@ -88,28 +90,31 @@ final class RunCommand extends MeasuringCommand {
             names = "--profile",
             paramLabel = "PROFILE",
             description =
-                    "overview (under six minutes; the default if nothing is selected), quick (the default otherwise),"
+                    "the measurement profile: overview (under six minutes; the default if nothing is selected), quick (the default otherwise),"
                             + " standard (8 min per transport) or thorough (hours)")
     private @Nullable Profile profile;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "a fixed number of forks for each row; default: the profile's, and with variants or --against"
-                    + " as many as a verdict needs")
+            description =
+                    "a fixed number of forks for each row; default: set by the profile, or with variants or --against,"
+                            + " as many as a verdict needs")
     private @Nullable Integer rounds;
 
     @Option(
             names = "--precision",
             paramLabel = "PERCENT",
-            description = "continue until the half-width of each confidence interval is at most this, such as 1%%")
+            description =
+                    "add rounds until the half-width of each confidence interval is at most this percentage, such as 1%%")
     private String precision = "";
 
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
-            description = "when to stop waiting for a verdict or --precision, such as 5m; default: 10m in overview"
-                    + " and quick, 1h in standard, 8h in thorough")
+            description =
+                    "the maximum time to add rounds for a verdict or --precision, such as 5m; default: 10m in the profiles overview"
+                            + " and quick, 1h in standard, 8h in thorough")
     private String timeLimit = "";
 
     @Option(
@@ -120,13 +125,15 @@ final class RunCommand extends MeasuringCommand {
 
     @Option(
             names = "--fail-on-regression",
-            description = "exit with 1 if a primary metric is worse than its baseline, and with 3 if that is undecided")
-    private boolean isGate;
+            description =
+                    "exit with 1 if a primary metric is worse than its baseline, and with 3 if a comparison is undecided")
+    private boolean failOnRegression;
 
     @Option(
             names = "--allow-undecided",
-            description = "with --fail-on-regression: let the comparisons that have a verdict decide")
-    private boolean allowsUndecided;
+            description =
+                    "with --fail-on-regression: ignore undecided comparisons, and use only those that have a verdict")
+    private boolean allowUndecided;
 
     @Option(
             names = "--metric",
@@ -138,7 +145,7 @@ final class RunCommand extends MeasuringCommand {
     @Option(
             names = "--threshold",
             paramLabel = "PERCENT",
-            description = "the equivalence margin, such as 2%%; default: each metric's")
+            description = "the equivalence margin, such as 2%%; default: the margin defined for each metric")
     private String threshold = "";
 
     @Option(names = "--strict", description = "exit with 3 if a row is invalid")
@@ -150,7 +157,7 @@ final class RunCommand extends MeasuringCommand {
                     "record each message of udp, arq-* and clusters for 'fizeau show --trace'; up to 64 MiB per fork")
     private boolean isTracing;
 
-    private boolean isSequential; // set by experiment()
+    private boolean usesSequentialStopping; // set by experiment()
 
     RunCommand(final LaunchSettings settings) {
         super(settings);
@@ -170,10 +177,10 @@ final class RunCommand extends MeasuringCommand {
                     "precision",
                     "--precision cannot be combined with --slurm, whose parts are independent: use --rounds");
         }
-        isSequential = rounds == null
+        usesSequentialStopping = rounds == null
                 && options.slurmParts == null
                 && (!precision.isEmpty() || variants.all().get(0).isNamed());
-        if (!isSequential && !timeLimit.isEmpty()) {
+        if (!usesSequentialStopping && !timeLimit.isEmpty()) {
             throw new ExperimentException(
                     "timeLimit",
                     "--time-limit needs --against, variants or --precision, and cannot be combined with --rounds or"
@@ -187,16 +194,18 @@ final class RunCommand extends MeasuringCommand {
         if (profile == Profile.OVERVIEW && suites.isEmpty()) {
             suites = Overview.configure(options);
         }
-        final boolean isSelfTest = options.against.contains(VariantSet.SELF);
-        if (isSelfTest && suites.isEmpty() && options.transports.isEmpty() && options.plugins.isEmpty()) {
+        final boolean isAaTest = options.baselines.contains(VariantSet.SELF);
+        if (isAaTest && suites.isEmpty() && options.transports.isEmpty() && options.plugins.isEmpty()) {
             options.transports = List.of(ExperimentOptions.DEFAULT_TRANSPORT, "tcp-blocking");
         }
         if (suites.isEmpty()) {
-            suites = defaultSuites(variants, isSelfTest);
+            suites = defaultSuites(variants, isAaTest);
         }
-        // A Slurm part does not know that it is one, and would use sequential stopping without a fixed number of
-        // rounds.
-        if (rounds == null && !isSequential && (isGate || variants.all().get(0).isNamed())) {
+        // The process that runs a Slurm part cannot tell that it belongs to a Slurm job, and would use sequential
+        // stopping unless the number of rounds is fixed.
+        if (rounds == null
+                && !usesSequentialStopping
+                && (failOnRegression || variants.all().get(0).isNamed())) {
             rounds = profile.rounds();
         }
         return experiment(
@@ -204,7 +213,7 @@ final class RunCommand extends MeasuringCommand {
                 profile,
                 suites,
                 rates,
-                isSequential ? Verdict.MIN_ROUNDS : Objects.requireNonNullElse(rounds, 0),
+                usesSequentialStopping ? Verdict.MIN_ROUNDS : Objects.requireNonNullElse(rounds, 0),
                 baseline,
                 !isUnsliced && !comparesDeepTail(),
                 jmhArguments);
@@ -215,33 +224,33 @@ final class RunCommand extends MeasuringCommand {
         return metrics.stream().anyMatch(id -> id.matches("(.*:)?(p99\\.9+|max)"));
     }
 
-    private List<String> defaultSuites(final VariantSet variants, final boolean isSelfTest) {
+    private List<String> defaultSuites(final VariantSet variants, final boolean isAaTest) {
         if (!variants.pluginSuites().isEmpty()) {
             return variants.pluginSuites();
         }
-        if (isSelfTest) {
+        if (isAaTest) {
             return List.of("roundtrip");
         }
-        return options.impair.isEmpty()
+        return options.impairments.isEmpty()
                 ? List.of("roundtrip", "openloop", "throughput")
                 : List.of("losses", "goodput", "blackout");
     }
 
     @Override
-    MeasurementJob measurement(final PreparedRun run) {
+    MeasurementJob measurementJob(final PreparedRun run) {
         final RunPlan plan = run.plan();
         requireComparison(!precision.isEmpty(), "precision", "--precision", plan);
-        requireComparison(isGate, "failOnRegression", "--fail-on-regression", plan);
+        requireComparison(failOnRegression, "failOnRegression", "--fail-on-regression", plan);
         requireComparison(!baseline.isEmpty(), "baseline", "--baseline", plan);
         final ComparisonOptions comparison = comparisonOptions(plan);
-        if (isGate && plan.rounds() < Verdict.MIN_ROUNDS) {
+        if (failOnRegression && plan.rounds() < Verdict.MIN_ROUNDS) {
             throw new ExperimentException(
                     "rounds",
                     "--fail-on-regression needs at least " + Verdict.MIN_ROUNDS
-                            + " rounds for a verdict; --fail-on-regression=false turns off the gate of a file");
+                            + " rounds for a verdict; --fail-on-regression=false turns off the regression gate that an experiment file sets");
         }
-        if ((isGate || isStrict) && options.slurmParts != null) {
-            final String option = isGate ? "--fail-on-regression" : "--strict";
+        if ((failOnRegression || isStrict) && options.slurmParts != null) {
+            final String option = failOnRegression ? "--fail-on-regression" : "--strict";
             throw new ExperimentException(
                     "slurm",
                     option + " cannot be combined with --slurm: use 'fizeau show RUN " + option + "' after the job");
@@ -256,13 +265,13 @@ final class RunCommand extends MeasuringCommand {
         final SequentialStoppingRule rule = new SequentialStoppingRule(
                 precision.isEmpty()
                         ? 0
-                        : ExperimentException.at(
+                        : ExperimentException.attributeTo(
                                 "precision", () -> OptionValues.parseFraction("--precision", precision, 0.1, 100)),
                 comparison,
-                isGate);
+                failOnRegression);
         final Duration limit = timeLimit.isEmpty()
                 ? run.experiment().profile().timeLimit()
-                : ExperimentException.at(
+                : ExperimentException.attributeTo(
                         "timeLimit", () -> OptionValues.parseDuration("--time-limit", timeLimit, MAX_TIME_LIMIT));
         return new MeasurementJob() {
             @Override
@@ -276,13 +285,13 @@ final class RunCommand extends MeasuringCommand {
             }
 
             @Override
-            public int measure(final RunLink link, final GracefulShutdown interruption) {
+            public int measure(final RunLink link, final GracefulShutdown shutdown) {
                 return RunCommand.this.measure(
                         run,
-                        isSequential ? Optional.of(new SequentialStop(rule, limit)) : Optional.empty(),
+                        usesSequentialStopping ? Optional.of(new SequentialStop(rule, limit)) : Optional.empty(),
                         comparison,
                         link,
-                        interruption);
+                        shutdown);
             }
         };
     }
@@ -290,22 +299,23 @@ final class RunCommand extends MeasuringCommand {
     private ComparisonOptions comparisonOptions(final RunPlan plan) {
         requireComparison(!metrics.isEmpty(), "metric", "--metric", plan);
         requireComparison(!threshold.isEmpty(), "threshold", "--threshold", plan);
-        if (allowsUndecided && !isGate) {
+        if (allowUndecided && !failOnRegression) {
             throw new ExperimentException(
                     "allowUndecided", "--allow-undecided has no effect without --fail-on-regression");
         }
         if ((!metrics.isEmpty() || !threshold.isEmpty()) && options.slurmParts != null) {
             throw new ExperimentException(
-                    "slurm", "--metric and --threshold cannot be combined with --slurm: give them to 'fizeau show'");
+                    "slurm", "--metric and --threshold cannot be combined with --slurm: pass them to 'fizeau show'");
         }
-        // Every selected suite must have one, or the gate would not cover it.
-        final Set<String> known = new LinkedHashSet<>();
+        // Every selected suite must have at least one selected metric, or the regression gate would not cover that
+        // suite.
+        final Set<String> knownMetrics = new LinkedHashSet<>();
         for (final Suite suite : plan.rows().stream()
                 .map(row -> Suites.forPlanning(row.benchmark()))
                 .distinct()
                 .toList()) {
             final List<String> ids = suite.comparableMetrics();
-            known.addAll(ids);
+            knownMetrics.addAll(ids);
             if (!metrics.isEmpty() && Collections.disjoint(ids, metrics)) {
                 throw new ExperimentException(
                         "metric",
@@ -314,16 +324,16 @@ final class RunCommand extends MeasuringCommand {
             }
         }
         for (final String id : metrics) {
-            if (!known.contains(id)) {
+            if (!knownMetrics.contains(id)) {
                 throw new ExperimentException(
-                        "metric", "--metric " + id + " is not one of " + String.join(", ", known));
+                        "metric", "--metric " + id + " is not one of " + String.join(", ", knownMetrics));
             }
         }
         return new ComparisonOptions(
                 metrics,
                 threshold.isEmpty()
                         ? OptionalDouble.empty()
-                        : OptionalDouble.of(ExperimentException.at(
+                        : OptionalDouble.of(ExperimentException.attributeTo(
                                 "threshold", () -> OptionValues.parseFraction("--threshold", threshold, 0.1, 100))));
     }
 
@@ -344,57 +354,59 @@ final class RunCommand extends MeasuringCommand {
 
     private List<String> describe(final PreparedRun run, final Duration limit) {
         final RunPlan plan = run.plan();
-        final String checks = Document.joinNonEmpty(
+        final String enabledOptions = Document.joinNonEmpty(
                 "; ",
                 isTracing ? "message traces" : "",
                 metrics.isEmpty() ? "" : "metrics " + String.join(", ", metrics),
                 threshold.isEmpty() ? "" : "threshold " + threshold,
-                isGate ? "regression gate" + (allowsUndecided ? " (undecided allowed)" : "") : "",
+                failOnRegression ? "regression gate" + (allowUndecided ? " (undecided allowed)" : "") : "",
                 isStrict ? "invalid rows fail the run" : "");
-        final String size = "Profile " + run.experiment().profile().label() + ": "
+        final String sizeLine = "Profile " + run.experiment().profile().label() + ": "
                 + NumberFormats.pluralize(plan.rows().size(), "row") + ", "
                 + NumberFormats.pluralize(plan.rounds(), "round") + ", "
                 + NumberFormats.pluralize(plan.forkCount(), "fork") + ", about "
-                + PreparedRun.formatRounded(plan.estimate())
+                + PreparedRun.formatRounded(plan.estimatedDuration())
                 + "; seed " + plan.seed();
-        final String stopping = isSequential
+        final String stoppingText = usesSequentialStopping
                 ? "; more rounds until " + (precision.isEmpty() ? "a verdict" : "a precision of " + precision)
-                        + (limit.compareTo(plan.estimate()) < 0
+                        + (limit.compareTo(plan.estimatedDuration()) < 0
                                 ? ", but the first " + plan.rounds() + " rounds already exceed --time-limit"
                                 : ", for at most " + PreparedRun.formatRounded(limit))
                 : "";
-        final String method = "Method: " + plan.slices().description()
-                + (isUnsliced ? " (--no-slices)" : comparesDeepTail() ? " (--metric beyond p99)" : "") + stopping;
-        return checks.isEmpty() ? List.of(size, method) : List.of(size, method, "Options: " + checks);
+        final String methodLine = "Method: " + plan.slices().description()
+                + (isUnsliced ? " (--no-slices)" : comparesDeepTail() ? " (--metric beyond p99)" : "") + stoppingText;
+        return enabledOptions.isEmpty()
+                ? List.of(sizeLine, methodLine)
+                : List.of(sizeLine, methodLine, "Options: " + enabledOptions);
     }
 
     private int measure(
             final PreparedRun run,
-            final Optional<SequentialStop> sequential,
+            final Optional<SequentialStop> sequentialStop,
             final ComparisonOptions comparison,
             final RunLink link,
-            final GracefulShutdown interruption) {
+            final GracefulShutdown shutdown) {
         final Experiment experiment = run.experiment();
         final RunFolder folder;
         final RunOutcome outcome;
-        try (ProgressListener progress = ProgressListeners.of(settings.terminal(), run.plan())) {
-            final RunMetadata metadata = run.metadata(experiment.profile().label(), progress, interruption);
-            if (interruption.isRequested()) {
+        try (ProgressListener progress = ProgressListeners.create(settings.terminal(), run.plan())) {
+            final RunMetadata metadata = run.metadata(experiment.profile().label(), progress, shutdown);
+            if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
             folder = run.createFolder(metadata);
             if (isTracing) {
                 folder.enableTraces();
             }
-            outcome = new RoundRunner(run.plan(), experiment.profile(), experiment.jmh(), link, progress, interruption)
-                    .run(folder, metadata, run.launches(), sequential, (row, result) -> {});
+            outcome = new RoundRunner(run.plan(), experiment.profile(), experiment.jmh(), link, progress, shutdown)
+                    .run(folder, metadata, run.launches(), sequentialStop, (row, result) -> {});
         }
-        return run.reportResults(folder.path(), outcome, comparison, this::status);
+        return run.reportResults(folder.path(), outcome, comparison, this::exitStatus);
     }
 
-    private int status(final RunResults results) {
-        if (isGate) {
-            final RegressionGate gate = allowsUndecided ? results.gate().allowingUndecided() : results.gate();
+    private int exitStatus(final RunResults results) {
+        if (failOnRegression) {
+            final RegressionGate gate = allowUndecided ? results.gate().allowingUndecided() : results.gate();
             gate.lines().forEach(settings.terminal().out()::println);
             if (gate.outcome() != GateOutcome.PASSED) {
                 return ExitStatus.of(gate);

@@ -64,13 +64,13 @@ final class SelfTestOptions {
             description =
                     "with --self-test: run only these experiments: ${COMPLETION-CANDIDATES}. The last two are not in the default set, and"
                             + " accept a transport, as in warm-up/http2")
-    private List<String> only = new ArrayList<>();
+    private List<String> selectedNames = new ArrayList<>();
 
     @Option(
             names = "--cases",
             paramLabel = "REGEX",
             description =
-                    "with --self-test: run only stall-correction, unsliced and sliced, with the matching cases, such as spin-1ms/client/open/2;"
+                    "with --self-test: run only the matching cases of the stall-correction experiment, unsliced and sliced, such as spin-1ms/client/open/2;"
                             + " '.' selects all of them")
     private List<Pattern> cases = new ArrayList<>();
 
@@ -78,17 +78,17 @@ final class SelfTestOptions {
             names = "--format",
             defaultValue = "text",
             paramLabel = "FORMAT",
-            description = "with --self-test: text or json; default: ${DEFAULT-VALUE}")
+            description = "with --self-test: the output format, text or json; default: ${DEFAULT-VALUE}")
     private SelfTestFormat format = SelfTestFormat.TEXT;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             description = "with --self-test: the directory of the run folders; default: .fizeau/self-test")
-    private @Nullable Path out;
+    private @Nullable Path outputDirectory;
 
     @Mixin
-    private LockOption lock = new LockOption();
+    private LockOption lockOption = new LockOption();
 
     SelfTestOptions(final LaunchSettings settings) {
         this.settings = settings;
@@ -96,36 +96,36 @@ final class SelfTestOptions {
 
     /** Runs the selected experiments and returns the exit status. */
     int run() {
-        if (!cases.isEmpty() && !only.isEmpty()) {
+        if (!cases.isEmpty() && !selectedNames.isEmpty()) {
             throw TransportException.badRequest("--cases cannot be combined with --only");
         }
-        final List<SelfTest> experiments = cases.isEmpty() ? SelfTests.named(only) : SelfTests.stallCorrection(cases);
-        RunFolder.check(runsDirectory());
-        return lock.withLock(progressTerminal(), () -> {
-            try (GracefulShutdown interruption = new GracefulShutdown()) {
-                return verify(experiments, interruption);
+        final List<SelfTest> experiments =
+                cases.isEmpty() ? SelfTests.named(selectedNames) : SelfTests.stallCorrection(cases);
+        RunFolder.checkWritable(runsDirectory());
+        return lockOption.withLock(progressTerminal(), () -> {
+            try (GracefulShutdown shutdown = new GracefulShutdown()) {
+                return runExperiments(experiments, shutdown);
             }
         });
     }
 
-    private int verify(final List<SelfTest> experiments, final GracefulShutdown interruption) {
+    private int runExperiments(final List<SelfTest> experiments, final GracefulShutdown shutdown) {
         final Terminal terminal = settings.terminal();
         final Terminal progressTerminal = progressTerminal();
-        final Map<String, String> machine = new LinkedHashMap<>();
-        machine.put("build", BuildInfo.read(settings.home()).gitCommit());
-        machine.put("java", Runtime.version().toString());
-        machine.put("cpus", CpuAffinity.allowed().toString());
-        machine.put("load average before", loadAverage());
+        final Map<String, String> machineMetadata = new LinkedHashMap<>();
+        machineMetadata.put("build", BuildInfo.read(settings.home()).gitCommit());
+        machineMetadata.put("java", Runtime.version().toString());
+        machineMetadata.put("cpus", CpuAffinity.allowed().toString());
+        machineMetadata.put("load average before", loadAverage());
         final List<SelfTestOutcome> outcomes;
         try (SelfTestProgress progress = new SelfTestProgress(progressTerminal, System::nanoTime)) {
-            final SelfTestRunner runner =
-                    new SelfTestRunner(runsDirectory(), metadataFactory(), progress, interruption);
+            final SelfTestRunner runner = new SelfTestRunner(runsDirectory(), metadataFactory(), progress, shutdown);
             outcomes = new SelfTestExecutor(experiments, runner, progress).run();
         }
-        machine.put("load average after", loadAverage());
-        final SelfTestReport report = new SelfTestReport(machine, outcomes);
+        machineMetadata.put("load average after", loadAverage());
+        final SelfTestReport report = new SelfTestReport(machineMetadata, outcomes);
         terminal.out().print(format == SelfTestFormat.JSON ? report.json() : report.text());
-        if (interruption.isRequested()) {
+        if (shutdown.isRequested()) {
             progressTerminal.out().println("INCOMPLETE: interrupted.");
             return ExitStatus.INTERRUPTED;
         }
@@ -133,7 +133,7 @@ final class SelfTestOptions {
     }
 
     private Path runsDirectory() {
-        return out == null ? settings.cacheDirectory().resolve(NAME) : out;
+        return outputDirectory == null ? settings.cacheDirectory().resolve(NAME) : outputDirectory;
     }
 
     /** Returns the terminal for progress lines, which must not mix with JSON on standard output. */

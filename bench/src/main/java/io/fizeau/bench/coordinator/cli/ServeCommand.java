@@ -60,13 +60,13 @@ final class ServeCommand implements Callable<Integer> {
             names = "--bind",
             paramLabel = "ADDRESS",
             description = "the listen address, such as 192.0.2.1:4000; default: a free loopback address")
-    private @Nullable String bind;
+    private @Nullable String bindAddress;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
             description = "how long to serve, such as 90s, 10m or 2h; default: until interrupted")
-    private @Nullable String time;
+    private @Nullable String durationText;
 
     @Option(
             names = "--cpu",
@@ -79,10 +79,10 @@ final class ServeCommand implements Callable<Integer> {
             names = "--manifest",
             paramLabel = "FILE",
             description = "write the metadata of this host and JVM, for 'fizeau run --server-manifest' on the client")
-    private @Nullable Path manifest;
+    private @Nullable Path manifestFile;
 
     @Mixin
-    private PluginOption options = new PluginOption();
+    private PluginOption pluginOption = new PluginOption();
 
     ServeCommand(final LaunchSettings settings) {
         this.out = settings.terminal().out();
@@ -91,18 +91,20 @@ final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final Duration duration = time == null ? MAX_DURATION : OptionValues.parseDuration("--for", time, MAX_DURATION);
-        final Transports registry = options.transports();
+        final Duration duration =
+                durationText == null ? MAX_DURATION : OptionValues.parseDuration("--for", durationText, MAX_DURATION);
+        final Transports registry = pluginOption.transports();
         final ConfiguredTransport transport = registry.resolve(spec);
         if (!transport.guarantees().has(Guarantee.CROSSES_PROCESSES)) {
             throw TransportException.badRequest(
                     "--transport " + spec + " is an in-process transport and cannot be served");
         }
-        final Address address = bind == null ? transport.loopbackAddress() : Address.parse(bind);
+        final Address address = bindAddress == null ? transport.loopbackAddress() : Address.parse(bindAddress);
         KeyProvisioner.prepare(registry, transport, out)
-                .forEach(keys -> out.println("Clients on other hosts need a copy of " + keys + " (scp -pr)."));
-        if (manifest != null) {
-            RemoteManifest.write(manifest, spec, BuildInfo.read(home));
+                .forEach(keyDirectory ->
+                        out.println("Clients on other hosts need a copy of " + keyDirectory + " (scp -pr)."));
+        if (manifestFile != null) {
+            RemoteManifest.write(manifestFile, spec, BuildInfo.read(home));
         }
         final CpuSet allowedCpus = CpuAffinity.allowed();
         final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, allowedCpus);
@@ -117,7 +119,7 @@ final class ServeCommand implements Callable<Integer> {
                 ServerSettings.forMeasurement(
                                 placement.server(),
                                 allowedCpus,
-                                ServerSettings.preferredIdle(
+                                ServerSettings.preferredIdleMode(
                                         transport, transport.settings().get(CommonOptions.SENDS)))
                         .withSpareCpus(placement.serverSpareCpus(allowedCpus)),
                 errors,
@@ -145,7 +147,7 @@ final class ServeCommand implements Callable<Integer> {
                             : "Client: any program that connects to this address; everything it sends is echoed.");
             final boolean isStopRequested = await(stopRequested, duration);
             if (!isStopRequested) {
-                out.println("Stopped after " + time);
+                out.println("Stopped after " + durationText);
             }
             if (failure.get() != null) {
                 System.err.println("The server failed: " + failure.get());
@@ -160,8 +162,8 @@ final class ServeCommand implements Callable<Integer> {
     }
 
     /**
-     * Waits for a stop request or the timeout. Checks the heap every second, because a server without memory could not
-     * handle the request.
+     * Waits for a stop request or the timeout. Checks the heap every second, because a server that has run out of
+     * memory could not handle a stop request.
      */
     private static boolean await(final CountDownLatch stopRequested, final Duration duration)
             throws InterruptedException {
@@ -199,7 +201,7 @@ final class ServeCommand implements Callable<Integer> {
         private final PrintStream out;
         private final LongSupplier clockNs;
         private long windowStartNs;
-        private int lines;
+        private int lineCount;
         private long suppressedCount;
 
         /**
@@ -219,12 +221,12 @@ final class ServeCommand implements Callable<Integer> {
             if (nowNs - windowStartNs >= SECOND_NS) {
                 printSuppressedCount();
                 windowStartNs = nowNs;
-                lines = 0;
+                lineCount = 0;
             }
-            if (lines == MAX_LINES_PER_SECOND) {
+            if (lineCount == MAX_LINES_PER_SECOND) {
                 suppressedCount++;
             } else {
-                lines++;
+                lineCount++;
                 out.println(TransportException.messageOf(error));
             }
         }

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The command {@code show}, extended by the options that print message traces. They are not part of {@link ShowCommand}
- * because the trace format belongs to the transports.
+ * The {@code show} command with the trace options. {@link ShowCommand} cannot declare them, because its module does not
+ * depend on {@code transports}.
  */
 @Command(sortOptions = false)
 final class ShowTraceCommand implements Callable<Integer> {
@@ -48,19 +48,19 @@ final class ShowTraceCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "with --trace: print the timeline of this message; the index starts at 0 on each connection"
                     + " and includes set-up and warm-up")
-    private @Nullable Long message;
+    private @Nullable Long messageIndex;
 
     @Option(
             names = "--connection",
             paramLabel = "I",
-            description = "with --trace: the number of the connection in the list")
-    private @Nullable Integer connection;
+            description = "with --trace: select a connection by its number in the list that --trace prints")
+    private @Nullable Integer connectionNumber;
 
     @Option(
             names = "--sender",
             defaultValue = "client",
             paramLabel = "SIDE",
-            description = "with --trace: client or server (default: ${DEFAULT-VALUE})")
+            description = "with --trace: the side that sent the messages, client or server; default: ${DEFAULT-VALUE}")
     private TraceSide sender = TraceSide.CLIENT;
 
     @Spec
@@ -72,80 +72,86 @@ final class ShowTraceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRules.require(spec, isTrace, "--trace", "--message", "--connection", "--sender");
+        OptionRules.rejectUnless(spec, isTrace, "--trace", "--message", "--connection", "--sender");
         if (!isTrace) {
             return show.call();
         }
         OptionRules.allowOnly(spec, "--trace", "--message", "--connection", "--sender");
-        final TracedRun traced = TracedRun.read(
+        final TracedRun tracedRun = TracedRun.read(
                 show.location(),
                 warning -> spec.commandLine().getErr().println("fizeau: " + ControlCharacters.escape(warning)));
         final PrintStream out = settings.terminal().out();
-        if (message == null) {
-            list(out, traced);
+        if (messageIndex == null) {
+            list(out, tracedRun);
         } else {
-            printTimeline(out, selectedConnection(traced), message);
+            printTimeline(out, selectedConnection(tracedRun), messageIndex);
         }
         return ExitStatus.OK;
     }
 
-    private TracedConnection selectedConnection(final TracedRun traced) {
-        final int count = traced.connections().size();
-        if (connection == null && count > 1) {
-            throw TransportException.badRequest("this run has traces of " + count
-                    + " connections: choose one with --connection, 1 to " + count
+    private TracedConnection selectedConnection(final TracedRun tracedRun) {
+        final int connectionCount = tracedRun.connections().size();
+        if (connectionNumber == null && connectionCount > 1) {
+            throw TransportException.badRequest("this run has traces of " + connectionCount
+                    + " connections: choose one with --connection, 1 to " + connectionCount
                     + " (omit --message to list them)");
         }
-        final int number = connection == null ? 1 : connection;
-        if (number < 1 || number > count) {
+        final int number = connectionNumber == null ? 1 : connectionNumber;
+        if (number < 1 || number > connectionCount) {
             throw TransportException.badRequest(
-                    "--connection " + number + " is not allowed: this run has traces of 1 to " + count);
+                    "--connection " + number + " is out of range (1 to " + connectionCount + ')');
         }
-        return traced.connections().get(number - 1);
+        return tracedRun.connections().get(number - 1);
     }
 
-    private void printTimeline(final PrintStream out, final TracedConnection traced, final long index) {
-        final TracedDirection direction = traced.direction(sender)
+    private void printTimeline(final PrintStream out, final TracedConnection tracedConnection, final long index) {
+        final TracedDirection direction = tracedConnection
+                .direction(sender)
                 .orElseThrow(() -> TransportException.badRequest(
-                        "--sender " + name(sender) + ": that side has no trace of " + traced.name()));
+                        "--sender " + name(sender) + ": that side has no trace of " + tracedConnection.description()));
         final List<TracedMessage> messages = direction.messages();
         if (index < 0 || index >= messages.size()) {
-            throw TransportException.badRequest("--message " + index + " is not allowed: the trace has "
-                    + (messages.isEmpty() ? "no messages" : "0 to " + (messages.size() - 1)) + " from the "
-                    + name(sender));
+            throw TransportException.badRequest("--message " + index + " is out of range: the " + name(sender)
+                    + " sent " + (messages.isEmpty() ? "no messages" : "messages 0 to " + (messages.size() - 1)));
         }
-        final TracedMessage selected = messages.get((int) index);
-        final MessageTimeline timeline = MessageTimeline.of(direction, selected);
+        final TracedMessage selectedMessage = messages.get((int) index);
+        final MessageTimeline timeline = MessageTimeline.of(direction, selectedMessage);
         out.printf(
                 Locale.ROOT,
                 "Message %d from the %s, %s%n%n",
                 index,
                 name(sender),
-                ControlCharacters.escape(traced.name()));
-        out.println("  since accepted          gap  side    event");
-        long beforeNs = 0;
-        for (final TimelineEvent step : timeline.steps()) {
+                ControlCharacters.escape(tracedConnection.description()));
+        out.println("         elapsed        delta  side    event");
+        long previousNs = 0;
+        for (final TimelineEvent step : timeline.events()) {
             out.printf(
                     Locale.ROOT,
                     "  %11.3f ms %9.3f ms  %-6s  %s%n",
-                    step.ns() / NS_PER_MS,
-                    (step.ns() - beforeNs) / NS_PER_MS,
+                    step.elapsedNs() / NS_PER_MS,
+                    (step.elapsedNs() - previousNs) / NS_PER_MS,
                     step.side(),
                     step.text());
-            beforeNs = step.ns();
+            previousNs = step.elapsedNs();
         }
         out.println();
-        out.println("It " + timeline.summary());
-        traced.warnings().forEach(warning -> out.println("Note: " + ControlCharacters.escape(warning)));
+        out.println(timeline.summary());
+        tracedConnection.warnings().forEach(warning -> out.println("Warning: " + ControlCharacters.escape(warning)));
     }
 
-    private void list(final PrintStream out, final TracedRun traced) {
-        for (int i = 0; i < traced.connections().size(); i++) {
-            final TracedConnection each = traced.connections().get(i);
-            out.printf(Locale.ROOT, "Connection %d: %s%n", i + 1, ControlCharacters.escape(each.name()));
-            each.warnings().forEach(warning -> out.println("  Note: " + ControlCharacters.escape(warning)));
-            if (connection == null || connection == i + 1) {
-                each.direction(sender).ifPresent(direction -> list(out, direction));
+    private void list(final PrintStream out, final TracedRun tracedRun) {
+        for (int i = 0; i < tracedRun.connections().size(); i++) {
+            final TracedConnection tracedConnection = tracedRun.connections().get(i);
+            out.printf(
+                    Locale.ROOT,
+                    "Connection %d: %s%n",
+                    i + 1,
+                    ControlCharacters.escape(tracedConnection.description()));
+            tracedConnection
+                    .warnings()
+                    .forEach(warning -> out.println("  Warning: " + ControlCharacters.escape(warning)));
+            if (connectionNumber == null || connectionNumber == i + 1) {
+                tracedConnection.direction(sender).ifPresent(direction -> list(out, direction));
             }
         }
         out.println();
@@ -158,7 +164,7 @@ final class ShowTraceCommand implements Callable<Integer> {
                 direction.messages().stream().filter(direction::isLossAffected).toList();
         out.println(
                 "  " + direction.messages().size() + " messages from the " + name(sender) + ", " + lossAffected.size()
-                        + " loss-affected, " + direction.droppedDatagrams() + " datagrams dropped in transit");
+                        + " loss-affected, " + direction.droppedDatagramCount() + " datagrams dropped in transit");
         final List<TracedMessage> slowest = direction.slowest(MAX_LISTED_MESSAGES);
         if (!slowest.isEmpty()) {
             out.println("  slowest:       " + formatMessages(direction, slowest));
@@ -174,12 +180,15 @@ final class ShowTraceCommand implements Callable<Integer> {
         return String.join(
                 ", ",
                 messages.stream()
-                        .map(each -> each.index()
-                                + (direction.latencyNs(each).isPresent()
+                        .map(tracedMessage -> tracedMessage.index()
+                                + (direction.latencyNs(tracedMessage).isPresent()
                                         ? String.format(
                                                 Locale.ROOT,
                                                 " (%.1f ms)",
-                                                direction.latencyNs(each).getAsLong() / NS_PER_MS)
+                                                direction
+                                                                .latencyNs(tracedMessage)
+                                                                .getAsLong()
+                                                        / NS_PER_MS)
                                         : ""))
                         .toList());
     }

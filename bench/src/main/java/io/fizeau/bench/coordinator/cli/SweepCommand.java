@@ -40,11 +40,12 @@ final class SweepCommand extends MeasuringCommand {
             names = "--slo",
             split = ",",
             paramLabel = "LIMIT",
-            description = "latency limits, such as p50=20us,p99.9=1ms; p50, p90, p99, p99.9, p99.99 or max")
+            description =
+                    "the latency limits (SLOs), such as p50=20us,p99.9=1ms; each applies to p50, p90, p99, p99.9, p99.99 or max")
     private List<String> slo = new ArrayList<>();
 
-    @Option(names = "--from", paramLabel = "RATE", description = "the first rate in msg/s; default: ${DEFAULT-VALUE}")
-    private String from = "1k";
+    @Option(names = "--from", paramLabel = "RATE", description = "the initial rate in msg/s; default: ${DEFAULT-VALUE}")
+    private String initialRateText = "1k";
 
     @Option(
             names = "--arrivals",
@@ -55,20 +56,22 @@ final class SweepCommand extends MeasuringCommand {
     @Option(
             names = "--precision",
             paramLabel = "PERCENT",
-            description = "the width of the final bracket; default: ${DEFAULT-VALUE}")
+            description =
+                    "the relative width of the search interval at which the search stops; default: ${DEFAULT-VALUE}")
     private String precision = "5%";
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "the forks that must agree on a rate near the limit; default: ${DEFAULT-VALUE}")
+            description = "the number of forks that must agree on a rate near the limit; default: ${DEFAULT-VALUE}")
     private Integer rounds = 3;
 
     @Option(
             names = "--time",
             paramLabel = "TIME",
-            description = "the measurement time of a fork, unless a percentile needs more; default: ${DEFAULT-VALUE}")
-    private String time = "1s";
+            description =
+                    "the measurement time of each fork, extended if a percentile needs more samples; default: ${DEFAULT-VALUE}")
+    private String measurementTime = "1s";
 
     SweepCommand(final LaunchSettings settings) {
         super(settings);
@@ -76,32 +79,47 @@ final class SweepCommand extends MeasuringCommand {
 
     @Override
     Experiment experiment(final VariantSet variants, final List<String> jmhArguments) {
-        final double firstRate = firstRate();
-        ExperimentException.at("arrivals", () -> Arrivals.parse(arrivals, firstRate, 0));
+        final double initialRate = initialRate();
+        ExperimentException.attributeTo("arrivals", () -> Arrivals.parse(arrivals, initialRate, 0));
         return experiment(
-                variants, Profile.QUICK, List.of("openloop"), List.of(from), 1, "", false, withArrivals(jmhArguments));
+                variants,
+                Profile.QUICK,
+                List.of("openloop"),
+                List.of(initialRateText),
+                1,
+                "",
+                false,
+                withArrivals(jmhArguments));
     }
 
     @Override
-    MeasurementJob measurement(final PreparedRun run) {
-        final List<SloLimit> limits = ExperimentException.at("slo", () -> SloLimit.parse(slo));
-        final double width =
-                ExperimentException.at("precision", () -> OptionValues.parseFraction("--precision", precision, 1, 50));
-        final Duration forkTime =
-                ExperimentException.at("time", () -> OptionValues.parseDuration("--time", time, Duration.ofHours(1)));
-        // The number of steps is unknown until the last one.
-        final RunPlan rows = run.plan().with(run.plan().rows(), 0);
+    MeasurementJob measurementJob(final PreparedRun run) {
+        final List<SloLimit> limits = ExperimentException.attributeTo("slo", () -> SloLimit.parse(slo));
+        final double relativeWidth = ExperimentException.attributeTo(
+                "precision", () -> OptionValues.parseFraction("--precision", precision, 1, 50));
+        final Duration forkTime = ExperimentException.attributeTo(
+                "time", () -> OptionValues.parseDuration("--time", measurementTime, Duration.ofHours(1)));
+        // The number of steps is unknown until the sweep ends.
+        final RunPlan runPlan = run.plan().withRows(run.plan().rows(), 0);
         final SweepPlan plan = new SweepPlan(
-                rows, limits, firstRate(), arrivals, width, rounds, forkTime, withArrivals(jmhArguments()));
+                runPlan,
+                limits,
+                initialRate(),
+                arrivals,
+                relativeWidth,
+                rounds,
+                forkTime,
+                withArrivals(jmhArguments()));
         return new MeasurementJob() {
             @Override
             public List<String> description() {
-                return List.of("Sweep: " + NumberFormats.pluralize(rows.rows().size(), "row") + ", from " + from
+                return List.of("Sweep: "
+                        + NumberFormats.pluralize(runPlan.rows().size(), "row") + ", from " + initialRateText
                         + "/s until the rate" + (slo.isEmpty() ? "" : " or " + String.join(" or ", slo))
                         + " fails, to within " + precision + ", " + NumberFormats.pluralize(rounds, "fork") + " of "
-                        + time
-                        + " near the limit, about " + PreparedRun.formatRounded(plan.estimate()) + "; seed "
-                        + rows.seed());
+                        + measurementTime
+                        + " near the limit, about " + PreparedRun.formatRounded(plan.estimatedDuration()) + "; seed "
+                        + runPlan.seed());
             }
 
             @Override
@@ -110,47 +128,47 @@ final class SweepCommand extends MeasuringCommand {
             }
 
             @Override
-            public int measure(final RunLink link, final GracefulShutdown interruption) {
-                return SweepCommand.this.measure(run, plan, link, interruption);
+            public int measure(final RunLink link, final GracefulShutdown shutdown) {
+                return SweepCommand.this.measure(run, plan, link, shutdown);
             }
         };
     }
 
     private int measure(
-            final PreparedRun run, final SweepPlan plan, final RunLink link, final GracefulShutdown interruption) {
+            final PreparedRun run, final SweepPlan plan, final RunLink link, final GracefulShutdown shutdown) {
         final RunFolder folder;
         final RunOutcome outcome;
         try (SweepProgress progress = new SweepProgress(settings.terminal())) {
-            final RunMetadata metadata = run.metadata("sweep", progress, interruption);
-            if (interruption.isRequested()) {
+            final RunMetadata metadata = run.metadata("sweep", progress, shutdown);
+            if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
             folder = run.createFolder(metadata);
-            outcome = new SweepRunner(plan, metadata, link, run.launches(), progress, interruption).run(folder);
+            outcome = new SweepRunner(plan, metadata, link, run.launches(), progress, shutdown).run(folder);
         }
         settings.terminal().out().println();
         return run.reportResults(folder.path(), outcome, ComparisonOptions.DEFAULT, results -> ExitStatus.OK);
     }
 
-    private double firstRate() {
+    private double initialRate() {
         final double rate;
         try {
-            rate = Arrivals.parseRate(from);
+            rate = Arrivals.parseRate(initialRateText);
         } catch (final TransportException e) {
             throw new ExperimentException("from", "--from: " + e.getMessage());
         }
-        return ExperimentException.at("from", () -> SweepPlan.checkInitialRate(rate));
+        return ExperimentException.attributeTo("from", () -> SweepPlan.checkInitialRate(rate));
     }
 
-    private List<String> withArrivals(final List<String> jmh) {
-        for (final String argument : jmh) {
+    private List<String> withArrivals(final List<String> jmhArguments) {
+        for (final String argument : jmhArguments) {
             if (ITERATION_OPTIONS.contains(argument) || argument.startsWith("arrivals=")) {
                 throw new ExperimentException(
                         ExperimentFile.JMH,
                         "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
             }
         }
-        return Stream.concat(jmh.stream(), Stream.of("-p", "arrivals=" + arrivals))
+        return Stream.concat(jmhArguments.stream(), Stream.of("-p", "arrivals=" + arrivals))
                 .toList();
     }
 }

@@ -42,31 +42,35 @@ final class VariantSet {
     static final String SELF = "self";
 
     private final LaunchSettings settings;
-    private final PlannedVariant shared;
-    private final List<PlannedVariant> declared;
+    private final PlannedVariant sharedSettings;
+    private final List<PlannedVariant> declaredVariants;
     private final Map<String, Plugin> plugins = new LinkedHashMap<>();
     private final Map<String, Revision> revisions = new HashMap<>();
     private final Map<String, ExternalBuild> builds = new HashMap<>();
 
     /**
-     * Locates everything, and installs the shared plug-ins in this process. Builds nothing.
+     * Locates the plug-ins, builds and JDKs of all variants, and installs the shared plug-ins in this process. Does not
+     * build git revisions.
      *
-     * @param shared the settings of all variants.
-     * @param declared the named variants; empty if there are none.
-     * @throws ExperimentException if something is missing, out of date or cannot be loaded.
+     * @param sharedSettings the settings that all variants inherit.
+     * @param declaredVariants the named variants; empty if there are none.
+     * @throws ExperimentException if a plug-in, build or JDK is missing, out of date or cannot be loaded.
      */
-    VariantSet(final LaunchSettings settings, final PlannedVariant shared, final List<PlannedVariant> declared) {
+    VariantSet(
+            final LaunchSettings settings,
+            final PlannedVariant sharedSettings,
+            final List<PlannedVariant> declaredVariants) {
         this.settings = settings;
-        this.shared = locate(shared);
-        this.declared = declared.stream().map(this::locate).toList();
-        all().forEach(variant -> ExperimentException.at(variant.key("plugin"), () -> registry(variant)));
-        Plugin.install(plugins(this.shared));
-        if (!shared.java().isEmpty()
-                && !declared.isEmpty()
-                && declared.stream().noneMatch(variant -> variant.java().isEmpty())) {
+        this.sharedSettings = locate(sharedSettings);
+        this.declaredVariants = declaredVariants.stream().map(this::locate).toList();
+        all().forEach(variant -> ExperimentException.attributeTo(variant.key("plugin"), () -> registry(variant)));
+        Plugin.install(plugins(this.sharedSettings));
+        if (!sharedSettings.java().isEmpty()
+                && !declaredVariants.isEmpty()
+                && declaredVariants.stream().noneMatch(variant -> variant.java().isEmpty())) {
             throw new ExperimentException("java", "--java has no effect: every variant sets its own");
         }
-        for (final String option : shared.jvmArgs()) {
+        for (final String option : sharedSettings.jvmArgs()) {
             if (all().stream().noneMatch(variant -> variant.jvmArgs().contains(option))) {
                 throw new ExperimentException("jvmArgs", option + " has no effect: every variant replaces it");
             }
@@ -74,13 +78,13 @@ final class VariantSet {
     }
 
     /** Returns the variants {@code base} and {@code candidate} for the values of {@code --against}. */
-    static List<PlannedVariant> against(final List<String> others, final List<String> candidatePlugins) {
+    static List<PlannedVariant> against(final List<String> baselines, final List<String> candidatePlugins) {
         final List<String> builds = new ArrayList<>();
         final List<String> plugins = new ArrayList<>();
-        for (final String other : others) {
-            final Path path = Path.of(other);
-            final boolean isPlugin = !other.equals(SELF) && Files.exists(path) && !Plugin.isFizeauBuild(path);
-            (isPlugin ? plugins : builds).add(other);
+        for (final String baseline : baselines) {
+            final Path path = Path.of(baseline);
+            final boolean isPlugin = !baseline.equals(SELF) && Files.exists(path) && !Plugin.isFizeauBuild(path);
+            (isPlugin ? plugins : builds).add(baseline);
         }
         if (builds.size() > 1 || (builds.contains(SELF) && !plugins.isEmpty())) {
             throw new ExperimentException(
@@ -100,7 +104,7 @@ final class VariantSet {
     private PlannedVariant locate(final PlannedVariant variant) {
         final List<String> paths = new ArrayList<>();
         for (final String name : variant.plugins()) {
-            final Plugin plugin = ExperimentException.at(variant.key("plugin"), () -> Plugin.find(name));
+            final Plugin plugin = ExperimentException.attributeTo(variant.key("plugin"), () -> Plugin.find(name));
             plugins.put(plugin.path(), plugin);
             paths.add(plugin.path());
         }
@@ -119,15 +123,20 @@ final class VariantSet {
                                 settings.cacheDirectory().resolve("against")));
             }
         });
-        final String java = ExperimentException.at(variant.key("java"), () -> JdkLocator.executable(variant.java()));
+        final String java =
+                ExperimentException.attributeTo(variant.key("java"), () -> JdkLocator.executable(variant.java()));
         return new PlannedVariant(variant.name(), variant.transport(), build, paths, java, variant.jvmArgs());
     }
 
-    /** Returns the variants with the shared settings; one without a name if none is declared. */
+    /**
+     * Returns the variants with the shared settings applied, or a single unnamed variant if no variants are declared.
+     */
     List<PlannedVariant> all() {
-        return declared.isEmpty()
-                ? List.of(shared)
-                : declared.stream().map(variant -> variant.inheriting(shared)).toList();
+        return declaredVariants.isEmpty()
+                ? List.of(sharedSettings)
+                : declaredVariants.stream()
+                        .map(variant -> variant.withDefaults(sharedSettings))
+                        .toList();
     }
 
     Transports registry(final PlannedVariant variant) {
@@ -142,11 +151,11 @@ final class VariantSet {
         return Objects.requireNonNull(plugins.get(path), path);
     }
 
-    /** Returns the class path entries of the plug-ins with a suite that this process lacks. */
+    /** Returns the class path entries of plug-ins with suites that are not on this process's class path. */
     List<Path> missingClassPath() {
-        final List<Path> missing = new ArrayList<>(suiteClassPath(plugins.values()));
-        missing.removeAll(ownClassPath());
-        return missing;
+        final List<Path> missingEntries = new ArrayList<>(suiteClassPath(plugins.values()));
+        missingEntries.removeAll(ownClassPath());
+        return missingEntries;
     }
 
     private static List<Path> ownClassPath() {
@@ -155,8 +164,8 @@ final class VariantSet {
                 .toList();
     }
 
-    private static List<Path> suiteClassPath(final Collection<Plugin> of) {
-        return of.stream()
+    private static List<Path> suiteClassPath(final Collection<Plugin> plugins) {
+        return plugins.stream()
                 .filter(plugin -> !plugin.benchmarks().isEmpty())
                 .flatMap(plugin -> plugin.classPath().stream())
                 .distinct()
@@ -174,12 +183,12 @@ final class VariantSet {
 
     /** Returns the transports that the plug-ins of every variant provide, and each of their layers over TCP. */
     List<String> pluginTransports() {
-        final Set<String> common = new LinkedHashSet<>(provided(all().get(0)));
-        all().forEach(variant -> common.retainAll(provided(variant)));
-        return List.copyOf(common);
+        final Set<String> commonTransports = new LinkedHashSet<>(providedTransports(all().get(0)));
+        all().forEach(variant -> commonTransports.retainAll(providedTransports(variant)));
+        return List.copyOf(commonTransports);
     }
 
-    private List<String> provided(final PlannedVariant variant) {
+    private List<String> providedTransports(final PlannedVariant variant) {
         final Transports registry = registry(variant);
         return Stream.concat(
                         registry.transports().values().stream()
@@ -191,26 +200,30 @@ final class VariantSet {
                 .toList();
     }
 
-    /** Rejects a plug-in that no row uses, and a row whose benchmark its variant lacks. */
+    /** Rejects a plug-in that no row uses, and a row whose benchmark is missing from the row's variant. */
     void checkUse(final RunPlan plan) {
         for (final Plugin plugin : plugins.values()) {
-            final List<PlannedVariant> users = all().stream()
+            final List<PlannedVariant> usingVariants = all().stream()
                     .filter(variant -> variant.plugins().contains(plugin.path()))
                     .toList();
-            if (users.stream().flatMap(variant -> plan.rows(variant).stream()).noneMatch(plugin::isUsedBy)) {
+            if (usingVariants.stream()
+                    .flatMap(variant -> plan.rows(variant).stream())
+                    .noneMatch(plugin::isUsedBy)) {
                 throw new ExperimentException(
-                        users.isEmpty() ? "plugin" : users.get(0).key("plugin"),
+                        usingVariants.isEmpty()
+                                ? "plugin"
+                                : usingVariants.get(0).key("plugin"),
                         "the plug-in " + plugin.path() + " has no effect: "
-                                + (users.isEmpty()
+                                + (usingVariants.isEmpty()
                                         ? "every variant replaces it"
                                         : "select it with --transports or --suites"));
             }
         }
         for (final PlannedVariant variant : all()) {
-            final Set<String> known =
+            final Set<String> knownBenchmarks =
                     launch(variant, Optional.empty()).benchmarks().keySet();
             for (final PlannedRow row : plan.rows(variant)) {
-                if (!known.contains(row.benchmark())) {
+                if (!knownBenchmarks.contains(row.benchmark())) {
                     throw new ExperimentException(
                             variant.key("plugin"),
                             "no plug-in of variant " + variant.name() + " has " + row.benchmark());
@@ -234,25 +247,25 @@ final class VariantSet {
      * @return empty if its revision is not built yet.
      */
     Optional<Deployment> deploy(final PlannedVariant variant, final RunPlan plan, final BuildInfo ownBuild) {
-        final Optional<ExternalBuild> other = Optional.ofNullable(builds.get(variant.build()));
-        final ForkLaunch launch = launch(variant, other);
+        final Optional<ExternalBuild> externalBuild = Optional.ofNullable(builds.get(variant.build()));
+        final ForkLaunch launch = launch(variant, externalBuild);
         final List<PlannedRow> rows = plan.rows(variant);
         ExperimentException.check(
                 variant.key(variant.jvmArgs().isEmpty() ? "java" : "jvmArgs"), () -> ForkJvm.checkStart(rows, launch));
         if (variant.build().isEmpty()) {
             return Optional.of(Deployment.ofThisBuild(variant, rows, ownBuild, launch));
         }
-        return other.map(build -> ExperimentException.at(variant.key("build"), () -> {
+        return externalBuild.map(build -> ExperimentException.attributeTo(variant.key("build"), () -> {
             build.requireSameJmh(ownBuild);
             return Deployment.ofOtherBuild(variant, rows, build, launch);
         }));
     }
 
-    private ForkLaunch launch(final PlannedVariant variant, final Optional<ExternalBuild> other) {
+    private ForkLaunch launch(final PlannedVariant variant, final Optional<ExternalBuild> externalBuild) {
         final List<Path> classPath =
-                new ArrayList<>(other.map(build -> List.of(build.jar())).orElseGet(VariantSet::ownClassPath));
+                new ArrayList<>(externalBuild.map(build -> List.of(build.jar())).orElseGet(VariantSet::ownClassPath));
         final Map<String, BenchmarkListEntry> benchmarks =
-                new HashMap<>(other.map(ExternalBuild::benchmarks).orElseGet(BenchmarkEntries::installed));
+                new HashMap<>(externalBuild.map(ExternalBuild::benchmarks).orElseGet(BenchmarkEntries::installed));
         classPath.removeAll(suiteClassPath(plugins.values()));
         plugins.values()
                 .forEach(plugin ->
@@ -267,7 +280,10 @@ final class VariantSet {
                 benchmarks);
     }
 
-    /** Returns the JVMs that other hosts must allow: each variant's, also with the options that a plug-in's suite declares. */
+    /**
+     * Returns the JVMs that other hosts must allow: the JVM of each variant, and that JVM with the options that each
+     * plug-in benchmark declares.
+     */
     List<RequestedJvm> jvms() {
         final List<RequestedJvm> jvms = new ArrayList<>();
         for (final PlannedVariant variant : all()) {
@@ -297,13 +313,16 @@ final class VariantSet {
                         .orElse(build));
     }
 
-    /** Returns the keys for a host on which {@link #files} are installed. */
+    /**
+     * Returns the keys of an experiment file that define these variants, for a host on which {@link #files} are
+     * installed.
+     */
     Map<String, Object> keys(final ClientFiles host) {
         return keys(
                 path -> PluginLoader.toPropertyValue(List.of(
                         plugin(path).classPath().stream().map(host::path).toList())),
                 build -> Optional.ofNullable(builds.get(build))
-                        .map(other -> host.path(other.jar()).toString())
+                        .map(externalBuild -> host.path(externalBuild.jar()).toString())
                         .orElse(build));
     }
 
@@ -317,10 +336,10 @@ final class VariantSet {
             keys.put("jvmArgs", variant.jvmArgs());
             return keys;
         };
-        final Map<String, Object> keys = fields.apply(shared);
-        if (!declared.isEmpty()) {
+        final Map<String, Object> keys = fields.apply(sharedSettings);
+        if (!declaredVariants.isEmpty()) {
             final Map<String, Object> variants = new LinkedHashMap<>();
-            declared.forEach(variant -> variants.put(variant.name(), fields.apply(variant)));
+            declaredVariants.forEach(variant -> variants.put(variant.name(), fields.apply(variant)));
             keys.put(ExperimentFile.VARIANTS, variants);
         }
         return keys;

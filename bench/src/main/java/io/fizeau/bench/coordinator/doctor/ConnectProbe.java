@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A probe of the network round-trip time to another host's kernel. No process on that host is involved. Stateless. */
 public final class ConnectProbe {
-    private static final int CONNECTS = 101;
+    private static final int CONNECT_COUNT = 101;
     private static final int WARM_UP_CONNECTS = 5_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     /** The TCP port multiplexer (RFC 1078), which is assumed to have no listener. */
@@ -31,21 +31,21 @@ public final class ConnectProbe {
      * @throws TransportException if no RST arrives, for example because a firewall drops the packets.
      */
     public static double medianRoundTripNs(final String host) {
-        final long[] rttsNs = new long[CONNECTS];
+        final long[] rttsNs = new long[CONNECT_COUNT];
         try (Selector selector = Selector.open()) {
             final InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), CLOSED_PORT);
             for (int i = 0; i < WARM_UP_CONNECTS; i++) {
                 roundTripNs(selector, loopback);
             }
-            final InetSocketAddress port = new InetSocketAddress(InetAddress.getByName(host), CLOSED_PORT);
-            for (int i = 0; i < CONNECTS; i++) {
-                rttsNs[i] = roundTripNs(selector, port);
+            final InetSocketAddress closedPortAddress = new InetSocketAddress(InetAddress.getByName(host), CLOSED_PORT);
+            for (int i = 0; i < CONNECT_COUNT; i++) {
+                rttsNs[i] = roundTripNs(selector, closedPortAddress);
             }
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.CONTINUE, "the kernel of " + host + " does not respond: " + e.getMessage(), e);
+                    RecoveryAction.CONTINUE, "the kernel of " + host + " does not respond: " + e.getMessage(), e);
         }
-        return Arrays.stream(rttsNs).sorted().toArray()[CONNECTS / 2];
+        return Arrays.stream(rttsNs).sorted().toArray()[CONNECT_COUNT / 2];
     }
 
     /** Times SYN to RST while spinning. Excludes opening and closing the socket, and building the exception. */

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  */
 public final class CoreToCoreProbe implements AutoCloseable {
     // Indexes 128 bytes apart, because adjacent cache lines are prefetched together.
-    private static final int REQUEST = 16;
-    private static final int RESPONSE = 32;
-    private static final int LENGTH = 48;
+    private static final int REQUEST_INDEX = 16;
+    private static final int RESPONSE_INDEX = 32;
+    private static final int ARRAY_LENGTH = 48;
 
     private static final long STOP_SIGNAL = -1;
     private static final int ROUND_TRIPS_PER_BATCH = 20;
@@ -30,7 +30,7 @@ public final class CoreToCoreProbe implements AutoCloseable {
 
     private static boolean isWarm; // Set by the first constructor call that has pinned threads.
 
-    private final List<ExecutorService> threads;
+    private final List<ExecutorService> executors;
 
     /** Starts a thread on each CPU. The first probe of a process warms up for some milliseconds. */
     public CoreToCoreProbe(final CpuPlacement placement) {
@@ -38,7 +38,7 @@ public final class CoreToCoreProbe implements AutoCloseable {
                 .flatMap(cpu -> cpu.stream().boxed())
                 .distinct()
                 .toList();
-        threads = cpus.size() < 2
+        executors = cpus.size() < 2
                 ? List.of()
                 : cpus.stream()
                         .map(cpu ->
@@ -51,7 +51,7 @@ public final class CoreToCoreProbe implements AutoCloseable {
         for (int i = 0; i < (isWarm ? 1 : WARM_UP_PROBES); i++) {
             probe.roundTripNs();
         }
-        isWarm |= !probe.threads.isEmpty();
+        isWarm |= !probe.executors.isEmpty();
     }
 
     /**
@@ -61,38 +61,38 @@ public final class CoreToCoreProbe implements AutoCloseable {
      *     not run concurrently.
      */
     public long roundTripNs() {
-        if (threads.isEmpty()) {
+        if (executors.isEmpty()) {
             return 0;
         }
-        final AtomicLongArray line = new AtomicLongArray(LENGTH);
-        threads.get(1).execute(() -> echo(line));
-        return CompletableFuture.supplyAsync(() -> measure(line), threads.get(0))
+        final AtomicLongArray mailbox = new AtomicLongArray(ARRAY_LENGTH);
+        executors.get(1).execute(() -> echo(mailbox));
+        return CompletableFuture.supplyAsync(() -> measure(mailbox), executors.get(0))
                 .join();
     }
 
-    private static long measure(final AtomicLongArray line) {
+    private static long measure(final AtomicLongArray mailbox) {
         final long[] batchesNs = new long[BATCHES];
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         try {
             for (int batch = 0; batch < BATCHES; batch++) {
                 final long startNs = System.nanoTime();
                 for (int i = 1; i <= ROUND_TRIPS_PER_BATCH; i++) {
-                    if (!roundTrip(line, (long) batch * ROUND_TRIPS_PER_BATCH + i, deadlineNs)) {
+                    if (!roundTrip(mailbox, (long) batch * ROUND_TRIPS_PER_BATCH + i, deadlineNs)) {
                         return 0;
                     }
                 }
                 batchesNs[batch] = System.nanoTime() - startNs;
             }
         } finally {
-            line.set(REQUEST, STOP_SIGNAL);
+            mailbox.set(REQUEST_INDEX, STOP_SIGNAL);
         }
         Arrays.sort(batchesNs);
         return batchesNs[BATCHES / 4] / ROUND_TRIPS_PER_BATCH;
     }
 
-    private static boolean roundTrip(final AtomicLongArray line, final long value, final long deadlineNs) {
-        line.set(REQUEST, value);
-        while (line.get(RESPONSE) != value) {
+    private static boolean roundTrip(final AtomicLongArray mailbox, final long value, final long deadlineNs) {
+        mailbox.set(REQUEST_INDEX, value);
+        while (mailbox.get(RESPONSE_INDEX) != value) {
             if (System.nanoTime() - deadlineNs > 0) {
                 return false;
             }
@@ -100,16 +100,16 @@ public final class CoreToCoreProbe implements AutoCloseable {
         return true;
     }
 
-    private static void echo(final AtomicLongArray line) {
+    private static void echo(final AtomicLongArray mailbox) {
         long value = 0;
         while (value != STOP_SIGNAL) {
-            value = line.get(REQUEST);
-            line.set(RESPONSE, value);
+            value = mailbox.get(REQUEST_INDEX);
+            mailbox.set(RESPONSE_INDEX, value);
         }
     }
 
     @Override
     public void close() {
-        threads.forEach(ExecutorService::shutdown);
+        executors.forEach(ExecutorService::shutdown);
     }
 }

@@ -30,8 +30,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     private static final double NS_PER_MS = 1e6;
     private static final Duration LOAD_PROBE_DURATION = Duration.ofMillis(500);
     /**
-     * The fraction of CPU time that other processes may take on an idle host. Some systems count CPU time in 10 ms
-     * ticks.
+     * The fraction of CPU time that other processes may take on an idle host. It allows for the 10 ms granularity of
+     * CPU time accounting.
      */
     private static final double IDLE_THRESHOLD = 0.05;
 
@@ -41,19 +41,19 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
      */
     public static String loadSummary() {
         if (!(ManagementFactory.getOperatingSystemMXBean()
-                instanceof com.sun.management.OperatingSystemMXBean system)) {
+                instanceof com.sun.management.OperatingSystemMXBean osBean)) {
             return loadSummary(Double.NaN);
         }
         final int threadCount = Math.min(2, Runtime.getRuntime().availableProcessors());
-        final long startedNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         // Includes the CPU time of the JIT compiler threads.
-        final long beforeNs = system.getProcessCpuTime();
+        final long startCpuNs = osBean.getProcessCpuTime();
         IntStream.range(0, threadCount)
                 .mapToObj(thread -> CompletableFuture.runAsync(() -> HiccupProbe.run(LOAD_PROBE_DURATION)))
                 .toList()
                 .forEach(CompletableFuture::join);
-        final long processCpuNs = system.getProcessCpuTime() - beforeNs;
-        return loadSummary(1 - (double) processCpuNs / (threadCount * (System.nanoTime() - startedNs)));
+        final long processCpuNs = osBean.getProcessCpuTime() - startCpuNs;
+        return loadSummary(1 - (double) processCpuNs / (threadCount * (System.nanoTime() - startNs)));
     }
 
     static String loadSummary(final double unavailableCpuFraction) {
@@ -76,18 +76,19 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     }
 
     /**
-     * Runs all checks. One thread spins for under two seconds, then two threads probe the links for about as long.
+     * Runs all checks. One thread spins for under two seconds, and then two threads probe the network emulators for
+     * about two seconds.
      *
      * @return the findings, grouped by subject.
      */
     public List<DiagnosticFinding> findings() {
-        final HostDiagnostics manifest = new HostDiagnostics(host);
-        final List<DiagnosticFinding> findings = new ArrayList<>(manifest.cpus());
-        findings.addAll(manifest.load());
+        final HostDiagnostics hostDiagnostics = new HostDiagnostics(host);
+        final List<DiagnosticFinding> findings = new ArrayList<>(hostDiagnostics.cpus());
+        findings.addAll(hostDiagnostics.load());
         findings.addAll(probeFindings());
-        findings.addAll(manifest.memory());
-        findings.addAll(manifest.network());
-        findings.addAll(manifest.tools());
+        findings.addAll(hostDiagnostics.memory());
+        findings.addAll(hostDiagnostics.network());
+        findings.addAll(hostDiagnostics.tools());
         findings.addAll(TransportDiagnostics.findings());
         findings.addAll(LinkDiagnostics.findings());
         return findings;
@@ -95,9 +96,9 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
 
     private List<DiagnosticFinding> probeFindings() {
         final ClockProbe clock = ClockProbe.run();
-        final CpuTime before = CpuTime.parse(files.text("/proc/stat"));
+        final CpuTime previous = CpuTime.parse(files.readText("/proc/stat"));
         final HiccupProbe hiccup = HiccupProbe.run(HICCUP_PROBE_DURATION);
-        final double steal = CpuTime.parse(files.text("/proc/stat")).stealFractionSince(before);
+        final double steal = CpuTime.parse(files.readText("/proc/stat")).stealFractionSince(previous);
         return List.of(clockFinding(clock), hiccupFinding(hiccup), stealFinding(steal));
     }
 
@@ -109,9 +110,12 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                 ? DiagnosticFinding.bad(
                         "clock",
                         text,
-                        "a clock read takes longer than some transports: boot with clocksource=tsc, or use another host")
+                        "a clock read takes longer than a round trip of the fastest transports: boot with clocksource=tsc, or use another host")
                 : DiagnosticFinding.warnIf(
-                        clock.costNs() > 100, "clock", text, "a read of the tsc clock source takes about 20 ns");
+                        clock.costNs() > 100,
+                        "clock",
+                        text,
+                        "use the tsc clock source, which takes about 20 ns per read");
     }
 
     private static DiagnosticFinding hiccupFinding(final HiccupProbe hiccup) {
@@ -164,14 +168,14 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
             return new CpuTime(total, Long.parseLong(fields[STEAL_INDEX]));
         }
 
-        double stealFractionSince(final CpuTime before) {
-            final long ticks = total - before.total;
-            return ticks <= 0 ? Double.NaN : (double) (steal - before.steal) / ticks;
+        double stealFractionSince(final CpuTime previous) {
+            final long ticks = total - previous.total;
+            return ticks <= 0 ? Double.NaN : (double) (steal - previous.steal) / ticks;
         }
     }
 
     /**
-     * Checks of which network emulators are available, and of the speed of those that forward packets in user space.
+     * Checks which network emulators are available, and the speed of the emulators that forward packets in user space.
      */
     static final class LinkDiagnostics {
         private static final Map<String, Long> MIN_PACKETS_PER_SECOND = Map.of("tun", 100_000L, "udp-proxy", 50_000L);

@@ -26,19 +26,19 @@ record HostDiagnostics(Map<String, String> host) {
 
     /** Checks the CPU count, frequency scaling, SMT, virtualisation and cgroup quota. */
     List<DiagnosticFinding> cpus() {
-        final int cores = (int) number("availableProcessors", 1);
-        final String available = cores + " available; client and server spin on one each";
+        final int cpuCount = (int) number("availableProcessors", 1);
+        final String availableText = cpuCount + " available; client and server spin on one each";
         final String quota = get("cgroupCpuMax");
         return List.of(
-                cores < 2
+                cpuCount < 2
                         ? DiagnosticFinding.bad(
                                 "CPUs",
-                                available,
+                                availableText,
                                 "two spinning threads on one CPU wait for each other's time slice: use two or more CPUs")
                         : DiagnosticFinding.warnIf(
-                                cores < 4,
+                                cpuCount < 4,
                                 "CPUs",
-                                available,
+                                availableText,
                                 "with four or more, the OS and a transport's internal threads get their own CPUs"),
                 DiagnosticFinding.warnIf(
                         isKnown("governor") && !get("governor").equals("performance"),
@@ -77,18 +77,18 @@ record HostDiagnostics(Map<String, String> host) {
 
     private DiagnosticFinding loadAverage() {
         final double load = number("loadAverage", Double.NaN);
-        final double cores = number("availableProcessors", 1);
+        final double cpuCount = number("availableProcessors", 1);
         if (Double.isNaN(load)) {
             return DiagnosticFinding.ok("load", UNKNOWN);
         }
-        final String text = String.format(Locale.ROOT, "%.2f over the last minute, on %.0f CPUs", load, cores);
-        return load > cores
+        final String text = String.format(Locale.ROOT, "%.2f over the last minute, on %.0f CPUs", load, cpuCount);
+        return load > cpuCount
                 ? DiagnosticFinding.bad(
                         "load",
                         text,
                         "other processes compete with the benchmark: wait for them to finish, or stop them")
                 : DiagnosticFinding.warnIf(
-                        load > cores / 4, "load", text, "wait until it is below a quarter of the CPU count");
+                        load > cpuCount / 4, "load", text, "wait until it is below a quarter of the CPU count");
     }
 
     private DiagnosticFinding pressure() {
@@ -173,7 +173,7 @@ record HostDiagnostics(Map<String, String> host) {
     }
 
     private boolean isKnown(final String key) {
-        return HostFiles.isKnown(get(key));
+        return HostFiles.isAvailable(get(key));
     }
 
     /** Parses the number at the start of a value, or returns the default. */

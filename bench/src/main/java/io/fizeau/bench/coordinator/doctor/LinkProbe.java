@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
@@ -56,12 +56,12 @@ public final class LinkProbe {
     }
 
     private static LinkSpeed inNamespace(final LinkKind kind) {
-        return LinkJvm.run(kind, LinkProbe.class, "speed", TIMEOUT).stream()
+        return LinkProbeLauncher.run(kind, LinkProbe.class, "speed", TIMEOUT).stream()
                 .filter(line -> line.startsWith(RESULT_PREFIX))
                 .map(LinkProbe::parse)
                 .findFirst()
-                .orElseThrow(
-                        () -> new TransportException(NextStep.FAIL_RUN, "link=" + kind.name() + " reported no speed"));
+                .orElseThrow(() -> new TransportException(
+                        RecoveryAction.FAIL_BENCHMARK, "link=" + kind.name() + " reported no speed"));
     }
 
     private static LinkSpeed parse(final String line) {

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * Checks of the host requirements of transports, layers and optional features, and of the open file limit. Stateless.
  */
 final class TransportDiagnostics {
-    /** The connections that the connections suite opens on each side, plus a margin. */
+    /** The number of connections that the {@code connections} suite opens on each side, plus a margin. */
     private static final long MIN_OPEN_FILES = 10_200;
 
     /** An option value that not every host supports, with its display name. */
@@ -38,13 +38,14 @@ final class TransportDiagnostics {
     }
 
     static List<DiagnosticFinding> findings(
-            final Transports registry, final OptionalLong openFiles, final Availability keys) {
+            final Transports registry, final OptionalLong openFileLimit, final Availability keyAvailability) {
         final List<DiagnosticFinding> findings = new ArrayList<>();
-        findings.add(openFiles(openFiles));
+        findings.add(openFilesFinding(openFileLimit));
         findings.add(
-                keys.isAvailable()
+                keyAvailability.isAvailable()
                         ? DiagnosticFinding.ok("keys", "owner-only, created on first use")
-                        : DiagnosticFinding.warn("keys", "unusable for TLS and encryption layers", keys.reason()));
+                        : DiagnosticFinding.warn(
+                                "keys", "unusable for TLS and encryption layers", keyAvailability.reason()));
         OPTIONAL_FEATURES.forEach(feature -> firstTransportWith(registry, feature)
                 .ifPresent(transport -> findings.add(featureFinding(feature, transport))));
         // Groups by reason, so that each reason is printed once.
@@ -74,7 +75,7 @@ final class TransportDiagnostics {
         }
     }
 
-    private static DiagnosticFinding openFiles(final OptionalLong limit) {
+    private static DiagnosticFinding openFilesFinding(final OptionalLong limit) {
         if (limit.isEmpty()) {
             return DiagnosticFinding.ok("open files", "limit unknown");
         }

@@ -4,7 +4,7 @@ import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.PinnedThreads;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -49,25 +49,30 @@ public final class UnixSocketProbe {
             try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                             .bind(address);
                     SocketChannel client = SocketChannel.open(address);
-                    SocketChannel accepted = server.accept()) {
-                return runOnPinnedThreads(client, accepted, duration);
+                    SocketChannel acceptedChannel = server.accept()) {
+                return runOnPinnedThreads(client, acceptedChannel, duration);
             }
         } catch (final IOException | UnsupportedOperationException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "the Unix socket probe failed: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "the Unix socket probe failed: " + e.getMessage(), e);
         } finally {
             delete(directory);
         }
     }
 
-    /** Avoids pinning the calling thread, because the processes that it starts would inherit its CPU affinity. */
+    /**
+     * Runs the ping-pong on two new threads. The calling thread is not pinned, because the processes that it starts
+     * would inherit its CPU affinity.
+     */
     private static double runOnPinnedThreads(
-            final SocketChannel client, final SocketChannel accepted, final Duration duration) throws IOException {
+            final SocketChannel client, final SocketChannel acceptedChannel, final Duration duration)
+            throws IOException {
         client.configureBlocking(false);
-        accepted.configureBlocking(false);
-        final CpuSet allowed = CpuAffinity.allowed();
-        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowed);
-        final PinnedThreads threads = new PinnedThreads("probe", allowed);
-        threads.newThread(() -> echo(accepted), CpuSet.of(placement.server(), allowed))
+        acceptedChannel.configureBlocking(false);
+        final CpuSet allowedCpus = CpuAffinity.allowed();
+        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowedCpus);
+        final PinnedThreads threads = new PinnedThreads("probe", allowedCpus);
+        threads.newThread(() -> echo(acceptedChannel), CpuSet.of(placement.server(), allowedCpus))
                 .start();
         final CompletableFuture<Double> median = new CompletableFuture<>();
         final Runnable ping = () -> {
@@ -77,7 +82,7 @@ public final class UnixSocketProbe {
                 median.completeExceptionally(e);
             }
         };
-        threads.newThread(ping, CpuSet.of(placement.client(), allowed)).start();
+        threads.newThread(ping, CpuSet.of(placement.client(), allowedCpus)).start();
         try {
             return median.get(duration.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (final ExecutionException | TimeoutException e) {
@@ -88,19 +93,19 @@ public final class UnixSocketProbe {
         } finally {
             // Closing the channels stops both threads.
             client.close();
-            accepted.close();
+            acceptedChannel.close();
         }
     }
 
     private static double pingPong(final SocketChannel client, final Duration duration) throws IOException {
-        final long[] samples = new long[MAX_SAMPLES];
+        final long[] samplesNs = new long[MAX_SAMPLES];
         final long startNs = System.nanoTime();
         final long warmUpEndNs = startNs + duration.toNanos() / 5;
         final long endNs = startNs + duration.toNanos();
         final ByteBuffer message = ByteBuffer.allocateDirect(MESSAGE_BYTES);
-        int count = 0;
-        long now = startNs;
-        while (now - endNs < 0 && count < MAX_SAMPLES) {
+        int sampleCount = 0;
+        long nowNs = startNs;
+        while (nowNs - endNs < 0 && sampleCount < MAX_SAMPLES) {
             final long sentNs = System.nanoTime();
             message.clear();
             client.write(message);
@@ -108,25 +113,25 @@ public final class UnixSocketProbe {
             while (message.hasRemaining() && System.nanoTime() - endNs < 0) {
                 client.read(message);
             }
-            now = System.nanoTime();
+            nowNs = System.nanoTime();
             if (sentNs - warmUpEndNs >= 0 && !message.hasRemaining()) {
-                samples[count++] = now - sentNs;
+                samplesNs[sampleCount++] = nowNs - sentNs;
             }
         }
-        if (count == 0) {
+        if (sampleCount == 0) {
             throw new IOException("no round trip completed in " + duration.toMillis() + " ms");
         }
-        Arrays.sort(samples, 0, count);
-        return samples[count / 2];
+        Arrays.sort(samplesNs, 0, sampleCount);
+        return samplesNs[sampleCount / 2];
     }
 
-    private static void echo(final SocketChannel accepted) {
+    private static void echo(final SocketChannel acceptedChannel) {
         final ByteBuffer message = ByteBuffer.allocateDirect(MESSAGE_BYTES);
         try {
-            while (accepted.read(message) >= 0) {
+            while (acceptedChannel.read(message) >= 0) {
                 if (!message.hasRemaining()) {
                     message.flip();
-                    accepted.write(message);
+                    acceptedChannel.write(message);
                     message.clear();
                 }
             }

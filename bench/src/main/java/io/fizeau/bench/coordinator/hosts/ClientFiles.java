@@ -9,7 +9,7 @@ public interface ClientFiles {
      *
      * @throws IllegalArgumentException if it is not one of {@link HostsRequest#files()}.
      */
-    Path path(Path local);
+    Path path(Path localFile);
 
     /**
      * Writes a UTF-8 text file on the client's host, and returns its absolute path there.

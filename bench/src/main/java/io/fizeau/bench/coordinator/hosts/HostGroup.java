@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.file.ScratchDirectory;
@@ -43,7 +43,7 @@ import java.util.stream.IntStream;
  * remote processes. Only the coordinator's host therefore needs to log in to the others. Thread-safe.
  */
 final class HostGroup implements ClientFiles, AutoCloseable {
-    /** More than the nodes of the largest cluster, so that processes that are still exiting do not block a trial. */
+    /** Exceeds the node count of the largest cluster, so that processes that are still exiting do not block a trial. */
     private static final int MAX_PROCESSES_PER_HOST = 16;
 
     private static final Pattern IP_ADDRESS =
@@ -53,7 +53,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     private final Path scratchDirectory;
     private final List<HostShell> hosts = new ArrayList<>();
     private final List<PreparedHost> preparedHosts = Collections.synchronizedList(new ArrayList<>());
-    private final List<LinkControlServer> controls = Collections.synchronizedList(new ArrayList<>());
+    private final List<LinkControlServer> controlServers = Collections.synchronizedList(new ArrayList<>());
     private final List<HostRuntime> runtimes;
     private final LaunchPlan plan;
 
@@ -71,7 +71,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     HostGroup(final HostsRequest request, final LaunchSettings settings) {
         this.request = request;
         final List<String> names = request.hosts();
-        final RemoteLauncher via = request.usesSlurm() ? RemoteLauncher.SRUN : RemoteLauncher.SSH;
+        final RemoteLauncher launcher = request.usesSlurm() ? RemoteLauncher.SRUN : RemoteLauncher.SSH;
         try {
             this.scratchDirectory = ScratchDirectory.create("fizeau");
         } catch (final IOException e) {
@@ -83,7 +83,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             final boolean isInteractive = settings.terminal().isInteractive();
             for (final String name : names) {
                 final Path directory = Files.createDirectory(scratchDirectory.resolve(Integer.toString(hosts.size())));
-                hosts.add(new HostShell(name.split("=", 2)[0], via, directory, isInteractive));
+                hosts.add(new HostShell(name.split("=", 2)[0], launcher, directory, isInteractive));
             }
             final List<PreparedHost> remoteHosts = IntStream.range(0, names.size())
                     .parallel()
@@ -133,10 +133,10 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             final HostShell host, final String address, final Path home, final List<PreparedHost> remoteHosts) {
         String localAddress = address;
         if (address.isEmpty() && !remoteHosts.isEmpty()) {
-            try (DatagramSocket socket = new DatagramSocket()) {
+            try (DatagramSocket datagramSocket = new DatagramSocket()) {
                 // Sends nothing.
-                socket.connect(new InetSocketAddress(remoteHosts.get(0).address(), 1));
-                localAddress = socket.getLocalAddress().getHostAddress();
+                datagramSocket.connect(new InetSocketAddress(remoteHosts.get(0).address(), 1));
+                localAddress = datagramSocket.getLocalAddress().getHostAddress();
             } catch (final SocketException e) {
                 throw TransportException.badRequest(
                         "no route to " + remoteHosts.get(0).address() + ": " + e.getMessage(), e);
@@ -146,10 +146,10 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     }
 
     private static PreparedHost withManifest(final HostShell host, final String home, final String address) {
-        final PreparedHost incomplete = new PreparedHost(host, home, address, "");
+        final PreparedHost hostWithoutManifest = new PreparedHost(host, home, address, "");
         final String manifest = checkedManifest(
                 host.name(),
-                host.query(incomplete.launcher(
+                host.query(hostWithoutManifest.launcherScript(
                         List.of("java", RemoteManifest.class.getName(), host.name(), address, host.resolvedName()))));
         return new PreparedHost(host, home, RemoteManifest.valueAt(manifest, "/address"), manifest);
     }
@@ -173,13 +173,16 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
     }
 
-    /** Only the client and the server send requests. Each has its own socket, which identifies the sender. */
+    /**
+     * Opens the control sockets. Only the client's and the server's host send requests, and each has its own socket,
+     * which identifies the sender.
+     */
     private void openControlSockets() {
         for (int i = 0; i <= LaunchPlan.SERVER; i++) {
-            controls.add(LinkControlServer.serve(
+            controlServers.add(LinkControlServer.serve(
                     new HostLink(i), error -> System.err.println(TransportException.messageOf(error))));
             if (hosts.get(i).isSsh()) {
-                hosts.get(i).forward(socket(i), controls.get(i).path());
+                hosts.get(i).forward(controlSocketPath(i), controlServers.get(i).path());
             }
         }
     }
@@ -208,7 +211,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             final RemoteJdk client = runtimes.get(LaunchPlan.CLIENT).jdks().get(jvm);
             for (int host = LaunchPlan.SERVER; host < hosts.size(); host++) {
                 final RemoteJdk server = runtimes.get(host).jdks().get(jvm);
-                if (!server.feature().equals(client.feature())) {
+                if (!server.featureVersion().equals(client.featureVersion())) {
                     throw TransportException.badRequest(hosts.get(LaunchPlan.CLIENT)
                                     .name() + " has JDK "
                             + client.version() + " and " + hosts.get(host).name() + " has JDK " + server.version()
@@ -218,7 +221,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
     }
 
-    /** Sends the files, and keys that exist for this run only, to the standard input of tar on each host. */
+    /** Installs the request's files and newly generated keys for this run, by piping them to tar on each host. */
     private void installFiles() throws IOException {
         final Path keys = Files.createDirectory(scratchDirectory.resolve("run-keys"));
         KeyDirectoryGenerator.generateIfAbsent(keys.resolve(PreparedHost.KEYS_DIRECTORY));
@@ -240,7 +243,10 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         host.send(directory, "umask 077 && tar -xof - --no-same-permissions -C " + target + " && chmod 700 " + target);
     }
 
-    /** The index keeps files with equal names apart, such as the classes of two projects. */
+    /**
+     * Returns the name of a file on the remote hosts. An index prefix distinguishes files with equal names, such as the
+     * class directories of two projects.
+     */
     private String installedName(final Path file) {
         final int index = request.files().indexOf(file);
         if (index < 0) {
@@ -255,16 +261,16 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     }
 
     @Override
-    public Path path(final Path local) {
-        return path(client().host(), local.toAbsolutePath().normalize());
+    public Path path(final Path localFile) {
+        return path(client().host(), localFile.toAbsolutePath().normalize());
     }
 
     @Override
     public Path write(final String name, final String text) {
         try {
-            final Path staging = Files.createTempDirectory(scratchDirectory, "text");
-            Files.writeString(staging.resolve(name), text);
-            extract(client().host(), staging);
+            final Path stagingDirectory = Files.createTempDirectory(scratchDirectory, "text");
+            Files.writeString(stagingDirectory.resolve(name), text);
+            extract(client().host(), stagingDirectory);
         } catch (final IOException e) {
             throw TransportException.badRequest(
                     "cannot write " + name + " in " + scratchDirectory + ": " + e.getMessage(), e);
@@ -281,9 +287,9 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     }
 
     /** Returns the path of the control socket on the client's or the server's host. */
-    String socket(final int host) {
+    String controlSocketPath(final int host) {
         return hosts.get(host).isLocal()
-                ? controls.get(host).path().toString()
+                ? controlServers.get(host).path().toString()
                 : hosts.get(host).workDirectory() + "/link";
     }
 
@@ -291,11 +297,11 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         return preparedHosts.stream().map(PreparedHost::manifest).toList();
     }
 
-    private synchronized Process launch(final int requester, final LaunchRequest launch) {
+    private synchronized Process launch(final int requesterIndex, final LaunchRequest launch) {
         final List<String> arguments = plan.arguments(
-                requester, launch, host -> preparedHosts.get(host).logs());
-        final PreparedHost target = preparedHosts.get(launch.host());
-        final JvmCommand jvm = runtimes.get(requester).translate(launch.jvm(), runtimes.get(launch.host()));
+                requesterIndex, launch, host -> preparedHosts.get(host).logDirectory());
+        final PreparedHost target = preparedHosts.get(launch.hostIndex());
+        final JvmCommand jvm = runtimes.get(requesterIndex).translate(launch.jvm(), runtimes.get(launch.hostIndex()));
         processes.keySet().removeIf(process -> !process.isAlive());
         if (Collections.frequency(processes.values(), target) >= MAX_PROCESSES_PER_HOST) {
             throw TransportException.badRequest("the limit of " + MAX_PROCESSES_PER_HOST + " processes on "
@@ -306,20 +312,20 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
         final List<String> launcherArguments =
                 new ArrayList<>(List.of("java", "-D" + HeartbeatInputStream.PROPERTY + "=true"));
-        if (launch.host() == LaunchPlan.SERVER
+        if (launch.hostIndex() == LaunchPlan.SERVER
                 && (target.host().isSsh() || target.host().isLocal())) {
-            launcherArguments.add("-D" + LinkControlServer.PROPERTY + '=' + socket(LaunchPlan.SERVER));
+            launcherArguments.add("-D" + LinkControlServer.PROPERTY + '=' + controlSocketPath(LaunchPlan.SERVER));
         }
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.addAll(arguments);
-        String script =
-                "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; " + target.launcher(launcherArguments);
+        String script = "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; "
+                + target.launcherScript(launcherArguments);
         if (launch.role() == LaunchRole.CLUSTER_NODE) {
             if (!target.host().isSsh() && !target.host().isLocal()) {
                 throw TransportException.badRequest("cluster nodes on separate hosts require --via ssh");
             }
             hostsWithLogs.add(target);
-            script = "mkdir -p " + HostShell.quoted(target.logs()) + " || exit; " + script;
+            script = "mkdir -p " + HostShell.quoted(target.logDirectory()) + " || exit; " + script;
         }
         try {
             final Process process = new ProcessBuilder(target.host().command(script))
@@ -329,7 +335,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             return process;
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.FAIL_RUN,
+                    RecoveryAction.FAIL_BENCHMARK,
                     "cannot start a process on " + target.host().name() + ": " + e.getMessage(),
                     e);
         }
@@ -339,7 +345,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     private void deleteLogs() {
         for (final PreparedHost target : List.copyOf(hostsWithLogs)) {
             hostsWithLogs.remove(target);
-            target.host().query("rm -rf " + HostShell.quoted(target.logs()));
+            target.host().query("rm -rf " + HostShell.quoted(target.logDirectory()));
         }
     }
 
@@ -347,10 +353,10 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     private final class HostLink implements Link {
         private static final int MAX_NODES = 64;
 
-        private final int requester;
+        private final int requesterIndex;
 
-        HostLink(final int requester) {
-            this.requester = requester;
+        HostLink(final int requesterIndex) {
+            this.requesterIndex = requesterIndex;
         }
 
         @Override
@@ -360,7 +366,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
 
         @Override
         public Process start(final LaunchRequest launch) {
-            return launch(requester, launch);
+            return launch(requesterIndex, launch);
         }
 
         @Override
@@ -369,8 +375,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
 
         @Override
-        public Address routeTo(final Address listening) {
-            return plan.checkedAddress(listening);
+        public Address routeTo(final Address listenAddress) {
+            return plan.checkedAddress(listenAddress);
         }
 
         @Override
@@ -418,7 +424,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
 
     @Override
     public void close() {
-        controls.forEach(LinkControlServer::close);
+        controlServers.forEach(LinkControlServer::close);
         hosts.forEach(HostShell::close);
         try {
             ScratchDirectory.delete(scratchDirectory);

@@ -14,19 +14,19 @@ import java.util.stream.Stream;
 /**
  * The JDKs and files of a run on one host. An index denotes the same item on every host. Immutable.
  *
- * @param jdks the JDK of each of {@link HostsRequest#jvms()}.
- * @param files the paths of {@link HostsRequest#files()}, followed by those of this build's jar.
+ * @param jdks the JDK of each entry of {@link HostsRequest#jvms()}.
+ * @param files the paths of {@link HostsRequest#files()}, followed by the paths of this build's jar.
  */
 record HostRuntime(List<RemoteJdk> jdks, List<String> files) {
 
     /**
-     * Replaces the paths of this host in a command with those of another host.
+     * Replaces this host's paths in a command with the corresponding paths on the target host.
      *
      * @throws TransportException if the command uses a JDK or a file that is not part of the run.
      */
     JvmCommand translate(final JvmCommand command, final HostRuntime target) {
-        // A named JDK can also be the default of this host, without being that of the target.
-        final int jdk = IntStream.range(0, jdks.size())
+        // Prefer an explicitly selected JDK: it may also be this host's default JDK without being the target's default.
+        final int jdkIndex = IntStream.range(0, jdks.size())
                 .filter(i -> jdks.get(i).home().equals(command.javaHome()))
                 .reduce((first, next) -> jdks.get(first).isNamed() ? first : next)
                 .orElseThrow(() -> LaunchPlan.rejected("JDK " + command.javaHome()));
@@ -41,7 +41,7 @@ record HostRuntime(List<RemoteJdk> jdks, List<String> files) {
                         .map(entry -> Path.of(translate(entry.toString(), target)))
                         .toList())
                 .toList());
-        return new JvmCommand(target.jdks.get(jdk).home(), classPath, plugins, command.options());
+        return new JvmCommand(target.jdks.get(jdkIndex).home(), classPath, plugins, command.options());
     }
 
     private String translate(final String file, final HostRuntime target) {

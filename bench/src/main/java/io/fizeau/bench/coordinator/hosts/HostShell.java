@@ -82,7 +82,7 @@ final class HostShell implements AutoCloseable {
     }
 
     private final String name;
-    private final RemoteLauncher via;
+    private final RemoteLauncher launcher;
     private final Path controlSocket;
     private final String workDirectory;
     private final @Nullable Process session;
@@ -96,12 +96,12 @@ final class HostShell implements AutoCloseable {
      * @param isInteractive whether ssh may prompt for a password.
      * @throws TransportException if the login fails.
      */
-    HostShell(final String name, final RemoteLauncher via, final Path directory, final boolean isInteractive) {
+    HostShell(final String name, final RemoteLauncher launcher, final Path directory, final boolean isInteractive) {
         if (!NAME.matcher(name).matches()) {
             throw TransportException.badRequest("--hosts: '" + name + "' is not a host name");
         }
         this.name = name;
-        this.via = via;
+        this.launcher = launcher;
         this.controlSocket = directory.resolve("ssh");
         this.session = isSsh() ? connect(isInteractive) : null;
         this.sessionOutput =
@@ -123,7 +123,7 @@ final class HostShell implements AutoCloseable {
     }
 
     boolean isSsh() {
-        return !isLocal() && via == RemoteLauncher.SSH;
+        return !isLocal() && launcher == RemoteLauncher.SSH;
     }
 
     /**
@@ -147,23 +147,23 @@ final class HostShell implements AutoCloseable {
         }
     }
 
-    /** Creates the directory on a Slurm node, where no ssh session does. */
+    /** Creates the work directory on a Slurm node, which has no ssh session that would create it. */
     private String createDirectory() {
-        final Matcher ready = READY_LINE.matcher(
+        final Matcher matcher = READY_LINE.matcher(
                 query("folder=$(mktemp -d /tmp/fizeau-XXXXXX) && printf '" + READY + "%s' \"$folder\""));
-        if (!ready.find()) {
+        if (!matcher.find()) {
             throw TransportException.badRequest("on " + name + ": cannot create a directory in /tmp");
         }
-        return ready.group(1);
+        return matcher.group(1);
     }
 
     private String awaitLogin() {
         String lastLine = "";
         for (String line = nextLine(); line != null; line = nextLine()) {
             // The path becomes part of a forwarding specification for the local ssh.
-            final Matcher ready = READY_LINE.matcher(line);
-            if (ready.find()) {
-                return ready.group(1);
+            final Matcher matcher = READY_LINE.matcher(line);
+            if (matcher.find()) {
+                return matcher.group(1);
             }
             lastLine = line.isBlank() ? lastLine : line;
         }
@@ -190,7 +190,7 @@ final class HostShell implements AutoCloseable {
         if (session == null) {
             return runWithoutSession(script, lineConsumer);
         }
-        sendLine(encoded(script));
+        sendLine(encode(script));
         for (String line = nextLine(); line != null; line = nextLine()) {
             if (line.matches(EXIT + "\\d{1,3}")) {
                 return Integer.parseInt(line.substring(EXIT.length()));
@@ -254,7 +254,7 @@ final class HostShell implements AutoCloseable {
         if (isLocal()) {
             return List.of("sh", "-c", script);
         }
-        if (via == RemoteLauncher.SRUN) {
+        if (launcher == RemoteLauncher.SRUN) {
             return List.of(
                     "srun",
                     "--quiet",
@@ -274,13 +274,16 @@ final class HostShell implements AutoCloseable {
         return command;
     }
 
-    /** Returns a command that sh, csh and fish parse alike. Its output starts on a new line, even after a banner. */
+    /**
+     * Returns a command that sh, csh and fish all parse in the same way. Its output starts on a new line, even after a
+     * banner.
+     */
     static String loginCommand(final String script) {
-        return "exec sh -c 'echo; echo >&2; " + encoded(script) + '\'';
+        return "exec sh -c 'echo; echo >&2; " + encode(script) + '\'';
     }
 
     /** Returns the script as one line for sh, with octal escapes for all characters that any shell interprets. */
-    private static String encoded(final String script) {
+    private static String encode(final String script) {
         final StringBuilder line = new StringBuilder("eval \"$(printf \" ");
         for (final byte octet : script.getBytes(StandardCharsets.UTF_8)) {
             if (octet > 0 && (Character.isLetterOrDigit(octet) || " ./=_-".indexOf(octet) >= 0)) {
@@ -344,13 +347,15 @@ final class HostShell implements AutoCloseable {
     }
 
     private static InputStream skipBanner(final InputStream output) throws IOException {
-        int matched = 0;
-        while (matched < OUTPUT_MARKER.length()) {
+        int matchedLength = 0;
+        while (matchedLength < OUTPUT_MARKER.length()) {
             final int octet = output.read();
             if (octet < 0) {
                 throw new EOFException("the login shell did not run the command; check its startup files");
             }
-            matched = octet == OUTPUT_MARKER.charAt(matched) ? matched + 1 : octet == OUTPUT_MARKER.charAt(0) ? 1 : 0;
+            matchedLength = octet == OUTPUT_MARKER.charAt(matchedLength)
+                    ? matchedLength + 1
+                    : octet == OUTPUT_MARKER.charAt(0) ? 1 : 0;
         }
         return output;
     }
@@ -363,7 +368,8 @@ final class HostShell implements AutoCloseable {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static <T> T execute(final String context, final OutputParser<T> parser, final ProcessBuilder... pipeline) {
+    private static <T> T execute(
+            final String errorPrefix, final OutputParser<T> parser, final ProcessBuilder... pipeline) {
         final List<Process> processes = new ArrayList<>();
         try {
             processes.addAll(ProcessBuilder.startPipeline(List.of(pipeline)));
@@ -374,14 +380,14 @@ final class HostShell implements AutoCloseable {
             try {
                 result = parser.parse(processes.get(processes.size() - 1).getInputStream());
             } catch (final EOFException e) {
-                awaitSuccess(context, processes, errors); // standard error has the better explanation
+                awaitSuccess(errorPrefix, processes, errors); // standard error has the better explanation
                 throw e;
             }
-            awaitSuccess(context, processes, errors);
+            awaitSuccess(errorPrefix, processes, errors);
             return result;
         } catch (final IOException | ExecutionException e) {
             throw TransportException.badRequest(
-                    context + ": " + ControlCharacters.escape(String.valueOf(e.getMessage())), e);
+                    errorPrefix + ": " + ControlCharacters.escape(String.valueOf(e.getMessage())), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         } finally {
@@ -400,14 +406,14 @@ final class HostShell implements AutoCloseable {
     }
 
     private static void awaitSuccess(
-            final String context, final List<Process> pipeline, final List<Future<String>> errors)
+            final String errorPrefix, final List<Process> pipeline, final List<Future<String>> errors)
             throws InterruptedException, ExecutionException {
         // A failed consumer also fails its producer, so the last failure is the cause.
         for (int i = pipeline.size() - 1; i >= 0; i--) {
             final int status = pipeline.get(i).waitFor();
             if (status != 0) {
                 throw TransportException.badRequest(
-                        context + ": " + (status == CONNECTION_LOST_STATUS ? "the connection broke: " : "")
+                        errorPrefix + ": " + (status == CONNECTION_LOST_STATUS ? "the connection broke: " : "")
                                 + lastErrorLine(errors.get(i).get()));
             }
         }
@@ -418,7 +424,7 @@ final class HostShell implements AutoCloseable {
         return stderr.lines()
                 .filter(line ->
                         !line.isBlank() && !line.toLowerCase(Locale.ROOT).contains("exiting with failure"))
-                .reduce((one, other) -> other)
+                .reduce((previous, next) -> next)
                 .map(ControlCharacters::escape)
                 .orElse("no error output")
                 .replaceFirst("^fizeau: ", "")
@@ -436,7 +442,7 @@ final class HostShell implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!isLocal() && via == RemoteLauncher.SRUN) {
+        if (!isLocal() && launcher == RemoteLauncher.SRUN) {
             try {
                 query("rm -rf " + quoted(workDirectory));
             } catch (final TransportException e) {

@@ -15,7 +15,7 @@ import java.util.List;
  *     of each plug-in. This build is always installed.
  * @param jvms the JVM of each variant. Each must start on every host.
  * @param transports the transports that servers are started for.
- * @param out the local directory for run folders.
+ * @param outputDirectory the local directory for run folders.
  */
 public record HostsRequest(
         List<String> hosts,
@@ -23,7 +23,7 @@ public record HostsRequest(
         List<Path> files,
         List<RequestedJvm> jvms,
         List<TransportSpec> transports,
-        Path out) {
+        Path outputDirectory) {
     /** Copies the lists without duplicates. An empty list of JVMs selects {@link RequestedJvm#DEFAULT}. */
     public HostsRequest {
         hosts = List.copyOf(hosts);
@@ -35,6 +35,6 @@ public record HostsRequest(
                 ? List.of(RequestedJvm.DEFAULT)
                 : jvms.stream().distinct().toList();
         transports = List.copyOf(transports);
-        out = out.toAbsolutePath();
+        outputDirectory = outputDirectory.toAbsolutePath();
     }
 }

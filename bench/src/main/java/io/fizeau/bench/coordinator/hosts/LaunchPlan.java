@@ -45,22 +45,22 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
     /**
      * Checks a request, including its JVM options, and returns the main class and its arguments.
      *
-     * @param requester the index of the host whose control socket received the request.
+     * @param requesterIndex the index of the host whose control socket received the request.
      * @param logs the directory for consensus logs on the target host.
      * @throws TransportException if the request is not part of the plan.
      */
-    List<String> arguments(final int requester, final LaunchRequest request, final IntFunction<String> logs) {
-        final int host = request.host();
+    List<String> arguments(final int requesterIndex, final LaunchRequest request, final IntFunction<String> logs) {
+        final int host = request.hostIndex();
         final boolean isAuthorized = switch (request.role()) {
-            case SERVER -> requester == CLIENT && host == SERVER;
-            case SIMULATED_SERVERS -> requester == CLIENT && host >= SERVER;
-            case CLUSTER_NODE -> requester == SERVER && host > SERVER;
+            case SERVER -> requesterIndex == CLIENT && host == SERVER;
+            case SIMULATED_SERVERS -> requesterIndex == CLIENT && host >= SERVER;
+            case CLUSTER_NODE -> requesterIndex == SERVER && host > SERVER;
         };
         require(
                 isAuthorized && host < addresses.size(),
-                request.role() + " on host " + host + " for host " + requester);
+                request.role() + " on host " + host + " for host " + requesterIndex);
         final TransportSpec spec = TransportSpec.parse(request.spec());
-        require(transports.stream().anyMatch(planned -> matches(planned, spec)), "transport " + spec);
+        require(transports.stream().anyMatch(plannedSpec -> matches(plannedSpec, spec)), "transport " + spec);
         final Set<String> allowedOptions = new HashSet<>(BenchmarkJvm.flags());
         jvms.forEach(jvm -> allowedOptions.addAll(JvmCommand.normalize(jvm.options())));
         request.jvm().options().forEach(option -> require(allowedOptions.contains(option), "JVM option " + option));
@@ -72,14 +72,14 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
     }
 
     /** Returns an address that a server reported, or throws if it is not a port on one of the server hosts. */
-    HostPort checkedAddress(final Address reported) {
-        if (reported instanceof HostPort socket
+    HostPort checkedAddress(final Address reportedAddress) {
+        if (reportedAddress instanceof HostPort socket
                 && addresses.stream()
                         .skip(SERVER)
                         .anyMatch(address -> withoutZone(address).equals(withoutZone(socket.host())))) {
             return socket;
         }
-        throw rejected("address " + reported.text());
+        throw rejected("address " + reportedAddress.text());
     }
 
     String bindAddress(final int host) {
@@ -94,8 +94,8 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
                 .orElseThrow(() -> rejected("idle strategy " + parameters.get(0)));
         final String serviceTime = parameters.get(1);
         ServiceTime.parse(serviceTime);
-        final String cpu = checked(parameters.get(2), "auto|none|\\d{1,4}");
-        // The empty CPU set makes the server use those of its own host.
+        final String cpu = requireMatch(parameters.get(2), "auto|none|\\d{1,4}");
+        // An empty CPU set makes the server use the CPUs that are allowed on its own host.
         return List.of(ServerMain.class.getName(), spec.text(), bindAddress(SERVER), cpu, "", idle.name(), serviceTime);
     }
 
@@ -103,7 +103,7 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
         require(parameters.size() >= 2, "parameter list " + parameters);
         final List<String> arguments =
                 new ArrayList<>(List.of(RemoteServerPool.class.getName(), spec.text(), bindAddress(host)));
-        parameters.forEach(number -> arguments.add(checked(number, "\\d[\\d.E-]*")));
+        parameters.forEach(number -> arguments.add(requireMatch(number, "\\d[\\d.E-]*")));
         return arguments;
     }
 
@@ -115,8 +115,8 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
         final List<String> arguments = new ArrayList<>(List.of(
                 ClusterNodeProcess.class.getName(),
                 spec.text(),
-                checked(parameters.get(0), "\\d{1,2}"),
-                log.equals(IN_MEMORY) ? log : logs + '/' + checked(log, "[0-9a-f-]{36}") + ".log",
+                requireMatch(parameters.get(0), "\\d{1,2}"),
+                log.equals(IN_MEMORY) ? log : logs + '/' + requireMatch(log, "[0-9a-f-]{36}") + ".log",
                 new HostPort(addresses.get(host), port).text()));
         for (final String value : parameters.subList(3, parameters.size())) {
             final boolean isKeywordOrNumber = value.matches("[a-z0-9][a-z0-9-]*");
@@ -128,22 +128,22 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
         return arguments;
     }
 
-    private static boolean matches(final TransportSpec planned, final TransportSpec requested) {
-        TransportSpec expected = planned;
+    private static boolean matches(final TransportSpec plannedSpec, final TransportSpec requestedSpec) {
+        TransportSpec expectedSpec = plannedSpec;
         for (final String option : HARNESS_OPTIONS) {
-            final String value = requested.transport().options().get(option);
+            final String value = requestedSpec.transport().options().get(option);
             if (value != null) {
-                expected = expected.with(option, checked(value, "\\w+"));
+                expectedSpec = expectedSpec.with(option, requireMatch(value, "\\w+"));
             }
         }
-        return expected.equals(requested);
+        return expectedSpec.equals(requestedSpec);
     }
 
     private static String withoutZone(final String address) {
         return address.replaceFirst("(:[0-9a-f]*)%[\\w.-]+$", "$1");
     }
 
-    private static String checked(final String value, final String pattern) {
+    private static String requireMatch(final String value, final String pattern) {
         require(value.matches(pattern), "parameter " + value);
         return value;
     }

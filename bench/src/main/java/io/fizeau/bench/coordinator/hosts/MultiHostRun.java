@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class MultiHostRun {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> HOST_OPTIONS = List.of("--hosts", "--via");
-    private static final String LIFELINE_OPTION = "--lifeline";
+    private static final String HEARTBEAT_OPTION = "--heartbeat";
 
     private MultiHostRun() {}
 
@@ -38,8 +38,9 @@ public final class MultiHostRun {
      * Prepares the hosts, runs a command on the client's host, and waits for it to exit.
      *
      * @param experiment the resolved experiment that the run folder stores, in YAML.
-     * @param command returns the launcher's arguments, such as {@code run FILE}, once the hosts are prepared. This method
-     *     inserts {@code --out}, {@code --origin}, {@code --network} and, for a remote client, {@code --lifeline} after the first one.
+     * @param command returns the launcher's arguments, such as {@code run FILE}, once the hosts are prepared. After the
+     *     first argument, this method inserts {@code --out}, {@code --resolved-experiment}, {@code --control-socket} and, for a remote
+     *     client, {@code --heartbeat}.
      * @return the command's exit status.
      * @throws TransportException if a host cannot take part. No process is left running.
      */
@@ -56,20 +57,20 @@ public final class MultiHostRun {
         if (request.transports().isEmpty()) {
             throw TransportException.badRequest("--hosts requires a network transport, such as --transports tcp-nio");
         }
-        RunFolder.check(request.out());
+        RunFolder.checkWritable(request.outputDirectory());
         final PrintStream console = settings.terminal().out();
-        final AtomicReference<@Nullable HostGroup> running = new AtomicReference<>();
+        final AtomicReference<@Nullable HostGroup> runningHosts = new AtomicReference<>();
         final CountDownLatch finished = new CountDownLatch(1);
-        final Thread shutdownHook = new Thread(() -> stopAndAwait(running.get(), finished), "fizeau-hosts-end");
+        final Thread shutdownHook = new Thread(() -> stopAndAwait(runningHosts.get(), finished), "fizeau-hosts-end");
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         console.println("Connecting to " + String.join(" and ", names));
         try (HostGroup hosts = new HostGroup(request, settings)) {
-            running.set(hosts);
+            runningHosts.set(hosts);
             printHosts(hosts, console);
             // The hook is alive if shutdown began while connecting.
             return shutdownHook.isAlive()
                     ? ExitStatus.INTERRUPTED
-                    : measure(hosts, command.apply(hosts), experiment, request.out(), console);
+                    : measure(hosts, command.apply(hosts), experiment, request.outputDirectory(), console);
         } finally {
             finished.countDown();
             removeShutdownHook(shutdownHook);
@@ -88,12 +89,15 @@ public final class MultiHostRun {
         try (HostGroup hosts = new HostGroup(
                 new HostsRequest(names, usesSlurm, List.of(), List.of(), List.of(), settings.runsDirectory()),
                 settings)) {
-            for (final PreparedHost prepared : hosts.all()) {
-                console.println("\n" + describe(prepared.manifest()));
+            for (final PreparedHost preparedHost : hosts.all()) {
+                console.println("\n" + describe(preparedHost.manifest()));
                 status = Math.max(
                         status,
-                        prepared.host()
-                                .run(prepared.launcher(withoutHostOptions(settings.commandLine())), console::println));
+                        preparedHost
+                                .host()
+                                .run(
+                                        preparedHost.launcherScript(withoutHostOptions(settings.commandLine())),
+                                        console::println));
             }
         }
         return status;
@@ -128,68 +132,73 @@ public final class MultiHostRun {
             final HostGroup hosts,
             final List<String> command,
             final String experiment,
-            final Path out,
+            final Path outputDirectory,
             final PrintStream console) {
         final PreparedHost client = hosts.client();
         final List<String> arguments = new ArrayList<>(command);
-        arguments.addAll(1, List.of("--network", hosts.socket(LaunchPlan.CLIENT)));
+        arguments.addAll(1, List.of("--control-socket", hosts.controlSocketPath(LaunchPlan.CLIENT)));
         arguments.addAll(
                 1,
                 List.of(
-                        "--origin",
-                        hosts.write(RunFolder.EXPERIMENT, experiment).toString()));
+                        "--resolved-experiment",
+                        hosts.write(RunFolder.EXPERIMENT_FILE, experiment).toString()));
         if (client.host().isLocal()) {
-            arguments.addAll(1, List.of("--out", out.toString()));
-            return client.host().run(client.launcher(arguments), line -> {});
+            arguments.addAll(1, List.of("--out", outputDirectory.toString()));
+            return client.host().run(client.launcherScript(arguments), line -> {});
         }
-        final String remoteOut = client.home() + "/runs/" + UUID.randomUUID();
-        arguments.addAll(1, List.of(LIFELINE_OPTION, "--out", remoteOut));
+        final String remoteDirectory = client.home() + "/runs/" + UUID.randomUUID();
+        arguments.addAll(1, List.of(HEARTBEAT_OPTION, "--out", remoteDirectory));
         final int status = client.host()
-                .run(client.launcher(arguments), line -> console.println(line.replace(remoteOut, out.toString())));
-        return fetchResults(client, remoteOut, experiment, out, status, console);
+                .run(
+                        client.launcherScript(arguments),
+                        line -> console.println(line.replace(remoteDirectory, outputDirectory.toString())));
+        return fetchResults(client, remoteDirectory, experiment, outputDirectory, status, console);
     }
 
     /** Returns the exit status of the run. Deletes the remote results only after they are stored locally. */
     private static int fetchResults(
             final PreparedHost client,
-            final String remote,
+            final String remoteDirectory,
             final String experiment,
-            final Path out,
+            final Path outputDirectory,
             final int status,
             final PrintStream console) {
         final HostShell host = client.host();
         final List<Path> runs;
         try {
-            // Through a file, because JVM logging can write to standard output.
+            // Write the ZIP to a file first, because JVM logging can write to standard output.
             final String zip = host.workDirectory() + "/runs.zip";
-            final String pack = client.launcher(List.of("java", RunTransfer.class.getName(), remote, zip));
-            runs = RunTransfer.fetch(host, '(' + pack + ") >&2 && cat " + HostShell.quoted(zip), out);
+            final String packScript =
+                    client.launcherScript(List.of("java", RunTransfer.class.getName(), remoteDirectory, zip));
+            runs = RunTransfer.fetch(host, '(' + packScript + ") >&2 && cat " + HostShell.quoted(zip), outputDirectory);
             for (final Path run : runs) {
                 // An experiment can start programs, so the host's copy is not trusted.
-                OutputFile.writeNoFollow(run.resolve(RunFolder.EXPERIMENT), experiment);
+                OutputFile.writeNoFollow(run.resolve(RunFolder.EXPERIMENT_FILE), experiment);
             }
         } catch (final IOException | TransportException e) {
-            console.println("Cannot copy the results to " + out + ": "
+            console.println("Cannot copy the results to " + outputDirectory + ": "
                     + (e instanceof IOException ? e.toString() : e.getMessage()));
-            // The user pastes this command, and the host chose part of the path.
+            // Quote the path, because the user pastes this command into a shell and the untrusted host chose part of
+            // the path.
             console.println("The results remain on the host: scp -r "
-                    + HostShell.quoted(List.of(host.name() + ':' + remote + "/*", out.toString())));
+                    + HostShell.quoted(
+                            List.of(host.name() + ':' + remoteDirectory + "/*", outputDirectory.toString())));
             console.println("scp does not validate the files: use it only if you trust the host.");
-            return ExitStatus.UNWRITABLE;
+            return ExitStatus.IO_ERROR;
         }
         if (runs.isEmpty()) {
             if (status == 0) {
-                console.println(host.name() + " returned no results: check " + remote + " there");
-                return ExitStatus.UNWRITABLE;
+                console.println(host.name() + " returned no results: check " + remoteDirectory + " there");
+                return ExitStatus.IO_ERROR;
             }
             return status;
         }
         runs.forEach(run -> console.println("Copied from " + host.name() + ": " + run));
         try {
-            host.query("rm -rf " + HostShell.quoted(remote) + "; rmdir " + HostShell.quoted(client.home() + "/runs")
-                    + " || true");
+            host.query("rm -rf " + HostShell.quoted(remoteDirectory) + "; rmdir "
+                    + HostShell.quoted(client.home() + "/runs") + " || true");
         } catch (final TransportException e) {
-            console.println("Cannot delete the remote copy " + remote + ": " + e.getMessage());
+            console.println("Cannot delete the remote copy " + remoteDirectory + ": " + e.getMessage());
         }
         if (status != ExitStatus.INTERRUPTED) {
             // RunTransfer accepts no HTML from a host.
@@ -206,16 +215,16 @@ public final class MultiHostRun {
 
     /** Returns a command line without the options that select hosts. */
     static List<String> withoutHostOptions(final List<String> commandLine) {
-        final List<String> rest = new ArrayList<>();
+        final List<String> remainingArguments = new ArrayList<>();
         for (final Iterator<String> arguments = commandLine.iterator(); arguments.hasNext(); ) {
             final String argument = arguments.next();
             if (HOST_OPTIONS.contains(argument)) {
                 arguments.next();
             } else if (!HOST_OPTIONS.contains(argument.split("=", 2)[0])) {
-                rest.add(argument);
+                remainingArguments.add(argument);
             }
         }
-        return rest;
+        return remainingArguments;
     }
 
     /** Stops the remote run and waits for its results to be fetched. Runs in the shutdown hook. */

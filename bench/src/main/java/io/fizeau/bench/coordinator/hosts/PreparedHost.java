@@ -16,13 +16,13 @@ record PreparedHost(HostShell host, String home, String address, String manifest
     static final String KEYS_DIRECTORY = "keys";
 
     /** Returns a script that runs the launcher on the host. */
-    String launcher(final List<String> arguments) {
+    String launcherScript(final List<String> arguments) {
         return "export " + KeyDirectory.ENVIRONMENT_VARIABLE + '='
                 + HostShell.quoted(host.workDirectory() + '/' + KEYS_DIRECTORY) + "; exec "
                 + HostShell.quoted(home + "/fizeau") + ' ' + HostShell.quoted(arguments);
     }
 
-    String logs() {
+    String logDirectory() {
         return host.workDirectory() + "/logs";
     }
 }

@@ -16,8 +16,11 @@ final class RemoteInstallation {
 
     private static final String FILES = "fizeau lib/benchmarks.jar lib/results.jar";
 
-    /** Evicts only the files that {@link #INSTALL} creates, and prints the directory for the version {@code $1}. */
-    private static final String LOCATE = """
+    /**
+     * A script that evicts old versions and prints the directory for the version {@code $1}. It deletes only the files
+     * that {@link #INSTALL_SCRIPT} creates.
+     */
+    private static final String LOCATE_SCRIPT = """
             set -e
             umask 077
             mkdir -p "${XDG_CACHE_HOME:-$HOME/.cache}/fizeau/hosts/$1/lib"
@@ -31,8 +34,8 @@ final class RemoteInstallation {
             printf '%s' "$(pwd -P)/$1"
             """;
 
-    /** Uses the system's tools, because a modified jar cannot verify itself. */
-    private static final String CHECKSUMS = """
+    /** A script that prints the checksums. It uses the system's tools, because a modified jar cannot verify itself. */
+    private static final String CHECKSUM_SCRIPT = """
             cd "$1" && [ -x fizeau ] || exit 0
             for file in $files; do
                 [ -f $file ] || exit 0
@@ -40,8 +43,11 @@ final class RemoteInstallation {
             done
             """;
 
-    /** Renames each file into place, so that a concurrent run never reads a partial one. */
-    private static final String INSTALL = """
+    /**
+     * A script that installs the files. It renames each file into place, so that a concurrent run never reads a partial
+     * file.
+     */
+    private static final String INSTALL_SCRIPT = """
             set -e
             staging=$(mktemp -d "$1/install-XXXXXX")
             trap 'rm -rf "$staging"' EXIT
@@ -49,20 +55,23 @@ final class RemoteInstallation {
             for file in $files; do mv -f "$staging/$file" "$1/$file"; done
             """;
 
-    private final Path staging;
+    private final Path stagingDirectory;
     private final List<String> checksums = new ArrayList<>();
 
-    /** Links the files of the working tree or release {@code home} into {@code staging}, which the caller deletes. */
-    RemoteInstallation(final Path home, final Path staging) throws IOException {
-        this.staging = staging;
-        Files.createDirectories(staging.resolve("lib"));
+    /**
+     * Creates links to the files of the working tree or release {@code home} in {@code stagingDirectory}, which the
+     * caller deletes.
+     */
+    RemoteInstallation(final Path home, final Path stagingDirectory) throws IOException {
+        this.stagingDirectory = stagingDirectory;
+        Files.createDirectories(stagingDirectory.resolve("lib"));
         final List<String> names = List.of(FILES.split(" "));
         final List<String> sources = Files.isDirectory(home.resolve("lib"))
                 ? names
                 : List.of("fizeau", "bench/target/benchmarks.jar", "results/target/results.jar");
         for (int i = 0; i < names.size(); i++) {
             final Path source = home.resolve(sources.get(i));
-            Files.createSymbolicLink(staging.resolve(names.get(i)), source);
+            Files.createSymbolicLink(stagingDirectory.resolve(names.get(i)), source);
             checksums.add(BuildInfo.sha256(source));
         }
     }
@@ -79,14 +88,14 @@ final class RemoteInstallation {
      */
     String install(final HostShell host) {
         final String version =
-                checksums.stream().map(sum -> sum.substring(0, 10)).collect(Collectors.joining());
-        final String home = host.query(script(LOCATE, version));
+                checksums.stream().map(checksum -> checksum.substring(0, 10)).collect(Collectors.joining());
+        final String home = host.query(script(LOCATE_SCRIPT, version));
         if (!home.matches("/[^\\\\\\p{Cc}]*")) {
             throw TransportException.badRequest(
                     "on " + host.name() + ": invalid cache directory; check XDG_CACHE_HOME");
         }
         if (!isIntact(host, home)) {
-            host.send(staging, script(INSTALL, home));
+            host.send(stagingDirectory, script(INSTALL_SCRIPT, home));
             if (!isIntact(host, home)) {
                 throw TransportException.badRequest("on " + host.name()
                         + ": SHA-256 mismatch after copying Fizeau; delete " + home + " and try again");
@@ -96,7 +105,7 @@ final class RemoteInstallation {
     }
 
     private boolean isIntact(final HostShell host, final String home) {
-        return host.query(script(CHECKSUMS, home))
+        return host.query(script(CHECKSUM_SCRIPT, home))
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
                 .toList()

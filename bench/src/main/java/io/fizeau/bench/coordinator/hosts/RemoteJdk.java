@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 record RemoteJdk(boolean isNamed, String home, String version) {
     /** Prints the system properties, or the first two lines of the error as one line. */
-    private static final String PROBE = """
+    private static final String PROBE_SCRIPT = """
                 java=$1; shift
                 [ ! -d "$java" ] || java=$java/bin/java
                 command -v "$java" >/dev/null || { echo "$java not found: install the JDK at this path" >&2; exit 1; }
@@ -27,23 +27,23 @@ record RemoteJdk(boolean isNamed, String home, String version) {
     /** Starts a JVM on a host, or throws a one-line {@link TransportException}. */
     static RemoteJdk probe(final HostShell host, final RequestedJvm jvm, final String defaultJava) {
         final String java = jvm.java().isEmpty() ? defaultJava : jvm.java();
-        final String output =
-                host.query("set -- " + HostShell.quoted(java) + ' ' + HostShell.quoted(jvm.options()) + '\n' + PROBE);
+        final String output = host.query(
+                "set -- " + HostShell.quoted(java) + ' ' + HostShell.quoted(jvm.options()) + '\n' + PROBE_SCRIPT);
         return new RemoteJdk(
                 !jvm.java().isEmpty(), property(host, output, "java.home"), property(host, output, "java.version"));
     }
 
     private static String property(final HostShell host, final String output, final String name) {
-        final Matcher line = Pattern.compile("(?m)^ +" + Pattern.quote(name) + " = (\\P{Cc}+)$")
+        final Matcher matcher = Pattern.compile("(?m)^ +" + Pattern.quote(name) + " = (\\P{Cc}+)$")
                 .matcher(output);
-        if (!line.find()) {
+        if (!matcher.find()) {
             throw TransportException.badRequest("on " + host.name() + ": the JVM does not report " + name);
         }
-        return line.group(1);
+        return matcher.group(1);
     }
 
     /** Returns the feature release, such as 17. */
-    String feature() {
+    String featureVersion() {
         return version.split("\\D", 2)[0];
     }
 }

@@ -47,28 +47,28 @@ final class RunTransfer {
     }
 
     /**
-     * Runs a script that prints the stream, and returns the new run folders in {@code out}, sorted by name. If the
-     * stream is rejected or the script fails, no run folder is created.
+     * Runs a script that prints the ZIP stream, and returns the new run folders in {@code outputDirectory}, sorted by
+     * name. If the stream is rejected or the script fails, no run folder is created.
      */
-    static List<Path> fetch(final HostShell host, final String script, final Path out) throws IOException {
-        if (!Files.isDirectory(out)) {
-            Files.createDirectories(out);
+    static List<Path> fetch(final HostShell host, final String script, final Path outputDirectory) throws IOException {
+        if (!Files.isDirectory(outputDirectory)) {
+            Files.createDirectories(outputDirectory);
         }
-        final Path staging = ScratchDirectory.create(out, ".transfer-");
+        final Path stagingDirectory = ScratchDirectory.create(outputDirectory, ".transfer-");
         try {
             final long maxBytes =
-                    Math.min(MAX_BYTES, Files.getFileStore(staging).getUsableSpace() / 2);
+                    Math.min(MAX_BYTES, Files.getFileStore(stagingDirectory).getUsableSpace() / 2);
             final List<Path> runs = new ArrayList<>();
-            for (final String name : host.read(script, in -> extract(in, staging, maxBytes))) {
-                Path target = out.resolve(name);
+            for (final String name : host.read(script, in -> extract(in, stagingDirectory, maxBytes))) {
+                Path target = outputDirectory.resolve(name);
                 for (int suffix = 2; Files.exists(target, LinkOption.NOFOLLOW_LINKS); suffix++) {
-                    target = out.resolve(name + '-' + suffix);
+                    target = outputDirectory.resolve(name + '-' + suffix);
                 }
-                runs.add(Files.move(staging.resolve(name), target));
+                runs.add(Files.move(stagingDirectory.resolve(name), target));
             }
             return runs;
         } finally {
-            ScratchDirectory.delete(staging);
+            ScratchDirectory.delete(stagingDirectory);
         }
     }
 
@@ -77,32 +77,32 @@ final class RunTransfer {
         final Set<String> runs = new TreeSet<>();
         final ZipInputStream zip = new ZipInputStream(in);
         final byte[] buffer = new byte[64 << 10];
-        long bytes = 0;
-        int entries = 0;
+        long totalBytes = 0;
+        int entryCount = 0;
         try {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 final String name = entry.getName();
                 if (!ENTRY.matcher(name).matches()) {
-                    throw new IOException("not a file of a run folder: " + name);
+                    throw new IOException("unexpected ZIP entry, not a file of a run folder: " + name);
                 }
-                final Path relative = Path.of(name);
-                final Path file = directory.resolve(relative);
+                final Path relativePath = Path.of(name);
+                final Path file = directory.resolve(relativePath);
                 final Path parent = Objects.requireNonNull(file.getParent());
-                entries += Files.isDirectory(parent) ? 1 : relative.getNameCount();
-                if (entries > MAX_ENTRIES) {
+                entryCount += Files.isDirectory(parent) ? 1 : relativePath.getNameCount();
+                if (entryCount > MAX_ENTRIES) {
                     throw new IOException("the results exceed the limit of " + MAX_ENTRIES + " files");
                 }
                 Files.createDirectories(parent);
-                runs.add(relative.getName(0).toString());
-                try (OutputStream to = name.matches("(?i).*\\.html?")
+                runs.add(relativePath.getName(0).toString());
+                try (OutputStream fileOut = name.matches("(?i).*\\.html?")
                         ? OutputStream.nullOutputStream()
                         : Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
-                    for (int count = zip.read(buffer); count >= 0; count = zip.read(buffer)) {
-                        bytes += count;
-                        if (bytes > maxBytes) {
+                    for (int bytesRead = zip.read(buffer); bytesRead >= 0; bytesRead = zip.read(buffer)) {
+                        totalBytes += bytesRead;
+                        if (totalBytes > maxBytes) {
                             throw new IOException("the results exceed the limit of " + maxBytes + " bytes");
                         }
-                        to.write(buffer, 0, count);
+                        fileOut.write(buffer, 0, bytesRead);
                     }
                 }
             }

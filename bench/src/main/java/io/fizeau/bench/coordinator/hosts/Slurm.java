@@ -28,20 +28,24 @@ final class Slurm {
      * @return the job IDs.
      * @throws TransportException if Slurm is missing or rejects the job.
      */
-    static List<String> submit(final Path script, final int parts) {
+    static List<String> submit(final Path script, final int partCount) {
         final Matcher maxArraySize =
                 MAX_ARRAY_SIZE.matcher(SystemCommand.runChecked(List.of("scontrol", "show", "config")));
         final int partsPerArray = Math.max(
                 1, (maxArraySize.find() ? Integer.parseInt(maxArraySize.group(1)) : DEFAULT_MAX_ARRAY_SIZE) - 1);
-        final List<String> jobs = new ArrayList<>();
-        for (int first = 0; first < parts; first += partsPerArray) {
-            final int last = Math.min(partsPerArray, parts - first) - 1;
-            jobs.add(SystemCommand.runChecked(List.of(
-                            "sbatch", "--parsable", "--array=0-" + last, script.toString(), Integer.toString(first)))
+        final List<String> jobIds = new ArrayList<>();
+        for (int firstPart = 0; firstPart < partCount; firstPart += partsPerArray) {
+            final int lastTaskIndex = Math.min(partsPerArray, partCount - firstPart) - 1;
+            jobIds.add(SystemCommand.runChecked(List.of(
+                            "sbatch",
+                            "--parsable",
+                            "--array=0-" + lastTaskIndex,
+                            script.toString(),
+                            Integer.toString(firstPart)))
                     .strip()
                     .split(";", 2)[0]);
         }
-        return jobs;
+        return jobIds;
     }
 
     /** Returns the {@code NodeAddr} of a node, or its name if it has none. */

@@ -38,7 +38,7 @@ public record SlurmJob(
         long seed,
         Path folder,
         Path home) {
-    /** The experiment without the keys that submit it. */
+    /** The name of the file with the experiment that each part runs. It lacks the keys that submit the Slurm job. */
     private static final String PART_EXPERIMENT = "part.yaml";
 
     /** A single long option whose value the user has not quoted. */
@@ -103,25 +103,25 @@ public record SlurmJob(
         final String script = script();
         Slurm.requireInstalled();
         try {
-            final Path job = folder.resolve("job.sh");
+            final Path jobScript = folder.resolve("job.sh");
             Files.createDirectories(Objects.requireNonNull(folder.getParent()));
             Files.createDirectory(folder);
             Files.createDirectory(folder.resolve("parts"));
             Files.createDirectory(folder.resolve("logs"));
-            Files.writeString(folder.resolve(RunFolder.EXPERIMENT), experiment);
+            Files.writeString(folder.resolve(RunFolder.EXPERIMENT_FILE), experiment);
             Files.writeString(folder.resolve(PART_EXPERIMENT), partExperiment);
-            Files.writeString(job, script);
-            Files.setPosixFilePermissions(job, PosixFilePermissions.fromString("rwxr-xr-x"));
-            final List<String> ids = Slurm.submit(job, parts);
+            Files.writeString(jobScript, script);
+            Files.setPosixFilePermissions(jobScript, PosixFilePermissions.fromString("rwxr-xr-x"));
+            final List<String> jobIds = Slurm.submit(jobScript, parts);
             Files.writeString(
                     folder.resolve("job.json"),
-                    new ObjectMapper().writeValueAsString(Map.of("parts", parts, "jobs", ids)) + '\n');
-            out.println("Submitted job " + String.join(" and ", ids) + ": " + NumberFormats.pluralize(parts, "part")
+                    new ObjectMapper().writeValueAsString(Map.of("parts", parts, "jobs", jobIds)) + '\n');
+            out.println("Submitted job " + String.join(" and ", jobIds) + ": " + NumberFormats.pluralize(parts, "part")
                     + " of " + nodes + " nodes");
             out.println("Progress and results: ./fizeau show " + folder);
-            out.println("To cancel: scancel " + String.join(" ", ids));
+            out.println("To cancel: scancel " + String.join(" ", jobIds));
         } catch (final FileAlreadyExistsException e) {
-            throw TransportException.badRequest(e.getFile() + " exists already: choose another --label or --out", e);
+            throw TransportException.badRequest(e.getFile() + " already exists: choose another --label or --out", e);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + folder + ": " + e.getMessage(), e);
         }

@@ -28,9 +28,9 @@ import org.agrona.ErrorHandler;
  */
 public final class EmulatedRunLink implements RunLink {
     private final LinkRequirements requirements;
-    private final String name;
+    private final String linkName;
     private final Link link;
-    private final LinkControlServer control;
+    private final LinkControlServer controlServer;
     private final OptionalLong packetsPerSecond;
     private boolean isConfigured; // Whether the link is configured for the current fork.
 
@@ -48,7 +48,7 @@ public final class EmulatedRunLink implements RunLink {
             final ErrorHandler errorHandler) {
         this.requirements = requirements;
         this.link = link;
-        this.name = kind.name();
+        this.linkName = kind.name();
         // Detects an unsupported congestion control algorithm before any measurement.
         requirements.rows().stream()
                 .filter(requirements::usesLink)
@@ -59,12 +59,12 @@ public final class EmulatedRunLink implements RunLink {
                 kind,
                 link,
                 requirements.rows().stream().filter(requirements::usesLink).toList());
-        this.control = LinkControlServer.serve(link, errorHandler);
+        this.controlServer = LinkControlServer.serve(link, errorHandler);
     }
 
     /**
-     * Derives the seed of a round. Seeds of different rounds are uncorrelated, and even the first differs from
-     * {@code seed}.
+     * Derives the seed of a round. The seeds of different rounds are uncorrelated, and even the first round's seed
+     * differs from {@code seed}.
      *
      * @param seed the seed of the impairment.
      * @param round the zero-based round.
@@ -78,7 +78,7 @@ public final class EmulatedRunLink implements RunLink {
         if (!requirements.usesLink(row)) {
             return List.of();
         }
-        return List.of("-D" + LinkControlServer.PROPERTY + '=' + control.path());
+        return List.of("-D" + LinkControlServer.PROPERTY + '=' + controlServer.path());
     }
 
     @Override
@@ -105,8 +105,8 @@ public final class EmulatedRunLink implements RunLink {
         try {
             notes.putAll(link.report().notes());
         } catch (final TransportException e) {
-            // Keeps the measurement, and marks it.
-            notes.put("link", name);
+            // Keep the measurement, and record the link failure in its notes.
+            notes.put("link", linkName);
             notes.put("link.verdict", String.valueOf(e.getMessage()));
         }
         return notes;
@@ -114,14 +114,14 @@ public final class EmulatedRunLink implements RunLink {
 
     private static TcpRoute route(final TrialImpairment trialImpairment) {
         return TcpRoute.of(
-                trialImpairment.congestion().equals(WireProtocol.HOST) ? "" : trialImpairment.congestion(),
+                trialImpairment.congestion().equals(WireProtocol.HOST_DEFAULT) ? "" : trialImpairment.congestion(),
                 trialImpairment.minRto().orElse(Duration.ZERO),
                 false);
     }
 
     @Override
     public void close() {
-        control.close();
+        controlServer.close();
         link.close();
     }
 
@@ -152,14 +152,14 @@ public final class EmulatedRunLink implements RunLink {
             return OptionalLong.of(packetsPerSecond);
         }
 
-        static void check(final String link, final long packetsPerSecond, final PlannedRow row) {
+        static void check(final String linkName, final long packetsPerSecond, final PlannedRow row) {
             final String rate = row.params().get(RATE);
             if (rate == null) {
                 return;
             }
-            final int bytes = Integer.parseInt(row.params().getOrDefault(MESSAGE_BYTES, "0"));
+            final int messageBytes = Integer.parseInt(row.params().getOrDefault(MESSAGE_BYTES, "0"));
             // Request and response. This is a lower bound, because it excludes acknowledgements.
-            final long packetsPerMessage = 2L * Math.max(1, (bytes + PAYLOAD_BYTES - 1) / PAYLOAD_BYTES);
+            final long packetsPerMessage = 2L * Math.max(1, (messageBytes + PAYLOAD_BYTES - 1) / PAYLOAD_BYTES);
             final double requiredPacketsPerSecond = Arrivals.parseRate(rate) * packetsPerMessage;
             if (requiredPacketsPerSecond > packetsPerSecond) {
                 throw TransportException.badRequest(String.format(
@@ -167,9 +167,9 @@ public final class EmulatedRunLink implements RunLink {
                         "rate=%s with %d B needs %,.0f packets/s, but link %s reaches %,d on this machine:"
                                 + " offer at most %d msg/s with --rates",
                         rate,
-                        bytes,
+                        messageBytes,
                         requiredPacketsPerSecond,
-                        link,
+                        linkName,
                         packetsPerSecond,
                         packetsPerSecond / packetsPerMessage));
             }

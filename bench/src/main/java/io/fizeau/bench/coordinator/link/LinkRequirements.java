@@ -42,9 +42,13 @@ public record LinkRequirements(List<PlannedRow> rows) {
         return trialImpairment(row).impairment();
     }
 
-    /** Returns whether a row is measured over an emulated link. This includes the unimpaired row of a grid. */
+    /**
+     * Returns whether a row is measured over an emulated link. This includes the unimpaired row of a benchmark that
+     * takes the impairment as a parameter.
+     */
     public boolean usesLink(final PlannedRow row) {
-        return TrialImpairment.isParameter(row.params()) || trialImpairment(row).needsLink();
+        return TrialImpairment.hasImpairmentParameter(row.params())
+                || trialImpairment(row).needsLink();
     }
 
     /** Returns whether any row needs an emulated link. */

@@ -30,22 +30,23 @@ public final class BenchmarkCatalog {
     }
 
     /**
-     * Returns the fully qualified names of the benchmarks of a suite, at least one.
+     * Returns the fully qualified names of the benchmarks of a suite. The list is never empty.
      *
      * @param suite the name of a {@link Suite}, or {@code Class} or {@code Class.method}.
-     * @throws TransportException if there is none. The message lists the known suites.
+     * @throws TransportException if no benchmark matches. The message lists the known suites.
      */
     List<String> find(final String suite) {
-        final List<String> found = paramsByBenchmark.keySet().stream()
+        final List<String> benchmarks = paramsByBenchmark.keySet().stream()
                 .filter(name -> Suite.matchesName(name, suite)
                         || Suites.installed().stream()
-                                .anyMatch(known -> known.label().equals(suite) && known.containsBenchmark(name)))
+                                .anyMatch(installedSuite ->
+                                        installedSuite.label().equals(suite) && installedSuite.containsBenchmark(name)))
                 .toList();
-        if (found.isEmpty()) {
+        if (benchmarks.isEmpty()) {
             throw TransportException.badRequest("--suites '" + suite + "' is not known: the known ones are "
                     + Suites.labels() + ", and Class or Class.method of any benchmark in the jar");
         }
-        return found;
+        return benchmarks;
     }
 
     /**

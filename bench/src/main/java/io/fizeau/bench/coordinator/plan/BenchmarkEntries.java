@@ -39,12 +39,12 @@ public final class BenchmarkEntries {
     }
 
     /**
-     * Returns the entries of a jar by fully qualified name; empty if it has no benchmark list.
+     * Returns the entries of a jar by fully qualified name, or an empty map if the jar has no benchmark list.
      *
      * @param jar a jar or a class directory.
-     * @throws IOException if it is not a jar, or this JMH version cannot parse its list.
+     * @throws IOException if the file is not a jar, or this JMH version cannot parse its benchmark list.
      */
-    public static Map<String, BenchmarkListEntry> of(final Path jar) throws IOException {
+    public static Map<String, BenchmarkListEntry> read(final Path jar) throws IOException {
         final Map<String, BenchmarkListEntry> entries = new LinkedHashMap<>();
         if (Files.isDirectory(jar)) {
             if (Files.exists(jar.resolve(LIST_RESOURCE))) {

@@ -5,20 +5,22 @@ import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
 
 /**
- * What a run measures: its variants, and the scenarios that they share. Immutable.
+ * The definition of a run: the variants to compare, and the scenarios in which all of them are measured. Immutable.
  *
  * @param suites suite labels, or {@code Class} or {@code Class.method} of a benchmark; not empty.
- * @param transports specs; empty for the defaults of the suites, or if the variants set the transport.
- * @param variants the compared variants, or a single one without a name.
- * @param baseline a variant's name, or without variants a value of the compared parameter; empty for the first.
- * @param sizesBytes message sizes; empty for the defaults.
- * @param rates offered rates, in the syntax of {@link Arrivals#parseRate}; empty for the defaults.
- * @param impairments emulated links, in the syntax of {@link Impairment#parse}; empty for the defaults.
- * @param rounds the number of forks of every row; 0 for the profile's.
- * @param seed determines the order of the forks.
- * @param isSliced whether the compared forks alternate in time slices where that is possible.
- * @param link the name of the network emulator; empty to choose one.
- * @param isRemote whether other hosts will run it. The plan then ignores what this host supports.
+ * @param transports the transport specs; empty to use the defaults of the suites, or if the variants set the transport.
+ * @param variants the compared variants, or a single unnamed variant.
+ * @param baseline the name of the baseline variant or, in a run without variants, a value of the compared parameter;
+ *     empty to use the first variant or value.
+ * @param sizesBytes the message sizes; empty to use the defaults.
+ * @param rates the offered rates, in the syntax of {@link Arrivals#parseRate}; empty to use the defaults.
+ * @param impairments the network impairments, in the syntax of {@link Impairment#parse}; empty to use the defaults.
+ * @param rounds the number of forks of every row; 0 to use the profile's default.
+ * @param seed the random seed for the fork order.
+ * @param isSliced whether the compared forks are interleaved in time slices where possible.
+ * @param link the name of the network emulator; empty to select one automatically.
+ * @param isRemote whether the experiment will run on other hosts. If so, the planner ignores the capabilities of this
+ *     host.
  */
 public record Experiment(
         Profile profile,
@@ -39,7 +41,7 @@ public record Experiment(
     private static final int MAX_ROUNDS = 1_000;
     private static final int MAX_SIZE_BYTES = 64 << 20;
 
-    /** Throws an {@link ExperimentException} if a value is out of range, or contradicts another one. */
+    /** Throws an {@link ExperimentException} if a value is out of range, or if two values conflict. */
     public Experiment {
         suites = List.copyOf(suites);
         transports = List.copyOf(transports);
@@ -47,7 +49,7 @@ public record Experiment(
         sizesBytes = List.copyOf(sizesBytes);
         rates = List.copyOf(rates);
         impairments = impairments.stream()
-                .map(text -> ExperimentException.at(
+                .map(text -> ExperimentException.attributeTo(
                         "impair", () -> Impairment.parse(text).text()))
                 .toList();
         if (rounds < 0 || rounds > MAX_ROUNDS) {
@@ -59,8 +61,8 @@ public record Experiment(
                         "sizes", "--sizes " + size + " must be from 1 to " + MAX_SIZE_BYTES + " bytes");
             }
         }
-        rates.forEach(
-                rate -> ExperimentException.at("rates", () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));
+        rates.forEach(rate -> ExperimentException.attributeTo(
+                "rates", () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));
         checkVariants(variants, transports);
     }
 
@@ -91,7 +93,7 @@ public record Experiment(
         return isRemote || !server.hosts().isEmpty();
     }
 
-    /** Returns the specs that the user selected for a variant; empty for the defaults. */
+    /** Returns the transport specs that the user selected for a variant, or an empty list if the defaults apply. */
     List<String> transports(final PlannedVariant variant) {
         return variant.transport().isEmpty() ? transports : List.of(variant.transport());
     }

@@ -3,7 +3,10 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.core.error.TransportException;
 import java.util.function.Supplier;
 
-/** An invalid experiment. It names the key at fault, so that the command can report the line of the experiment file. */
+/**
+ * Signals an invalid experiment. The exception carries the offending key, so that the command can report the line of
+ * the experiment file.
+ */
 public final class ExperimentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -20,13 +23,16 @@ public final class ExperimentException extends RuntimeException {
         this.key = key;
     }
 
-    /** Returns the key at fault. */
+    /** Returns the offending key. */
     public String key() {
         return key;
     }
 
-    /** Returns the result of an action, and attributes a {@link TransportException} that it throws to a key. */
-    public static <T> T at(final String key, final Supplier<T> action) {
+    /**
+     * Runs an action and returns its result. A {@link TransportException} is rethrown as an exception for the given
+     * key.
+     */
+    public static <T> T attributeTo(final String key, final Supplier<T> action) {
         try {
             return action.get();
         } catch (final TransportException e) {
@@ -36,9 +42,9 @@ public final class ExperimentException extends RuntimeException {
         }
     }
 
-    /** Runs a check, and attributes a {@link TransportException} that it throws to a key. */
+    /** Runs a check. A {@link TransportException} is rethrown as an exception for the given key. */
     public static void check(final String key, final Runnable check) {
-        at(key, () -> {
+        attributeTo(key, () -> {
             check.run();
             return key;
         });

@@ -28,10 +28,10 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 public record JmhArguments(Options options, List<String> paramNames) {
     /**
-     * The supported options, each of which takes one value. Others would change the meaning of a metric, or have no
-     * effect.
+     * The supported options, each of which takes one value. Any other option would either change the meaning of a
+     * metric or have no effect.
      */
-    private static final List<String> SUPPORTED = List.of(
+    private static final List<String> SUPPORTED_OPTIONS = List.of(
             "-p",
             "-i",
             "-r",
@@ -46,21 +46,24 @@ public record JmhArguments(Options options, List<String> paramNames) {
             "-jvmArgsAppend",
             "-jvmArgsPrepend");
 
-    /** The replacements of some unsupported options. */
-    private static final Map<String, String> ADVICE = Map.of(
+    /** Maps some unsupported options to a hint about what to use instead. */
+    private static final Map<String, String> HINTS_BY_OPTION = Map.of(
             "-f", "each round is one fork: use --rounds",
             "-o", "JMH's output is in jmh.log in the run folder",
             "-rf", "the run folder has jmh.json",
             "-e", "use --suites",
             "-t", "each benchmark has one loop: use -p clientThreads or -p connections",
-            "-l", "it measures nothing: use java -jar bench/target/benchmarks.jar -l");
+            "-l", "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
 
-    private static final int DEFAULT_WARMUP_ITERATIONS = 4;
+    private static final int DEFAULT_WARM_UP_ITERATIONS = 4;
 
     /** The limit of the adaptive warm-up, as a multiple of the profile's fixed warm-up. */
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
-    /** The typical duration of the adaptive warm-up and of the waits for the JIT compilers, for estimates. */
+    /**
+     * The typical duration of the adaptive warm-up, including the waits for the JIT compilers. It is used to estimate
+     * run times.
+     */
     static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
 
     /**
@@ -69,22 +72,26 @@ public record JmhArguments(Options options, List<String> paramNames) {
      * @throws TransportException if an option is not supported, or JMH rejects its value.
      */
     public static JmhArguments parse(final List<String> arguments) {
-        final List<String> selected = select(arguments, option -> true);
+        final List<String> filteredArguments = filterOptions(arguments, option -> true);
         try {
-            return new JmhArguments(new CommandLineOptions(selected.toArray(new String[0])), paramNames(selected));
+            return new JmhArguments(
+                    new CommandLineOptions(filteredArguments.toArray(new String[0])), paramNames(filteredArguments));
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
-                    "JMH cannot parse '" + String.join(" ", selected) + "': " + firstLine(e.getMessage()), e);
+                    "JMH cannot parse '" + String.join(" ", filteredArguments) + "': " + firstLine(e.getMessage()), e);
         }
     }
 
-    /** Returns valid JMH arguments without those that {@link #jvm()} covers. */
+    /** Returns the given JMH arguments, which must be valid, without the {@code -jvm} and {@code -jvmArgs*} options. */
     public static List<String> withoutJvmOptions(final List<String> arguments) {
-        return select(arguments, option -> !option.startsWith("-jvm"));
+        return filterOptions(arguments, option -> !option.startsWith("-jvm"));
     }
 
-    /** Accepts only an option's exact name and a separate value, so that no other spelling bypasses validation. */
-    private static List<String> select(final List<String> arguments, final Predicate<String> isIncluded) {
+    /**
+     * Validates the arguments, and returns the options that match the predicate, with their values. Only an option's
+     * exact name followed by a separate value is accepted, so that no other spelling bypasses validation.
+     */
+    private static List<String> filterOptions(final List<String> arguments, final Predicate<String> isIncluded) {
         final Map<String, List<String>> pairs = new LinkedHashMap<>();
         for (int i = 0; i < arguments.size(); i += 2) {
             final String option = arguments.get(i);
@@ -92,10 +99,11 @@ public record JmhArguments(Options options, List<String> paramNames) {
                 throw TransportException.badRequest(
                         "unexpected '" + option + "' among JMH's options: select benchmarks with --suites");
             }
-            if (!SUPPORTED.contains(option)) {
+            if (!SUPPORTED_OPTIONS.contains(option)) {
                 throw TransportException.badRequest("JMH's " + option + " is not supported: "
-                        + ADVICE.getOrDefault(
-                                option, "use " + String.join(", ", SUPPORTED) + ", each with a separate value"));
+                        + HINTS_BY_OPTION.getOrDefault(
+                                option,
+                                "use " + String.join(", ", SUPPORTED_OPTIONS) + ", each with a separate value"));
             }
             if (i + 1 == arguments.size()) {
                 throw TransportException.badRequest("JMH's " + option + " needs a value");
@@ -149,7 +157,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
                                         || !warmUpLimit(profile, suite).isZero()
                                 ? JIT_WARM_UP_ESTIMATE
                                 : Duration.ZERO)
-                .plus(toDuration(measuredTime(profile, suite)).multipliedBy(measuredIterations()));
+                .plus(toDuration(measurementTime(profile, suite)).multipliedBy(measurementIterations()));
     }
 
     /**
@@ -159,8 +167,8 @@ public record JmhArguments(Options options, List<String> paramNames) {
      */
     public int warmupIterations(final Suite suite) {
         final boolean canSplit =
-                !options.getWarmupTime().hasValue() && !suite.plan().isOverLink();
-        return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARMUP_ITERATIONS : 1);
+                !options.getWarmupTime().hasValue() && !suite.plan().usesEmulatedLink();
+        return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
     }
 
     /**
@@ -176,7 +184,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
 
     /** Returns the number of warm-up and measurement iterations of a suite's fork. */
     public int iterations(final Suite suite) {
-        return warmupIterations(suite) + measuredIterations();
+        return warmupIterations(suite) + measurementIterations();
     }
 
     /** Returns the time limit of the adaptive warm-up; zero if {@code -wi} or {@code -w} fixes the warm-up. */
@@ -189,12 +197,12 @@ public record JmhArguments(Options options, List<String> paramNames) {
     }
 
     /** Returns the number of measurement iterations of a fork. */
-    public int measuredIterations() {
+    public int measurementIterations() {
         return options.getMeasurementIterations().orElse(1);
     }
 
     /** Returns the duration of each measurement iteration. */
-    public TimeValue measuredTime(final Profile profile, final Suite suite) {
+    public TimeValue measurementTime(final Profile profile, final Suite suite) {
         final Duration duration = profile.measurementTime(suite);
         return options.getMeasurementTime()
                 .orElse(
@@ -208,9 +216,9 @@ public record JmhArguments(Options options, List<String> paramNames) {
      *
      * @param profile supplies the defaults.
      */
-    public Duration longestIteration(final Profile profile, final Suite suite) {
+    public Duration maxIterationTime(final Profile profile, final Suite suite) {
         return Collections.max(
-                List.of(toDuration(warmupTime(profile, suite)), toDuration(measuredTime(profile, suite))));
+                List.of(toDuration(warmupTime(profile, suite)), toDuration(measurementTime(profile, suite))));
     }
 
     /** Returns the warm-up and the measurement of a suite's fork, as text. */
@@ -218,7 +226,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
         final Duration limit = warmUpLimit(profile, suite);
         return warmupIterations(suite) + " x " + warmupTime(profile, suite) + " warm-up"
                 + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
-                + measuredIterations() + " x " + measuredTime(profile, suite) + " measurement";
+                + measurementIterations() + " x " + measurementTime(profile, suite) + " measurement";
     }
 
     private static Duration toDuration(final TimeValue value) {
@@ -230,7 +238,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
         for (int i = 0; i + 1 < arguments.size(); i++) {
             if (arguments.get(i).equals("-p")) {
                 final String name = arguments.get(i + 1).split("=", 2)[0];
-                final String option = Params.OPTIONS.get(name);
+                final String option = Params.OPTION_BY_PARAM.get(name);
                 if (option != null) {
                     throw TransportException.badRequest("-p " + name + "=... is not supported: use " + option);
                 }

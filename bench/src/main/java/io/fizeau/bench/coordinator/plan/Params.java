@@ -18,11 +18,11 @@ final class Params {
     static final String CONGESTION = "congestion";
     static final String RTO_MIN = "rtoMin";
 
-    /** The parameters that a cell of a link grid sets. */
+    /** The parameters that each {@link LinkConfig} of a {@link LinkGrid} sets. */
     static final Set<String> LINK_PARAMS = Set.of(IMPAIR, CONGESTION, RTO_MIN);
 
     /** Maps a parameter to the option that sets it. */
-    static final Map<String, String> OPTIONS = Map.of(
+    static final Map<String, String> OPTION_BY_PARAM = Map.of(
             TRANSPORT,
             "--transports",
             MESSAGE_BYTES,

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * must apply to all suites, because it labels the whole run. A workload option must apply to at least one suite. All
  * methods throw {@link ExperimentException}.
  */
-record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) {
+record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks) {
     private static final String PROCESS = "process";
 
     /** Checks the options against each other and against the suites' declarations. */
@@ -31,78 +31,78 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
         final String server = experiment.server().text();
         final boolean isImpaired = !experiment.impairments().isEmpty();
         final boolean hasServerOption = !server.equals(PROCESS);
-        final String hosts = "--hosts or --slurm";
-        reject(
+        final String hostOptions = "--hosts or --slurm";
+        rejectIf(
                 experiment.usesHosts() && hasServerOption,
                 "server",
-                "--server " + server + " cannot be combined with " + hosts
+                "--server " + server + " cannot be combined with " + hostOptions
                         + ": the server is a process on the second host");
-        reject(
+        rejectIf(
                 experiment.usesHosts() && isImpaired,
                 "impair",
-                "--impair cannot be combined with " + hosts + ": links are emulated on one host only");
-        reject(
-                experiment.server().isAddress()
+                "--impair cannot be combined with " + hostOptions + ": links are emulated on one host only");
+        rejectIf(
+                experiment.server().isExternal()
                         && experiment.variants().stream()
                                 .anyMatch(variant -> !variant.java().isEmpty()
                                         || !variant.jvmArgs().isEmpty()),
                 "server",
                 "--server " + server
                         + " cannot be combined with a JDK or JVM options, which would not reach that server: use --hosts");
-        reject(
+        rejectIf(
                 isImpaired
                         && experiment.profile() == Profile.OVERVIEW
-                        && workloads.stream()
-                                .noneMatch(workload -> workload.suite().plan().isOverLink()),
+                        && benchmarks.stream()
+                                .noneMatch(benchmark -> benchmark.suite().plan().usesEmulatedLink()),
                 "impair",
                 "in the overview profile, --impair applies only to suites that need a link: use --profile quick");
-        for (final SelectedBenchmark workload : workloads) {
-            final String suite = "suite " + workload.name();
-            final boolean hasServer = workload.has(Params.SERVER);
-            reject(
+        for (final SelectedBenchmark benchmark : benchmarks) {
+            final String suite = "suite " + benchmark.suiteName();
+            final boolean hasServer = benchmark.has(Params.SERVER);
+            rejectIf(
                     hasServerOption && !hasServer,
                     "server",
-                    "--server " + server + " does not apply to " + suite + ": its server cannot be placed");
-            reject(
+                    "--server " + server + " does not apply to " + suite + ": the location of its server is fixed");
+            rejectIf(
                     isImpaired && !hasServer,
                     "impair",
                     "--impair does not apply to " + suite + ": its messages do not cross the emulated link");
-            reject(
-                    isImpaired && workload.has(SuiteTrait.REPLACES_IMPAIRMENT),
+            rejectIf(
+                    isImpaired && benchmark.has(SuiteTrait.REPLACES_IMPAIRMENT),
                     "impair",
                     "--impair does not apply to " + suite + ": it varies the link itself");
-            reject(
-                    hasServerOption && (isImpaired || workload.suite().plan().isOverLink()),
+            rejectIf(
+                    hasServerOption && (isImpaired || benchmark.suite().plan().usesEmulatedLink()),
                     "server",
                     "--server " + server + " cannot be combined with an emulated link (" + suite
                             + "): the server must be a process behind the link");
-            reject(
-                    experiment.usesHosts() && !hasServer && !workload.has(SuiteTrait.PLACES_SERVERS),
+            rejectIf(
+                    experiment.usesHosts() && !hasServer && !benchmark.has(SuiteTrait.PLACES_SERVERS),
                     "hosts",
-                    suite + " cannot be combined with " + hosts + ": it runs on one host");
-            reject(
+                    suite + " cannot be combined with " + hostOptions + ": it runs on one host");
+            rejectIf(
                     experiment.usesHosts()
                             && !hasServer
                             && experiment.jmh().paramNames().contains("serverCpu"),
                     "jmh",
-                    "-p serverCpu cannot be combined with " + hosts + " in " + suite
+                    "-p serverCpu cannot be combined with " + hostOptions + " in " + suite
                             + ": its remote servers are not pinned");
-            reject(
-                    experiment.usesHosts() && workload.has(SuiteTrait.CONTROLS_LINK),
+            rejectIf(
+                    experiment.usesHosts() && benchmark.has(SuiteTrait.CONTROLS_LINK),
                     "hosts",
-                    suite + " cannot be combined with " + hosts + ": it needs an emulated link");
-            reject(workload.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
+                    suite + " cannot be combined with " + hostOptions + ": it needs an emulated link");
+            rejectIf(benchmark.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
         }
         selectedParams().forEach((param, option) -> {
             final String hint = option.startsWith("-p") ? "; their parameters are " + settableParams() : "";
-            reject(
-                    workloads.stream().noneMatch(workload -> workload.has(param)),
-                    key(option),
-                    option + " does not apply to the selected suites (" + names(workloads.stream()) + ')' + hint);
+            rejectIf(
+                    benchmarks.stream().noneMatch(benchmark -> benchmark.has(param)),
+                    experimentKey(option),
+                    option + " does not apply to the selected suites (" + suiteNames(benchmarks.stream()) + ')' + hint);
         });
     }
 
-    /** Checks that the rows contain every selected suite and value. */
+    /** Checks that every selected suite, message size and parameter value occurs in at least one row. */
     void checkEffects(final List<PlannedRow> rows, final Map<String, String> skipped) {
         final String reasons = skipped.entrySet().stream()
                 .limit(3)
@@ -110,15 +110,15 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
                 .collect(Collectors.joining("; "));
         for (final PlannedVariant variant : experiment.variants()) {
             for (final String name : experiment.suites()) {
-                final List<String> benchmarks = workloads.stream()
-                        .filter(workload -> workload.name().equals(name))
+                final List<String> benchmarkNames = benchmarks.stream()
+                        .filter(benchmark -> benchmark.suiteName().equals(name))
                         .map(SelectedBenchmark::benchmark)
                         .toList();
-                final boolean isPlanned = benchmarks.isEmpty()
+                final boolean isPlanned = benchmarkNames.isEmpty()
                         || rows.stream()
-                                .anyMatch(row ->
-                                        row.variant().equals(variant.name()) && benchmarks.contains(row.benchmark()));
-                reject(
+                                .anyMatch(row -> row.variant().equals(variant.name())
+                                        && benchmarkNames.contains(row.benchmark()));
+                rejectIf(
                         !isPlanned,
                         "suites",
                         "suite " + name + " has nothing to measure"
@@ -128,14 +128,14 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
             }
         }
         for (final int size : experiment.sizesBytes()) {
-            reject(
+            rejectIf(
                     !contains(rows, Params.MESSAGE_BYTES, Integer.toString(size)),
                     "sizes",
                     "--sizes " + size + " fits no transport: " + reasons);
         }
         for (final String param : experiment.jmh().paramNames()) {
             for (final String value : experiment.jmh().param(param)) {
-                reject(
+                rejectIf(
                         !contains(rows, param, value),
                         "jmh",
                         "-p " + param + '=' + value
@@ -144,9 +144,9 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
             }
         }
         final List<String> subjects =
-                rows.stream().map(PlannedRow::subject).distinct().toList();
-        reject(
-                experiment.server().isAddress() && subjects.size() > 1,
+                rows.stream().map(PlannedRow::transportAndVariant).distinct().toList();
+        rejectIf(
+                experiment.server().isExternal() && subjects.size() > 1,
                 "server",
                 "--server " + experiment.server().text()
                         + " serves one transport with one build and JVM, but the run has " + subjects.size() + ": "
@@ -156,23 +156,23 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
 
     /** Checks that a suite adds the same layers to the transport of every variant. */
     void checkScenarios(final List<PlannedRow> rows) {
-        for (final SelectedBenchmark workload : workloads) {
+        for (final SelectedBenchmark benchmark : benchmarks) {
             final Map<String, Set<String>> layersByVariant = new LinkedHashMap<>();
             for (final PlannedVariant variant : experiment.variants()) {
-                final int length = canonical(variant.transport()).length();
+                final int specLength = canonicalSpec(variant.transport()).length();
                 rows.stream()
-                        .filter(row -> length > 0
-                                && row.benchmark().equals(workload.benchmark())
+                        .filter(row -> specLength > 0
+                                && row.benchmark().equals(benchmark.benchmark())
                                 && row.variant().equals(variant.name()))
                         .filter(row -> row.params().containsKey(Params.TRANSPORT))
                         .forEach(row -> layersByVariant
                                 .computeIfAbsent(variant.name(), any -> new LinkedHashSet<>())
-                                .add(row.transport().substring(length)));
+                                .add(row.transport().substring(specLength)));
             }
-            reject(
+            rejectIf(
                     Set.copyOf(layersByVariant.values()).size() > 1,
                     "suites",
-                    "suite " + workload.name()
+                    "suite " + benchmark.suiteName()
                             + " adds its layers to only some variants, so they share no scenario: give all or none of them a layer, or use --suites roundtrip,throughput");
         }
     }
@@ -191,32 +191,38 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
         }
     }
 
-    /** Returns the baseline as the rows name it; empty if the user selected none. */
+    /**
+     * Returns the selected baseline as it is spelled in the rows' parameters, or an empty string if the user selected
+     * none.
+     */
     String baseline(final List<PlannedRow> rows) {
-        final String selected = experiment.baseline();
-        if (selected.isEmpty()) {
+        final String requestedBaseline = experiment.baseline();
+        if (requestedBaseline.isEmpty()) {
             return "";
         }
-        final Set<String> known = new LinkedHashSet<>();
-        for (final SelectedBenchmark workload : workloads) {
-            final String param =
-                    experiment.hasVariants() ? Params.VARIANT : workload.suite().comparedParameter();
+        final Set<String> measuredValues = new LinkedHashSet<>();
+        for (final SelectedBenchmark benchmark : benchmarks) {
+            final String param = experiment.hasVariants()
+                    ? Params.VARIANT
+                    : benchmark.suite().comparedParameter();
             final List<String> values = rows.stream()
-                    .filter(row -> row.benchmark().equals(workload.benchmark()))
+                    .filter(row -> row.benchmark().equals(benchmark.benchmark()))
                     .flatMap(row -> Stream.ofNullable(row.params().get(param)))
                     .toList();
-            known.addAll(values);
+            measuredValues.addAll(values);
         }
-        return known.stream()
-                .filter(value -> value.equals(selected) || value.equals(canonical(selected)))
+        return measuredValues.stream()
+                .filter(value -> value.equals(requestedBaseline) || value.equals(canonicalSpec(requestedBaseline)))
                 .findFirst()
                 .orElseThrow(() -> new ExperimentException(
                         "baseline",
-                        "--baseline " + selected + " is not measured in this run"
-                                + (known.isEmpty() ? "" : ": select one of " + String.join(", ", known))));
+                        "--baseline " + requestedBaseline + " is not measured in this run"
+                                + (measuredValues.isEmpty()
+                                        ? ""
+                                        : ": select one of " + String.join(", ", measuredValues))));
     }
 
-    private static String canonical(final String spec) {
+    private static String canonicalSpec(final String spec) {
         try {
             return TransportSpec.parse(spec).text();
         } catch (final TransportException e) {
@@ -224,25 +230,25 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
         }
     }
 
-    /** Returns one line for each workload option that some suites do not have. */
-    List<String> partialOptions() {
+    /** Returns one warning for each workload option that applies to only some of the selected suites. */
+    List<String> partialOptionWarnings() {
         final List<String> lines = new ArrayList<>();
         selectedParams().forEach((param, option) -> {
-            final Predicate<SelectedBenchmark> applies = workload -> workload.has(param);
-            final Set<String> affected = workloads.stream()
+            final Predicate<SelectedBenchmark> applies = benchmark -> benchmark.has(param);
+            final Set<String> affectedSuites = benchmarks.stream()
                     .filter(applies)
-                    .map(SelectedBenchmark::name)
+                    .map(SelectedBenchmark::suiteName)
                     .collect(Collectors.toSet());
-            if (!affected.containsAll(
-                    workloads.stream().map(SelectedBenchmark::name).toList())) {
-                lines.add(
-                        option + " applies only to " + names(workloads.stream().filter(applies)));
+            if (!affectedSuites.containsAll(
+                    benchmarks.stream().map(SelectedBenchmark::suiteName).toList())) {
+                lines.add(option + " applies only to "
+                        + suiteNames(benchmarks.stream().filter(applies)));
             }
         });
         return lines;
     }
 
-    /** Maps each parameter that the user selected to the option that did so. */
+    /** Maps each parameter that the user set to the command-line option that sets it. */
     private Map<String, String> selectedParams() {
         final Map<String, String> params = new LinkedHashMap<>();
         if (!experiment.transports(experiment.variants().get(0)).isEmpty()) {
@@ -258,30 +264,30 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) 
         return params;
     }
 
-    private static String key(final String option) {
+    private static String experimentKey(final String option) {
         return option.startsWith("--") ? option.substring(2) : "jmh";
     }
 
     private List<String> settableParams() {
-        return workloads.stream()
-                .flatMap(workload -> workload.params().keySet().stream())
-                .filter(param -> !Params.OPTIONS.containsKey(param))
+        return benchmarks.stream()
+                .flatMap(benchmark -> benchmark.params().keySet().stream())
+                .filter(param -> !Params.OPTION_BY_PARAM.containsKey(param))
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private static String names(final Stream<SelectedBenchmark> selected) {
-        return selected.map(SelectedBenchmark::name).distinct().collect(Collectors.joining(", "));
+    private static String suiteNames(final Stream<SelectedBenchmark> selectedBenchmarks) {
+        return selectedBenchmarks.map(SelectedBenchmark::suiteName).distinct().collect(Collectors.joining(", "));
     }
 
     private static boolean contains(final List<PlannedRow> rows, final String param, final String value) {
         return rows.stream().anyMatch(row -> value.equals(row.params().get(param)));
     }
 
-    private static void reject(final boolean isInvalid, final String key, final String message) {
+    private static void rejectIf(final boolean isInvalid, final String experimentKey, final String message) {
         if (isInvalid) {
-            throw new ExperimentException(key, message);
+            throw new ExperimentException(experimentKey, message);
         }
     }
 }

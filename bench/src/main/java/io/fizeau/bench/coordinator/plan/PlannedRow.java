@@ -34,12 +34,12 @@ public record PlannedRow(String benchmark, Map<String, String> params, String sc
     }
 
     /** Returns the transport, followed by the variant if there is one. */
-    public String subject() {
+    public String transportAndVariant() {
         return variant().isEmpty() ? transport() : transport() + " [" + variant() + ']';
     }
 
     @Override
     public String toString() {
-        return subject() + ' ' + scenarioLabel;
+        return transportAndVariant() + ' ' + scenarioLabel;
     }
 }

@@ -4,14 +4,14 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import java.util.List;
 
 /**
- * One side of a comparison. It applies to client and server. Immutable.
+ * A configuration under comparison: a transport, a build and a JVM. It applies to both client and server. Immutable.
  *
- * @param name empty for the only variant of a run that compares the values of a suite's parameter.
- * @param transport a spec; empty if all variants share the transports.
- * @param build a benchmarks jar or a git revision; empty for this build.
- * @param plugins jars, folders or Maven projects.
- * @param java the path of a {@code java} executable; empty for the one that runs Fizeau.
- * @param jvmArgs JVM options in addition to the benchmark's.
+ * @param name the variant's name; empty for the only variant of a run that compares the values of a suite's parameter.
+ * @param transport a transport spec; empty if all variants use the same transports.
+ * @param build a benchmarks jar or a git revision; empty for the running build.
+ * @param plugins the plug-in jars, folders or Maven projects.
+ * @param java the path of a {@code java} executable; empty for the JVM that runs Fizeau.
+ * @param jvmArgs the JVM options to add to the benchmark's own options.
  */
 public record PlannedVariant(
         String name, String transport, String build, List<String> plugins, String java, List<String> jvmArgs) {
@@ -29,24 +29,27 @@ public record PlannedVariant(
         return new PlannedVariant(name, "", "", List.of(), "", List.of());
     }
 
-    /** Returns whether it is one of several variants. */
+    /** Returns whether this variant has a name, which is the case if the run compares variants. */
     public boolean isNamed() {
         return !name.isEmpty();
     }
 
-    /** Returns the path of one of its keys in an experiment file, such as {@code variants.zgc.jvmArgs}. */
+    /** Returns the path of one of this variant's keys in an experiment file, such as {@code variants.zgc.jvmArgs}. */
     public String key(final String field) {
         return isNamed() ? "variants." + name + '.' + field : field;
     }
 
-    /** Returns this variant with shared settings. Its own plug-ins and JDK replace them; its JVM options follow them. */
-    public PlannedVariant inheriting(final PlannedVariant shared) {
+    /**
+     * Returns a copy that inherits the settings shared by all variants. This variant's plug-ins and JDK, if set,
+     * override the shared ones. Its JVM options are appended to the shared options.
+     */
+    public PlannedVariant withDefaults(final PlannedVariant defaults) {
         return new PlannedVariant(
                 name,
                 transport,
                 build,
-                plugins.isEmpty() ? shared.plugins : plugins,
-                java.isEmpty() ? shared.java : java,
-                BenchmarkJvm.inherit(shared.jvmArgs, jvmArgs));
+                plugins.isEmpty() ? defaults.plugins : plugins,
+                java.isEmpty() ? defaults.java : java,
+                BenchmarkJvm.inherit(defaults.jvmArgs, jvmArgs));
     }
 }

@@ -13,11 +13,11 @@ import java.util.Locale;
 public enum Profile {
     /** The default run: short forks, and one impaired link that applies only to the suites that need a link. */
     OVERVIEW(5, 600, 600, List.of(32), List.of("batched"), Duration.ofMinutes(6), Duration.ofMinutes(10)),
-    /** A few minutes. Default transports that exceed the time budget are skipped. */
+    /** A run of a few minutes. Default transports that exceed the time budget are skipped. */
     QUICK(6, 1_000, 1_000, List.of(32), List.of("batched"), Duration.ofSeconds(450), Duration.ofMinutes(10)),
-    /** Under an hour for the default set. */
+    /** A run of less than an hour with the default suites and transports. */
     STANDARD(10, 3_000, 5_000, List.of(32), List.of("each", "batched"), Duration.ofHours(3), Duration.ofHours(1)),
-    /** Hours. */
+    /** A run of several hours. */
     THOROUGH(
             20,
             5_000,
@@ -28,8 +28,8 @@ public enum Profile {
             Duration.ofHours(8));
 
     /**
-     * The offered rate of the overview's open loop over an emulated link. It yields enough messages and losses for a
-     * p99.
+     * The offered rate of the overview profile's open-loop benchmark over an emulated link. The rate yields enough
+     * messages and losses to estimate p99.
      */
     static final String OVERVIEW_RATE = "1k";
 
@@ -72,16 +72,16 @@ public enum Profile {
         return rounds;
     }
 
-    /** Returns the rounds of a suite in a run that selects its transports or variants. */
+    /** Returns the number of rounds of a suite if the user selected transports or variants. */
     int rounds(final Suite suite) {
-        // The overview spends its time on the closest comparison, the round trips of TCP and Aeron.
+        // The overview profile gives the most rounds to the smallest difference: the round-trip times of TCP and Aeron.
         return this == OVERVIEW && !suite.equals(Suites.ROUND_TRIP) ? Verdict.MIN_ROUNDS : rounds;
     }
 
-    /** Returns the rounds of a suite in a run that selects neither transports nor variants; at least 1. */
-    int surveyRounds(final Suite suite) {
+    /** Returns the number of rounds of a suite if the user selected neither transports nor variants; at least 1. */
+    int roundsWithDefaultTransports(final Suite suite) {
         final boolean isReduced =
-                this == QUICK || (this == THOROUGH && suite.plan().isOverLink());
+                this == QUICK || (this == THOROUGH && suite.plan().usesEmulatedLink());
         return isReduced ? Math.max(1, rounds / suite.plan().roundsDivisor()) : rounds;
     }
 
@@ -100,9 +100,12 @@ public enum Profile {
                 : Duration.ofMillis(Math.max(1_000L * suite.plan().minMeasuredSeconds(), measurementMs));
     }
 
-    /** Returns whether a suite gets one short scenario and a fixed warm-up instead of its grid of links. */
+    /**
+     * Returns whether this profile runs a suite as one short scenario with a fixed warm-up, instead of running its
+     * whole {@link LinkGrid}.
+     */
     boolean isShortened(final Suite suite) {
-        return this == OVERVIEW && suite.plan().isOverLink();
+        return this == OVERVIEW && suite.plan().usesEmulatedLink();
     }
 
     /** Returns the default time limit of a sequential run. */
@@ -136,8 +139,8 @@ public enum Profile {
     }
 
     /**
-     * Filters a benchmark's default connection counts. The quick and overview profiles drop those that are slow to
-     * establish.
+     * Filters a benchmark's default connection counts. The quick and overview profiles exclude high counts, because
+     * connecting takes too long.
      */
     List<String> connections(final List<String> counts) {
         return this == QUICK || this == OVERVIEW

@@ -34,13 +34,14 @@ import org.jspecify.annotations.Nullable;
  * Creates the rows of one variant. Not thread-safe.
  *
  * @param registry the variant's transports and layers.
- * @param skipped receives the reason whenever a transport's rows are skipped, by spec.
+ * @param skipped the map to which the factory adds a transport's spec and the reason whenever it skips rows of that
+ *     transport.
  */
 record RowFactory(Experiment experiment, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
-    /** The noise floor is not compared, so two forks are enough. */
+    /** The noise floor (an in-process transport) is not compared with other transports, so two forks are enough. */
     private static final int NOISE_FLOOR_ROUNDS = 2;
 
-    private static final int MAX_SHARED_CONNECTIONS = 1_000;
+    private static final int MAX_MULTI_THREADED_CONNECTIONS = 1_000;
 
     /** Returns whether a transport is one of Fizeau's built-in protocols over UDP. */
     static boolean isBuiltInArq(final ConfiguredTransport transport) {
@@ -48,41 +49,44 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     }
 
     /** Returns the rows of a benchmark that has no transport. */
-    List<PlannedRow> rows(final SelectedBenchmark workload) {
-        return rows(workload, links(workload, null), workload::defaults, rounds(workload));
+    List<PlannedRow> rows(final SelectedBenchmark benchmark) {
+        return rows(benchmark, linkParams(benchmark, null), benchmark::defaults, rounds(benchmark));
     }
 
-    /** Returns the rows for a selected transport, with the suite's layers on top if it has none of them. */
+    /**
+     * Returns the rows for a transport that the user selected. If the transport has none of the suite's layers, each
+     * layer is added in a separate row.
+     */
     Map<PlannedRow, ConfiguredTransport> selectedRows(
-            final SelectedBenchmark workload,
+            final SelectedBenchmark benchmark,
             final ConfiguredTransport transport,
-            final Collection<ConfiguredTransport> selected) {
-        if (!workload.has(Params.TRANSPORT)) {
+            final Collection<ConfiguredTransport> selectedTransports) {
+        if (!benchmark.has(Params.TRANSPORT)) {
             return Map.of();
         }
-        final boolean isBaselineOfAnother = workload.measuresOverhead()
-                && selected.stream()
-                        .filter(other -> !needsLayers(workload, other))
+        final boolean isBaselineOfAnother = benchmark.measuresOverhead()
+                && selectedTransports.stream()
+                        .filter(other -> !needsLayers(benchmark, other))
                         .flatMap(other -> registry.baselineOf(other).stream())
-                        .anyMatch(bare -> bare.spec().equals(transport.spec()));
+                        .anyMatch(baseline -> baseline.spec().equals(transport.spec()));
         if (isBaselineOfAnother) {
             return Map.of();
         }
-        if (!needsLayers(workload, transport)) {
-            return withBaseline(workload, transport);
+        if (!needsLayers(benchmark, transport)) {
+            return rowsWithBaseline(benchmark, transport);
         }
         final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
-        if (isMeasurable(workload, transport)) {
-            for (final String layer : workload.suite().plan().layers()) {
-                rows.putAll(
-                        withBaseline(workload, registry.resolve(transport.spec().text() + '+' + layer)));
+        if (isMeasurable(benchmark, transport)) {
+            for (final String layer : benchmark.suite().plan().layers()) {
+                rows.putAll(rowsWithBaseline(
+                        benchmark, registry.resolve(transport.spec().text() + '+' + layer)));
             }
         }
         return rows;
     }
 
     /** Returns the rows for a default transport; none if the suite does not measure it by default. */
-    Map<PlannedRow, ConfiguredTransport> defaultRows(final SelectedBenchmark workload, final String spec) {
+    Map<PlannedRow, ConfiguredTransport> defaultRows(final SelectedBenchmark benchmark, final String spec) {
         final ConfiguredTransport transport;
         try {
             transport = registry.resolve(spec);
@@ -91,22 +95,25 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             return Map.of();
         }
         final boolean isNoiseFloor = !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
-        final boolean isStopAndWait = transport.transport() instanceof DatagramTransport datagrams
+        final boolean isStopAndWait = transport.transport() instanceof DatagramTransport datagramTransport
                 && transport.guarantees().has(Guarantee.RELIABLE)
-                && !datagrams.isWindowed();
+                && !datagramTransport.isWindowed();
         final boolean isExcluded =
-                (isNoiseFloor && !workload.has(SuiteTrait.NOISE_FLOOR) && !workload.has(SuiteTrait.OWN_DEFAULTS))
-                        || (isStopAndWait && workload.has(SuiteTrait.PIPELINED));
-        return isExcluded ? Map.of() : withBaseline(workload, transport);
+                (isNoiseFloor && !benchmark.has(SuiteTrait.NOISE_FLOOR) && !benchmark.has(SuiteTrait.OWN_DEFAULTS))
+                        || (isStopAndWait && benchmark.has(SuiteTrait.PIPELINED));
+        return isExcluded ? Map.of() : rowsWithBaseline(benchmark, transport);
     }
 
-    /** A layer of a plug-in counts as one of the suite's, because the user is likely to test it there. */
-    private boolean needsLayers(final SelectedBenchmark workload, final ConfiguredTransport transport) {
-        final Set<String> suiteLayers = workload.defaults(Params.TRANSPORT).stream()
+    /**
+     * Returns whether the suite must add its layers to a transport. A plug-in layer counts as one of the suite's
+     * layers, because the user probably wants to measure that layer instead.
+     */
+    private boolean needsLayers(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
+        final Set<String> suiteLayers = benchmark.defaults(Params.TRANSPORT).stream()
                 .flatMap(spec -> TransportSpec.parse(spec).layers().stream())
                 .map(SpecPart::name)
                 .collect(Collectors.toSet());
-        return !workload.suite().plan().layers().isEmpty()
+        return !benchmark.suite().plan().layers().isEmpty()
                 && transport.spec().layers().stream()
                         .map(SpecPart::name)
                         .noneMatch(name -> suiteLayers.contains(name)
@@ -114,49 +121,53 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                                         Objects.requireNonNull(registry.layers().get(name))));
     }
 
-    /** Variants are compared with each other, so they need no rows without layers. */
-    private Map<PlannedRow, ConfiguredTransport> withBaseline(
-            final SelectedBenchmark workload, final ConfiguredTransport transport) {
-        final Map<PlannedRow, ConfiguredTransport> transportRows = rows(workload, transport);
-        if (transportRows.isEmpty() || !workload.measuresOverhead() || experiment.hasVariants()) {
+    /**
+     * Returns the rows of a transport. If the suite measures overhead, the rows of the transport without layers are
+     * included as the baseline. Runs with variants need no such rows, because the variants are compared with each
+     * other.
+     */
+    private Map<PlannedRow, ConfiguredTransport> rowsWithBaseline(
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
+        final Map<PlannedRow, ConfiguredTransport> transportRows = rows(benchmark, transport);
+        if (transportRows.isEmpty() || !benchmark.measuresOverhead() || experiment.hasVariants()) {
             return transportRows;
         }
-        final Optional<ConfiguredTransport> bare = registry.baselineOf(transport);
-        if (bare.isEmpty()) {
+        final Optional<ConfiguredTransport> baseline = registry.baselineOf(transport);
+        if (baseline.isEmpty()) {
             skip(
                     transport,
-                    "suite " + workload.name() + " measures the overhead of TLS or a layer, and it has neither");
+                    "suite " + benchmark.suiteName() + " measures the overhead of TLS or a layer, and it has neither");
             return Map.of();
         }
-        final Map<PlannedRow, ConfiguredTransport> rows = rows(workload, bare.get());
+        final Map<PlannedRow, ConfiguredTransport> rows = rows(benchmark, baseline.get());
         rows.putAll(transportRows);
         return rows;
     }
 
     private Map<PlannedRow, ConfiguredTransport> rows(
-            final SelectedBenchmark workload, final ConfiguredTransport transport) {
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
         final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
-        if (!isMeasurable(workload, transport)) {
+        if (!isMeasurable(benchmark, transport)) {
             return rows;
         }
-        final boolean isNoiseFloor = isSurvey()
+        final boolean isNoiseFloor = usesDefaultTransports()
                 && experiment.rounds() == 0
-                && workload.has(SuiteTrait.NOISE_FLOOR)
+                && benchmark.has(SuiteTrait.NOISE_FLOOR)
                 && !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
-        final int rounds = isNoiseFloor ? NOISE_FLOOR_ROUNDS : rounds(workload);
-        for (final PlannedRow row :
-                rows(workload, links(workload, transport), param -> values(workload, transport, param), rounds)) {
+        final int rounds = isNoiseFloor ? NOISE_FLOOR_ROUNDS : rounds(benchmark);
+        for (final PlannedRow row : rows(
+                benchmark, linkParams(benchmark, transport), param -> values(benchmark, transport, param), rounds)) {
             rows.put(row, transport);
         }
-        sharedConnections(workload, transport, rows.keySet()).forEach(row -> rows.put(row, transport));
+        multiThreadedRows(benchmark, transport, rows.keySet()).forEach(row -> rows.put(row, transport));
         return rows;
     }
 
-    private boolean isMeasurable(final SelectedBenchmark workload, final ConfiguredTransport transport) {
+    private boolean isMeasurable(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
         final Guarantees guarantees = transport.guarantees();
         final boolean needsNetwork = experiment.usesHosts()
-                || !impairments(workload).isEmpty()
-                || workload.suite().plan().isOverLink();
+                || !impairments(benchmark).isEmpty()
+                || benchmark.suite().plan().usesEmulatedLink();
         if (!guarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             return skip(transport, "it does not preserve message boundaries; it can only be checked and served");
         }
@@ -164,30 +175,34 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             return skip(transport, transport.availability().reason());
         }
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
-            // The overview measures such a transport in its other suites; loss recovery does not apply to it.
-            return !isShortened(workload) && skip(transport, "its messages never cross a network");
+            // The overview profile measures this transport in its other suites, so it is not reported as skipped.
+            return !isShortened(benchmark) && skip(transport, "its messages never cross a network");
         }
-        if (isShortened(workload) && !isSupportedByLink(transport)) {
+        if (isShortened(benchmark) && !isSupportedByLink(transport)) {
             return skip(
                     transport,
                     "no loss recovery, because link " + experiment.link() + " cannot drop its packets;"
-                            + " link tun can" + tunAdvice());
+                            + " link tun can" + tunHint());
         }
-        if (workload.has(SuiteTrait.NEEDS_RELIABLE) && !guarantees.has(Guarantee.RELIABLE)) {
-            return skip(transport, workload.name() + " (" + workload.method() + ") needs guaranteed delivery");
+        if (benchmark.has(SuiteTrait.NEEDS_RELIABLE) && !guarantees.has(Guarantee.RELIABLE)) {
+            return skip(
+                    transport, benchmark.suiteName() + " (" + benchmark.methodName() + ") needs guaranteed delivery");
         }
-        if (workload.has(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
+        if (benchmark.has(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
                 && (isBuiltInArq(transport) || WireProtocol.of(transport.transport()) == WireProtocol.AERON)) {
             return skip(
-                    transport, workload.name() + " needs a TCP-based transport that can fill a link of several Gbit/s");
+                    transport,
+                    benchmark.suiteName() + " needs a TCP-based transport that can fill a link of several Gbit/s");
         }
-        return !workload.has(SuiteTrait.NEEDS_DUPLEX)
+        return !benchmark.has(SuiteTrait.NEEDS_DUPLEX)
                 || guarantees.has(Guarantee.DUPLEX)
-                || skip(transport, workload.name() + " (" + workload.method() + ") needs a duplex transport");
+                || skip(
+                        transport,
+                        benchmark.suiteName() + " (" + benchmark.methodName() + ") needs a duplex transport");
     }
 
-    private boolean isShortened(final SelectedBenchmark workload) {
-        return experiment.profile().isShortened(workload.suite());
+    private boolean isShortened(final SelectedBenchmark benchmark) {
+        return experiment.profile().isShortened(benchmark.suite());
     }
 
     private boolean isSupportedByLink(final ConfiguredTransport transport) {
@@ -197,87 +212,90 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                         .isEmpty();
     }
 
-    private static String tunAdvice() {
+    private static String tunHint() {
         final Availability tun = Links.named("tun").availability();
         return tun.isAvailable() ? ": use --link tun" : ", but " + tun.reason();
     }
 
     /** Returns the selected impairments that apply to a suite. */
-    private List<String> impairments(final SelectedBenchmark workload) {
-        return experiment.profile() == Profile.OVERVIEW && !isShortened(workload)
+    private List<String> impairments(final SelectedBenchmark benchmark) {
+        return experiment.profile() == Profile.OVERVIEW && !isShortened(benchmark)
                 ? List.of()
                 : experiment.impairments();
     }
 
-    /** Records the reason, and returns false. */
+    /** Records why a transport is skipped, and returns false. */
     private boolean skip(final ConfiguredTransport transport, final String reason) {
         skipped.put(transport.spec().text(), reason);
         return false;
     }
 
     /** Returns whether the user selected neither transports nor variants. */
-    private boolean isSurvey() {
+    private boolean usesDefaultTransports() {
         return experiment.transports().isEmpty() && !experiment.hasVariants();
     }
 
-    private int rounds(final SelectedBenchmark workload) {
+    private int rounds(final SelectedBenchmark benchmark) {
         if (experiment.rounds() > 0) {
             return experiment.rounds();
         }
-        return isSurvey()
-                ? experiment.profile().surveyRounds(workload.suite())
-                : experiment.profile().rounds(workload.suite());
+        return usesDefaultTransports()
+                ? experiment.profile().roundsWithDefaultTransports(benchmark.suite())
+                : experiment.profile().rounds(benchmark.suite());
     }
 
     private List<PlannedRow> rows(
-            final SelectedBenchmark workload,
-            final List<Map<String, String>> links,
+            final SelectedBenchmark benchmark,
+            final List<Map<String, String>> linkParams,
             final Function<String, List<String>> defaults,
             final int rounds) {
-        List<Map<String, String>> combinations = links;
-        for (final String param : workload.params().keySet()) {
-            if (links.stream().noneMatch(link -> link.containsKey(param))) {
-                final List<String> values = selectedValues(workload, param).orElseGet(() -> defaults.apply(param));
+        List<Map<String, String>> combinations = linkParams;
+        for (final String param : benchmark.params().keySet()) {
+            if (linkParams.stream().noneMatch(link -> link.containsKey(param))) {
+                final List<String> values = selectedValues(benchmark, param).orElseGet(() -> defaults.apply(param));
                 combinations = combinations.stream()
                         .flatMap(combination -> values.stream().map(value -> with(combination, param, value)))
                         .toList();
             }
         }
         return combinations.stream()
-                .map(values -> row(workload, values, rounds))
+                .map(values -> row(benchmark, values, rounds))
                 .toList();
     }
 
-    /** Returns the values that do not depend on the transport. */
-    private Optional<List<String>> selectedValues(final SelectedBenchmark workload, final String param) {
+    /**
+     * Returns the values of a parameter if they are the same for all transports, or empty if the caller must supply
+     * defaults.
+     */
+    private Optional<List<String>> selectedValues(final SelectedBenchmark benchmark, final String param) {
         final List<String> values = switch (param) {
             case Params.SERVER -> List.of(experiment.server().text());
             case Params.RATE ->
-                experiment.rates().isEmpty() && isShortened(workload)
+                experiment.rates().isEmpty() && isShortened(benchmark)
                         ? List.of(Profile.OVERVIEW_RATE)
                         : experiment.rates();
-            case Params.MESSAGE_BYTES -> workload.has(Params.TRANSPORT) ? List.of() : sizes(workload);
+            case Params.MESSAGE_BYTES -> benchmark.has(Params.TRANSPORT) ? List.of() : sizes(benchmark);
             default -> List.copyOf(experiment.jmh().param(param));
         };
         return Optional.of(values).filter(selected -> !selected.isEmpty());
     }
 
     private List<String> values(
-            final SelectedBenchmark workload, final ConfiguredTransport transport, final String param) {
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport, final String param) {
         final int maxBytes = transport.guarantees().maxMessageBytes();
         return switch (param) {
             case Params.TRANSPORT -> List.of(transport.spec().text());
             case Params.MESSAGE_BYTES ->
-                sizes(workload).stream()
+                sizes(benchmark).stream()
                         .filter(size -> Integer.parseInt(size) <= maxBytes
                                 || skip(transport, size + " B exceeds its max message size of " + maxBytes + " B"))
                         .toList();
             case Params.SENDS ->
-                workload.has(SuiteTrait.OWN_DEFAULTS)
-                        ? workload.defaults(param)
+                benchmark.has(SuiteTrait.OWN_DEFAULTS)
+                        ? benchmark.defaults(param)
                         : experiment.profile().sends();
             case Params.CONNECTIONS ->
-                experiment.profile().connections(workload.defaults(param)).stream()
+                experiment.profile().connections(benchmark.defaults(param)).stream()
                         .filter(count -> experiment.isRemote()
                                 || OpenFiles.limitError(
                                                 Long.parseLong(count),
@@ -285,46 +303,46 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                                         .map(reason -> skip(transport, reason))
                                         .orElse(true))
                         .toList();
-            default -> workload.defaults(param);
+            default -> benchmark.defaults(param);
         };
     }
 
-    private List<String> sizes(final SelectedBenchmark workload) {
-        if (experiment.sizesBytes().isEmpty() && workload.has(SuiteTrait.OWN_DEFAULTS)) {
-            return workload.defaults(Params.MESSAGE_BYTES);
+    private List<String> sizes(final SelectedBenchmark benchmark) {
+        if (experiment.sizesBytes().isEmpty() && benchmark.has(SuiteTrait.OWN_DEFAULTS)) {
+            return benchmark.defaults(Params.MESSAGE_BYTES);
         }
         return (experiment.sizesBytes().isEmpty() ? experiment.profile().sizesBytes() : experiment.sizesBytes())
                 .stream().map(String::valueOf).toList();
     }
 
     /** Returns the link parameters of each scenario; one empty map for plain loopback. */
-    private List<Map<String, String>> links(
-            final SelectedBenchmark workload, final @Nullable ConfiguredTransport transport) {
-        if (transport == null || !workload.suite().plan().isOverLink()) {
-            return impairments(workload).isEmpty()
+    private List<Map<String, String>> linkParams(
+            final SelectedBenchmark benchmark, final @Nullable ConfiguredTransport transport) {
+        if (transport == null || !benchmark.suite().plan().usesEmulatedLink()) {
+            return impairments(benchmark).isEmpty()
                     ? List.of(Map.of())
-                    : impairments(workload).stream()
+                    : impairments(benchmark).stream()
                             .map(impairment -> Map.of(Params.IMPAIR, impairment))
                             .toList();
         }
         final boolean isTcp = WireProtocol.of(transport.transport()) == WireProtocol.TCP;
-        final Set<Map<String, String>> links = new LinkedHashSet<>();
-        for (final LinkConfig cell : cells(workload.suite().plan().grid(), transport)) {
-            final boolean pinsTcp =
-                    isTcp && !Impairment.parse(cell.impairment()).isNone();
-            for (final String congestion : jmhValues(Params.CONGESTION, cell.congestion())) {
-                for (final String rtoMin : jmhValues(Params.RTO_MIN, cell.rtoMin())) {
-                    links.add(Map.of(
-                            Params.IMPAIR, cell.impairment(),
-                            Params.CONGESTION, pinsTcp ? congestion : WireProtocol.HOST,
-                            Params.RTO_MIN, pinsTcp ? rtoMin : WireProtocol.HOST));
+        final Set<Map<String, String>> linkParams = new LinkedHashSet<>();
+        for (final LinkConfig linkConfig : linkConfigs(benchmark.suite().plan().grid(), transport)) {
+            final boolean hasTcpSettings =
+                    isTcp && !Impairment.parse(linkConfig.impairment()).isNone();
+            for (final String congestion : jmhValues(Params.CONGESTION, linkConfig.congestion())) {
+                for (final String rtoMin : jmhValues(Params.RTO_MIN, linkConfig.rtoMin())) {
+                    linkParams.add(Map.of(
+                            Params.IMPAIR, linkConfig.impairment(),
+                            Params.CONGESTION, hasTcpSettings ? congestion : WireProtocol.HOST_DEFAULT,
+                            Params.RTO_MIN, hasTcpSettings ? rtoMin : WireProtocol.HOST_DEFAULT));
                 }
             }
         }
-        return List.copyOf(links);
+        return List.copyOf(linkParams);
     }
 
-    private List<LinkConfig> cells(final LinkGrid grid, final ConfiguredTransport transport) {
+    private List<LinkConfig> linkConfigs(final LinkGrid grid, final ConfiguredTransport transport) {
         final boolean isThorough = experiment.profile() == Profile.THOROUGH;
         if (experiment.usesHosts()) {
             return List.of(LinkConfig.of(Impairment.NONE.text()));
@@ -335,14 +353,16 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             }
             return isThorough ? grid.thorough() : grid.standard();
         }
-        final List<String> congestions =
+        final List<String> congestionControls =
                 grid.thorough().stream().map(LinkConfig::congestion).distinct().toList();
         return experiment.impairments().stream()
                 .flatMap(text -> grid.addsLossless() && experiment.profile() != Profile.OVERVIEW
                         ? Stream.of(Impairment.parse(text).withoutLoss().text(), text)
                         : Stream.of(text))
                 .map(LinkConfig::of)
-                .flatMap(cell -> isThorough ? congestions.stream().map(cell::withCongestion) : Stream.of(cell))
+                .flatMap(linkConfig -> isThorough
+                        ? congestionControls.stream().map(linkConfig::withCongestion)
+                        : Stream.of(linkConfig))
                 .toList();
     }
 
@@ -351,47 +371,53 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         return selected.isEmpty() ? List.of(defaultValue) : selected;
     }
 
-    /** Returns one more row in which two client threads share the most connections, unless the user selects either count. */
-    private List<PlannedRow> sharedConnections(
-            final SelectedBenchmark workload, final ConfiguredTransport transport, final Collection<PlannedRow> rows) {
-        final List<String> selected = experiment.jmh().paramNames();
-        if (!workload.has(Params.CLIENT_THREADS)
-                || selected.contains(Params.CLIENT_THREADS)
-                || selected.contains(Params.CONNECTIONS)
+    /**
+     * Returns additional rows with two client threads, at the highest eligible connection count. The list is empty if
+     * the user set the thread count or the connection count.
+     */
+    private List<PlannedRow> multiThreadedRows(
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport, final Collection<PlannedRow> rows) {
+        final List<String> selectedParams = experiment.jmh().paramNames();
+        if (!benchmark.has(Params.CLIENT_THREADS)
+                || selectedParams.contains(Params.CLIENT_THREADS)
+                || selectedParams.contains(Params.CONNECTIONS)
                 || transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
             return List.of();
         }
-        final int max = rows.stream()
+        final int maxConnections = rows.stream()
                 .mapToInt(PlannedRow::connections)
-                .filter(count -> count > 1 && count <= MAX_SHARED_CONNECTIONS)
+                .filter(count -> count > 1 && count <= MAX_MULTI_THREADED_CONNECTIONS)
                 .max()
                 .orElse(-1);
         return rows.stream()
-                .filter(row -> row.connections() == max)
-                .map(row -> row(workload, with(row.params(), Params.CLIENT_THREADS, "2"), row.rounds()))
+                .filter(row -> row.connections() == maxConnections)
+                .map(row -> row(benchmark, with(row.params(), Params.CLIENT_THREADS, "2"), row.rounds()))
                 .toList();
     }
 
-    private PlannedRow row(final SelectedBenchmark workload, final Map<String, String> values, final int rounds) {
+    private PlannedRow row(final SelectedBenchmark benchmark, final Map<String, String> values, final int rounds) {
         final Map<String, String> params = new LinkedHashMap<>();
-        Stream.concat(workload.params().keySet().stream(), Stream.of(Params.IMPAIR))
+        Stream.concat(benchmark.params().keySet().stream(), Stream.of(Params.IMPAIR))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
-        final StringBuilder label = new StringBuilder(workload.method());
-        params.forEach((name, value) -> label.append(label(workload, name, value)));
+        final StringBuilder label = new StringBuilder(benchmark.methodName());
+        params.forEach((name, value) -> label.append(label(benchmark, name, value)));
         if (variant.isNamed()) {
             params.put(Params.VARIANT, variant.name());
         }
-        return new PlannedRow(workload.benchmark(), params, label.toString(), rounds);
+        return new PlannedRow(benchmark.benchmark(), params, label.toString(), rounds);
     }
 
-    /** Returns how a row's name shows a parameter; empty if all rows have its default. */
-    private String label(final SelectedBenchmark workload, final String name, final String value) {
+    /**
+     * Returns the text that a parameter adds to the scenario label, or an empty string if the value need not be shown.
+     */
+    private String label(final SelectedBenchmark benchmark, final String name, final String value) {
         if (Params.LINK_PARAMS.contains(name)) {
-            final boolean isDefault = List.of(WireProtocol.HOST, Impairment.NONE.text(), LinkConfig.LINUX_RTO_MIN)
+            final boolean isDefault = List.of(
+                            WireProtocol.HOST_DEFAULT, Impairment.NONE.text(), LinkConfig.LINUX_RTO_MIN)
                     .contains(value);
             return isDefault ? "" : ' ' + value;
         }
-        final List<String> defaults = workload.defaults(name);
+        final List<String> defaults = benchmark.defaults(name);
         return switch (name) {
             case Params.TRANSPORT, Params.SERVER -> "";
             case Params.MESSAGE_BYTES -> ' ' + value + " B";

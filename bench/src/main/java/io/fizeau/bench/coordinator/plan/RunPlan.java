@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 /**
  * The forks of a run. Immutable.
  *
- * @param seed determines the order within each round.
+ * @param seed the random seed for the fork order within each round.
  * @param transports the transports of all rows.
  * @param skipped maps a transport's spec to the reason why some or all of its rows are not measured.
- * @param forkTime the estimated mean duration of a fork, including its start.
- * @param variants the compared variants, or a single one without a name.
- * @param baseline the selected baseline; empty for the first variant or value.
+ * @param forkTime the estimated mean duration of a fork, including its start-up.
+ * @param variants the compared variants, or a single unnamed variant.
+ * @param baseline the selected baseline; empty to use the first variant or value.
  */
 public record RunPlan(
         List<PlannedRow> rows,
@@ -59,13 +59,13 @@ public record RunPlan(
         this(rows, rounds, seed, transports, Map.of(), forkTime, List.of(PlannedVariant.DEFAULT), "", SlicePlan.NONE);
     }
 
-    /** Returns a copy with other rows and rounds. */
-    public RunPlan with(final List<PlannedRow> newRows, final int newRounds) {
+    /** Returns a copy with the given rows and number of rounds. */
+    public RunPlan withRows(final List<PlannedRow> newRows, final int newRounds) {
         return new RunPlan(newRows, newRounds, seed, transports, skipped, forkTime, variants, baseline, slices);
     }
 
-    /** Returns a copy with other slices and the duration that follows from them. */
-    public RunPlan with(final SlicePlan newSlices, final Duration newForkTime) {
+    /** Returns a copy with the given slice plan and estimated fork duration. */
+    public RunPlan withSlices(final SlicePlan newSlices, final Duration newForkTime) {
         return new RunPlan(rows, rounds, seed, transports, skipped, newForkTime, variants, baseline, newSlices);
     }
 
@@ -75,66 +75,71 @@ public record RunPlan(
     }
 
     /**
-     * Returns the scenarios of a round in execution order, which depends only on the seed and the round. Scenarios are shuffled.
-     * The rows of a scenario rotate, so that each has every position once in as many rounds as there are rows.
+     * Returns the scenarios of a round in execution order, which depends only on the seed and the round. Scenarios are
+     * shuffled. The rows of a scenario are rotated, so that each of its n rows occupies every position once in n
+     * rounds.
      *
-     * @param round from 0; may exceed {@link #rounds()} in a sequential run.
+     * @param round the zero-based round index; may exceed {@link #rounds()} in a sequential run.
      */
-    public List<List<PlannedRow>> order(final int round) {
-        final List<List<PlannedRow>> blocks = new ArrayList<>();
-        long blockSeed = SplitMix64.mix(seed);
-        for (final List<PlannedRow> block : scenarios()) {
-            final int blockRounds = block.get(0).rounds();
-            blockSeed = SplitMix64.mix(blockSeed + GOLDEN_GAMMA);
-            if (forksBefore(blockRounds, round + 1) > forksBefore(blockRounds, round)) {
-                final int forkIndex = forksBefore(blockRounds, round);
-                final List<PlannedRow> rotated = new ArrayList<>(block);
-                Collections.shuffle(rotated, new Random(SplitMix64.mix(blockSeed + forkIndex / block.size())));
+    public List<List<PlannedRow>> executionOrder(final int round) {
+        final List<List<PlannedRow>> orderedScenarios = new ArrayList<>();
+        long scenarioSeed = SplitMix64.mix(seed);
+        for (final List<PlannedRow> scenarioRows : scenarios()) {
+            final int scenarioRounds = scenarioRows.get(0).rounds();
+            scenarioSeed = SplitMix64.mix(scenarioSeed + GOLDEN_GAMMA);
+            if (forksBefore(scenarioRounds, round + 1) > forksBefore(scenarioRounds, round)) {
+                final int forkIndex = forksBefore(scenarioRounds, round);
+                final List<PlannedRow> rotated = new ArrayList<>(scenarioRows);
+                Collections.shuffle(
+                        rotated, new Random(SplitMix64.mix(scenarioSeed + forkIndex / scenarioRows.size())));
                 Collections.rotate(rotated, forkIndex);
-                blocks.add(rotated);
+                orderedScenarios.add(rotated);
             }
         }
         // Collections.shuffle and Random are fully specified, so every JDK gives the same order.
-        Collections.shuffle(blocks, new Random(seed + (round + 1) * GOLDEN_GAMMA));
-        return blocks;
+        Collections.shuffle(orderedScenarios, new Random(seed + (round + 1) * GOLDEN_GAMMA));
+        return orderedScenarios;
     }
 
     /** Returns the groups of rows that are compared with each other. */
     List<List<PlannedRow>> scenarios() {
         return List.copyOf(rows.stream()
-                .collect(Collectors.groupingBy(this::scenario, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(this::scenarioKey, LinkedHashMap::new, Collectors.toList()))
                 .values());
     }
 
-    private Object scenario(final PlannedRow row) {
-        final Map<String, String> shared = new HashMap<>(row.params());
-        shared.remove(Params.VARIANT);
+    private Object scenarioKey(final PlannedRow row) {
+        final Map<String, String> sharedParams = new HashMap<>(row.params());
+        sharedParams.remove(Params.VARIANT);
         if (!variants.get(0).isNamed()) {
-            shared.remove(Suites.forPlanning(row.benchmark()).comparedParameter());
+            sharedParams.remove(Suites.forPlanning(row.benchmark()).comparedParameter());
         } else if (!variants.get(0).transport().isEmpty()) {
-            shared.remove(Params.TRANSPORT);
+            sharedParams.remove(Params.TRANSPORT);
         }
-        return List.of(row.benchmark(), shared, row.rounds());
+        return List.of(row.benchmark(), sharedParams, row.rounds());
     }
 
-    /** Returns the number of forks that a row has before a round. They are spread evenly, and start in round 0. */
+    /**
+     * Returns the number of forks of a row that precede a round. A row's forks are spread evenly over the rounds,
+     * starting in round 0.
+     */
     private int forksBefore(final int rowRounds, final int round) {
         return (int) -Math.floorDiv(-(long) round * rowRounds, Math.max(1, rounds));
     }
 
-    /** Returns the planned values of each parameter that has several, in order. */
+    /** Returns the values of each parameter that has more than one value, in planning order. */
     public Map<String, List<String>> valueOrder() {
         final Map<String, Set<String>> values = new TreeMap<>();
         rows.forEach(row -> row.params()
                 .forEach((name, value) -> values.computeIfAbsent(name, any -> new LinkedHashSet<>())
                         .add(value)));
-        final Map<String, List<String>> order = new TreeMap<>();
+        final Map<String, List<String>> valuesByParam = new TreeMap<>();
         values.forEach((name, distinctValues) -> {
             if (distinctValues.size() > 1) {
-                order.put(name, List.copyOf(distinctValues));
+                valuesByParam.put(name, List.copyOf(distinctValues));
             }
         });
-        return order;
+        return valuesByParam;
     }
 
     /** Returns whether a benchmark has rows for two variants, or for two values of its compared parameter. */
@@ -153,7 +158,7 @@ public record RunPlan(
                         .add(row.params().getOrDefault(param, ""));
             }
         }
-        return values.values().stream().anyMatch(compared -> compared.size() > 1);
+        return values.values().stream().anyMatch(comparedValues -> comparedValues.size() > 1);
     }
 
     /** Returns the number of forks in all rounds. */
@@ -162,7 +167,7 @@ public record RunPlan(
     }
 
     /** Returns the estimated duration of all forks. */
-    public Duration estimate() {
+    public Duration estimatedDuration() {
         return forkTime.multipliedBy(forkCount());
     }
 }

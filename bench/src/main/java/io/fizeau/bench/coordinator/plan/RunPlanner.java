@@ -26,18 +26,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Turns an experiment into rows. The plan depends only on the experiment, the build and the available transports, so a stored
- * experiment repeats its run. Immutable.
+ * Expands an experiment into rows. The plan depends only on the experiment, the build and the available transports, so
+ * a run can be reproduced from its stored experiment. Immutable.
  */
 public final class RunPlanner {
     /** The estimated time of a fork outside its iterations: two JVM starts and the verification passes. */
     public static final Duration FORK_OVERHEAD = Duration.ofMillis(2_200);
 
-    /** The typical duration of the adaptive warm-up of a sliced closed loop or stream, and of its boundaries. */
-    private static final Duration SLICED_WARM_UP = Duration.ofSeconds(3);
+    /**
+     * The typical duration of the adaptive warm-up of a time-sliced closed-loop or streaming fork, including the
+     * switches between slices.
+     */
+    private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
 
-    /** The first default transports; the time budget excludes them last. */
-    private static final List<String> PREFERRED =
+    /**
+     * The default transports with the highest priority. They are the last to be skipped if the time budget is exceeded.
+     */
+    private static final List<String> PREFERRED_TRANSPORTS =
             List.of("tcp-nio", "aeron-udp", "aeron-ipc", "tcp-blocking", "tcp-nio?wait=select");
 
     private static final double MS_PER_SECOND = 1e3;
@@ -61,20 +66,20 @@ public final class RunPlanner {
      * @throws ExperimentException if a name is unknown, options contradict each other, or an option would have no effect.
      */
     public RunPlan plan(final Experiment experiment) {
-        final List<SelectedBenchmark> workloads = workloads(experiment);
-        final PlanValidation validation = new PlanValidation(experiment, workloads);
+        final List<SelectedBenchmark> benchmarks = selectBenchmarks(experiment);
+        final PlanValidation validation = new PlanValidation(experiment, benchmarks);
         validation.checkSupport();
         final Map<String, String> skipped = new LinkedHashMap<>();
         final Map<PlannedRow, Optional<ConfiguredTransport>> rows = new LinkedHashMap<>();
         for (final PlannedVariant variant : experiment.variants()) {
             final RowFactory factory = new RowFactory(experiment, variant, registries.apply(variant), skipped);
-            workloads.stream()
-                    .filter(workload -> !workload.has(Params.TRANSPORT))
-                    .forEach(workload -> factory.rows(workload).forEach(row -> rows.put(row, Optional.empty())));
+            benchmarks.stream()
+                    .filter(benchmark -> !benchmark.has(Params.TRANSPORT))
+                    .forEach(benchmark -> factory.rows(benchmark).forEach(row -> rows.put(row, Optional.empty())));
             final Map<PlannedRow, ConfiguredTransport> variantRows =
                     experiment.transports(variant).isEmpty()
-                            ? defaultRows(factory, workloads)
-                            : selectedRows(factory, workloads);
+                            ? defaultRows(factory, benchmarks)
+                            : selectedRows(factory, benchmarks);
             PlanValidation.checkProperties(variant, variantRows.values());
             variantRows.forEach((row, transport) -> rows.put(row, Optional.of(transport)));
         }
@@ -82,12 +87,13 @@ public final class RunPlanner {
         rows.values().stream()
                 .flatMap(Optional::stream)
                 .forEach(transport -> transports.putIfAbsent(transport.spec().text(), transport));
-        final List<PlannedRow> planned = List.copyOf(rows.keySet());
-        validation.checkEffects(planned, skipped);
-        validation.checkScenarios(planned);
-        final long forks = planned.stream().mapToLong(PlannedRow::rounds).sum();
+        final List<PlannedRow> plannedRows = List.copyOf(rows.keySet());
+        validation.checkEffects(plannedRows, skipped);
+        validation.checkScenarios(plannedRows);
+        final long forkCount =
+                plannedRows.stream().mapToLong(PlannedRow::rounds).sum();
         final RunPlan plan = new RunPlan(
-                planned,
+                plannedRows,
                 experiment.rounds() > 0
                         ? experiment.rounds()
                         : experiment.profile().rounds(),
@@ -96,62 +102,63 @@ public final class RunPlanner {
                 skipped,
                 Duration.ZERO,
                 experiment.variants(),
-                validation.baseline(planned),
+                validation.baseline(plannedRows),
                 SlicePlan.NONE);
-        final Map<String, Transports> byVariant = new HashMap<>();
-        experiment.variants().forEach(variant -> byVariant.put(variant.name(), registries.apply(variant)));
-        final SlicePlan slices =
-                SlicePlan.of(experiment, plan.scenarios(), row -> Objects.requireNonNull(byVariant.get(row.variant())));
-        return plan.with(
+        final Map<String, Transports> registryByVariant = new HashMap<>();
+        experiment.variants().forEach(variant -> registryByVariant.put(variant.name(), registries.apply(variant)));
+        final SlicePlan slices = SlicePlan.of(
+                experiment, plan.scenarios(), row -> Objects.requireNonNull(registryByVariant.get(row.variant())));
+        return plan.withSlices(
                 slices,
-                duration(experiment, planned, slices.sliced()::containsKey).dividedBy(forks));
+                duration(experiment, plannedRows, slices.slicedRows()::containsKey)
+                        .dividedBy(forkCount));
     }
 
-    /** Returns one line for each selected workload option that applies to only some of the suites. */
-    public List<String> partialOptions(final Experiment experiment) {
-        return new PlanValidation(experiment, workloads(experiment)).partialOptions();
+    /** Returns one warning for each selected workload option that applies to only some of the suites. */
+    public List<String> partialOptionWarnings(final Experiment experiment) {
+        return new PlanValidation(experiment, selectBenchmarks(experiment)).partialOptionWarnings();
     }
 
-    private List<SelectedBenchmark> workloads(final Experiment experiment) {
-        final Map<String, SelectedBenchmark> workloads = new LinkedHashMap<>();
+    private List<SelectedBenchmark> selectBenchmarks(final Experiment experiment) {
+        final Map<String, SelectedBenchmark> benchmarks = new LinkedHashMap<>();
         for (final String name : experiment.suites()) {
-            for (final String benchmark : ExperimentException.at("suites", () -> catalog.find(name))) {
-                workloads.putIfAbsent(
-                        benchmark,
+            for (final String benchmarkName : ExperimentException.attributeTo("suites", () -> catalog.find(name))) {
+                benchmarks.putIfAbsent(
+                        benchmarkName,
                         new SelectedBenchmark(
-                                name, benchmark, Suites.forPlanning(benchmark), catalog.params(benchmark)));
+                                name, benchmarkName, Suites.forPlanning(benchmarkName), catalog.params(benchmarkName)));
             }
         }
-        return List.copyOf(workloads.values());
+        return List.copyOf(benchmarks.values());
     }
 
     private static Map<PlannedRow, ConfiguredTransport> selectedRows(
-            final RowFactory factory, final List<SelectedBenchmark> workloads) {
+            final RowFactory factory, final List<SelectedBenchmark> benchmarks) {
         final PlannedVariant variant = factory.variant();
         final String key = variant.transport().isEmpty() ? "transports" : variant.key("transport");
-        final Map<String, ConfiguredTransport> selected = new LinkedHashMap<>();
+        final Map<String, ConfiguredTransport> selectedTransports = new LinkedHashMap<>();
         for (final String spec : factory.experiment().transports(variant)) {
-            final ConfiguredTransport transport =
-                    ExperimentException.at(key, () -> factory.registry().resolve(spec));
-            if (selected.put(transport.spec().text(), transport) != null) {
+            final ConfiguredTransport transport = ExperimentException.attributeTo(
+                    key, () -> factory.registry().resolve(spec));
+            if (selectedTransports.put(transport.spec().text(), transport) != null) {
                 throw new ExperimentException(key, "--transports names '" + spec + "' twice");
             }
         }
         final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
-        final Set<String> measured = new HashSet<>();
-        selected.forEach((spec, transport) -> {
-            for (final SelectedBenchmark workload : workloads) {
-                final Map<PlannedRow, ConfiguredTransport> workloadRows =
-                        ExperimentException.at(key, () -> factory.selectedRows(workload, transport, selected.values()));
-                rows.putAll(workloadRows);
-                workloadRows
+        final Set<String> measuredSpecs = new HashSet<>();
+        selectedTransports.forEach((spec, transport) -> {
+            for (final SelectedBenchmark benchmark : benchmarks) {
+                final Map<PlannedRow, ConfiguredTransport> benchmarkRows = ExperimentException.attributeTo(
+                        key, () -> factory.selectedRows(benchmark, transport, selectedTransports.values()));
+                rows.putAll(benchmarkRows);
+                benchmarkRows
                         .values()
-                        .forEach(rowTransport -> measured.addAll(
+                        .forEach(rowTransport -> measuredSpecs.addAll(
                                 List.of(spec, rowTransport.spec().text())));
             }
         });
-        for (final String spec : selected.keySet()) {
-            if (!measured.contains(spec)) {
+        for (final String spec : selectedTransports.keySet()) {
+            if (!measuredSpecs.contains(spec)) {
                 throw new ExperimentException(
                         key,
                         spec + " cannot be measured: "
@@ -162,27 +169,27 @@ public final class RunPlanner {
     }
 
     private static Map<PlannedRow, ConfiguredTransport> defaultRows(
-            final RowFactory factory, final List<SelectedBenchmark> workloads) {
+            final RowFactory factory, final List<SelectedBenchmark> benchmarks) {
         final Experiment experiment = factory.experiment();
-        final Map<String, List<SelectedBenchmark>> workloadsBySpec = new LinkedHashMap<>();
-        final List<String> general = generalDefaults(factory.registry());
-        for (final SelectedBenchmark workload : workloads) {
-            if (workload.has(Params.TRANSPORT)) {
-                (workload.has(SuiteTrait.OWN_DEFAULTS) ? workload.defaults(Params.TRANSPORT) : general)
-                        .forEach(spec -> workloadsBySpec
+        final Map<String, List<SelectedBenchmark>> benchmarksBySpec = new LinkedHashMap<>();
+        final List<String> defaultSpecs = defaultSpecsByPriority(factory.registry());
+        for (final SelectedBenchmark benchmark : benchmarks) {
+            if (benchmark.has(Params.TRANSPORT)) {
+                (benchmark.has(SuiteTrait.OWN_DEFAULTS) ? benchmark.defaults(Params.TRANSPORT) : defaultSpecs)
+                        .forEach(spec -> benchmarksBySpec
                                 .computeIfAbsent(spec, any -> new ArrayList<>())
-                                .add(workload));
+                                .add(benchmark));
             }
         }
         final Duration budget = experiment
                 .profile()
-                .budget(workloads.stream().map(SelectedBenchmark::suite).toList());
+                .budget(benchmarks.stream().map(SelectedBenchmark::suite).toList());
         final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
-        workloadsBySpec.forEach((spec, specWorkloads) -> {
+        benchmarksBySpec.forEach((spec, specBenchmarks) -> {
             final Map<PlannedRow, ConfiguredTransport> candidateRows = new LinkedHashMap<>(rows);
-            specWorkloads.forEach(workload -> candidateRows.putAll(factory.defaultRows(workload, spec)));
+            specBenchmarks.forEach(benchmark -> candidateRows.putAll(factory.defaultRows(benchmark, spec)));
             if (candidateRows.size() == rows.size()
-                    || !comparesTransports(rows.values())
+                    || !hasTwoComparableTransports(rows.values())
                     || duration(experiment, candidateRows.keySet(), row -> false)
                                     .compareTo(budget)
                             <= 0) {
@@ -199,9 +206,12 @@ public final class RunPlanner {
         return rows;
     }
 
-    /** The budget never excludes the first two transports, because one alone cannot be compared. */
-    private static boolean comparesTransports(final Collection<ConfiguredTransport> planned) {
-        return planned.stream()
+    /**
+     * Returns whether at least two inter-process transports are planned. The time budget never excludes the first two,
+     * because a comparison needs both.
+     */
+    private static boolean hasTwoComparableTransports(final Collection<ConfiguredTransport> plannedTransports) {
+        return plannedTransports.stream()
                         .filter(transport -> transport.guarantees().has(Guarantee.CROSSES_PROCESSES))
                         .map(ConfiguredTransport::spec)
                         .distinct()
@@ -209,8 +219,11 @@ public final class RunPlanner {
                 >= 2;
     }
 
-    /** Returns all transports by priority: the noise floor, the preferred ones, and the ARQ protocols last. */
-    private static List<String> generalDefaults(final Transports registry) {
+    /**
+     * Returns the specs of all transports in priority order: the noise floor first, then the preferred transports, then
+     * the others, with the ARQ protocols last.
+     */
+    private static List<String> defaultSpecsByPriority(final Transports registry) {
         final Map<Boolean, List<String>> byCrossesProcesses = registry.transports().keySet().stream()
                 .map(registry::resolve)
                 .sorted(Comparator.comparing(RowFactory::isBuiltInArq)
@@ -219,7 +232,7 @@ public final class RunPlanner {
                         transport -> transport.guarantees().has(Guarantee.CROSSES_PROCESSES),
                         Collectors.mapping(transport -> transport.spec().text(), Collectors.toList())));
         final Set<String> specs = new LinkedHashSet<>(byCrossesProcesses.getOrDefault(false, List.of()));
-        PREFERRED.stream()
+        PREFERRED_TRANSPORTS.stream()
                 .filter(spec -> registry.transports()
                         .containsKey(TransportSpec.parse(spec).transport().name()))
                 .forEach(specs::add);
@@ -242,25 +255,25 @@ public final class RunPlanner {
                 .jmh()
                 .warmUpLimit(experiment.profile(), Suites.forPlanning(row.benchmark()))
                 .isZero();
-        final Duration adaptive =
-                row.params().containsKey(Params.RATE) ? JmhArguments.JIT_WARM_UP_ESTIMATE : SLICED_WARM_UP;
-        return slicing.time()
+        final Duration adaptiveWarmUpTime =
+                row.params().containsKey(Params.RATE) ? JmhArguments.JIT_WARM_UP_ESTIMATE : SLICED_WARM_UP_ESTIMATE;
+        return slicing.sliceTime()
                 .multipliedBy(slicing.slices())
                 .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
-                .plus(isAdaptive ? adaptive : Duration.ZERO);
+                .plus(isAdaptive ? adaptiveWarmUpTime : Duration.ZERO);
     }
 
     private static Duration iterationTime(final Experiment experiment, final PlannedRow row) {
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final Duration planned = experiment.jmh().forkTime(experiment.profile(), suite);
+        final Duration plannedDuration = experiment.jmh().forkTime(experiment.profile(), suite);
         final String rate = row.params().get(Params.RATE);
         if (rate == null) {
-            return planned;
+            return plannedDuration;
         }
         // An iteration cannot end before its first message is sent.
         final double ratePerSecond = Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
-        final Duration min =
+        final Duration minDuration =
                 Duration.ofMillis((long) (experiment.jmh().iterations(suite) * MS_PER_SECOND / ratePerSecond));
-        return planned.compareTo(min) > 0 ? planned : min;
+        return plannedDuration.compareTo(minDuration) > 0 ? plannedDuration : minDuration;
     }
 }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A selected benchmark.
+ * A benchmark that the user selected.
  *
- * @param name the value of {@code --suites} that selected it.
+ * @param suiteName the value of {@code --suites} that selected the benchmark.
  * @param benchmark the fully qualified name.
  * @param params the default values of each parameter.
  */
-record SelectedBenchmark(String name, String benchmark, Suite suite, Map<String, List<String>> params) {
+record SelectedBenchmark(String suiteName, String benchmark, Suite suite, Map<String, List<String>> params) {
     boolean has(final String param) {
         return params.containsKey(param);
     }
@@ -31,7 +31,7 @@ record SelectedBenchmark(String name, String benchmark, Suite suite, Map<String,
         return suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS;
     }
 
-    String method() {
+    String methodName() {
         return benchmark.substring(benchmark.lastIndexOf('.') + 1);
     }
 }

@@ -45,8 +45,10 @@ public record ServerLocation(String text, List<String> hosts) {
         }
     }
 
-    /** Returns whether the server is external: started separately, for one transport. */
-    public boolean isAddress() {
+    /**
+     * Returns whether the server is external, which means that the user started it separately for a single transport.
+     */
+    public boolean isExternal() {
         return !MANAGED_LOCATIONS.contains(text);
     }
 
@@ -61,7 +63,7 @@ public record ServerLocation(String text, List<String> hosts) {
      * @throws TransportException if the server's host name cannot be resolved.
      */
     public boolean isOnThisHost() {
-        return isAddress() ? hostPort().map(ServerLocation::isLocalAddress).orElse(true) : hosts.isEmpty();
+        return isExternal() ? hostPort().map(ServerLocation::isLocalAddress).orElse(true) : hosts.isEmpty();
     }
 
     /**
@@ -78,7 +80,7 @@ public record ServerLocation(String text, List<String> hosts) {
     }
 
     private Optional<HostPort> hostPort() {
-        if (!isAddress()) {
+        if (!isExternal()) {
             return Optional.empty();
         }
         final Address address = Address.parse(text);

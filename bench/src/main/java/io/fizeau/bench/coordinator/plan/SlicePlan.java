@@ -16,11 +16,12 @@ import java.util.stream.Collectors;
 /**
  * The rows of a run that are time-sliced. Immutable.
  *
- * @param sliced the rows that alternate with the other sliced rows of their scenario.
- * @param optedOut the reason for each row that would be sliced, but whose transport cannot be stopped.
- * @param description the method for each suite, as a sentence.
+ * @param slicedRows the rows that are interleaved with the other sliced rows of their scenario.
+ * @param exclusionReasons the reason for each row that is not sliced only because its transport cannot be suspended.
+ * @param description a sentence that states which suites are time-sliced, and why the others are not.
  */
-public record SlicePlan(Map<PlannedRow, Slicing> sliced, Map<PlannedRow, String> optedOut, String description) {
+public record SlicePlan(
+        Map<PlannedRow, Slicing> slicedRows, Map<PlannedRow, String> exclusionReasons, String description) {
     /** The plan in which every fork runs alone. */
     public static final SlicePlan NONE = new SlicePlan(Map.of(), Map.of(), "not time-sliced");
 
@@ -28,12 +29,12 @@ public record SlicePlan(Map<PlannedRow, Slicing> sliced, Map<PlannedRow, String>
 
     /** Copies the maps. */
     public SlicePlan {
-        sliced = Map.copyOf(sliced);
-        optedOut = Map.copyOf(optedOut);
+        slicedRows = Map.copyOf(slicedRows);
+        exclusionReasons = Map.copyOf(exclusionReasons);
     }
 
     /**
-     * Slices every scenario that has at least two rows which allow it.
+     * Creates a plan that slices every scenario in which at least two rows can be sliced.
      *
      * @param registries returns the transports of a row's variant.
      */
@@ -44,41 +45,41 @@ public record SlicePlan(Map<PlannedRow, Slicing> sliced, Map<PlannedRow, String>
         if (!experiment.isSliced()) {
             return NONE;
         }
-        final Map<PlannedRow, Slicing> sliced = new HashMap<>();
-        final Map<PlannedRow, String> optedOut = new HashMap<>();
-        final Map<String, List<String>> suitesByMethod = new LinkedHashMap<>();
+        final Map<PlannedRow, Slicing> slicedRows = new HashMap<>();
+        final Map<PlannedRow, String> exclusionReasons = new HashMap<>();
+        final Map<String, List<String>> suitesByStatus = new LinkedHashMap<>();
         for (final List<PlannedRow> rows : scenarios) {
             final Optional<String> exclusionReason = Slicing.exclusionReason(experiment, rows.get(0))
                     .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))
                         .ifPresentOrElse(
-                                reason -> optedOut.put(row, reason),
-                                () -> sliced.put(row, Slicing.of(row, experiment.profile(), experiment.jmh()))));
+                                reason -> exclusionReasons.put(row, reason),
+                                () -> slicedRows.put(row, Slicing.of(row, experiment.profile(), experiment.jmh()))));
             }
-            suitesByMethod
+            suitesByStatus
                     .computeIfAbsent(
                             exclusionReason
                                     .or(() -> Optional.of("a transport cannot be stopped")
                                             .filter(reason -> rows.stream()
-                                                            .filter(sliced::containsKey)
+                                                            .filter(slicedRows::containsKey)
                                                             .count()
                                                     < 2))
                                     .map(reason -> "not sliced (" + reason + ')')
                                     .orElse(SLICED),
-                            method -> new ArrayList<>())
+                            status -> new ArrayList<>())
                     .add(Suites.forPlanning(rows.get(0).benchmark()).label());
         }
-        final List<String> slicedSuites = suitesByMethod.getOrDefault(SLICED, List.of());
-        suitesByMethod.forEach((method, suites) -> {
-            if (!method.equals(SLICED)) {
+        final List<String> slicedSuites = suitesByStatus.getOrDefault(SLICED, List.of());
+        suitesByStatus.forEach((status, suites) -> {
+            if (!status.equals(SLICED)) {
                 suites.replaceAll(suite -> slicedSuites.contains(suite) ? "part of " + suite : suite);
             }
         });
         return new SlicePlan(
-                sliced,
-                optedOut,
-                suitesByMethod.entrySet().stream()
+                slicedRows,
+                exclusionReasons,
+                suitesByStatus.entrySet().stream()
                         .map(entry -> entry.getKey() + ": "
                                 + entry.getValue().stream().distinct().collect(Collectors.joining(", ")))
                         .collect(Collectors.joining("; ")));
@@ -94,8 +95,8 @@ public record SlicePlan(Map<PlannedRow, Slicing> sliced, Map<PlannedRow, String>
             return Optional.of("stopping a cluster would trigger elections");
         }
         final long livenessNs = transport.guarantees().livenessNs();
-        return livenessNs > 0 && livenessNs < Slicing.MAX_STOP.toNanos()
-                ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_STOP.toSeconds() + " s")
+        return livenessNs > 0 && livenessNs < Slicing.MAX_SUSPEND_TIME.toNanos()
+                ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_SUSPEND_TIME.toSeconds() + " s")
                 : Optional.empty();
     }
 }

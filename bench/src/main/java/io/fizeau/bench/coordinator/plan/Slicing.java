@@ -14,21 +14,25 @@ import java.util.concurrent.TimeUnit;
  *
  * @param slicesPerInterval the number of slices whose latencies are reported together; it divides {@code slices}.
  */
-public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duration time, int slicesPerInterval) {
-    /** The longest time for which a fork stays stopped, except while another one hangs. */
-    public static final Duration MAX_STOP = Duration.ofSeconds(2);
+public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duration sliceTime, int slicesPerInterval) {
+    /** The maximum time for which a fork stays suspended, unless another fork hangs. */
+    public static final Duration MAX_SUSPEND_TIME = Duration.ofSeconds(2);
 
-    /** With 20 ms, the messages that a boundary delays raised the p99 of round trips by 30 to 50% on two CPUs. */
-    private static final Duration SLICE = Duration.ofMillis(50);
+    /**
+     * The default slice duration. With 20 ms slices on two CPUs, the messages delayed by slice boundaries raised the
+     * p99 round-trip time by 30 to 50%.
+     */
+    private static final Duration MIN_SLICE_TIME = Duration.ofMillis(50);
 
-    /** More slices per iteration add little precision, so long iterations have longer ones. */
+    /** More slices per iteration add little precision, so long iterations use longer slices. */
     private static final int MAX_SLICES_PER_ITERATION = 100;
 
     /**
-     * The max slice, and the slice of an open loop. On two CPUs, JMH's main thread and the JVM's timers preempt the measuring
-     * threads for about 0.5 ms in each slice, which must stay well below the 1% that determines p99.
+     * The maximum slice duration, which open-loop benchmarks always use. On two CPUs, JMH's main thread and the JVM's
+     * timers preempt the measuring threads for about 0.5 ms in each slice. That time must stay well below 1% of the
+     * slice, or it affects p99.
      */
-    private static final Duration LONG_SLICE = Duration.ofMillis(200);
+    private static final Duration MAX_SLICE_TIME = Duration.ofMillis(200);
 
     /** Below this rate, the cold first message of each slice would affect p99. */
     private static final int MIN_RATE_PER_SECOND = 2_000;
@@ -39,37 +43,40 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     /** Shorter user-specified iterations are reported together, because each report takes tens of milliseconds. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-    /** Returns the slices that add up to the measurement time of a row's fork. */
+    /** Returns the slicing of a row's fork. The slices add up to the fork's measurement time. */
     public static Slicing of(final PlannedRow row, final Profile profile, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final long iterationNs = jmh.measuredTime(profile, suite).convertTo(TimeUnit.NANOSECONDS);
+        final long iterationNs = jmh.measurementTime(profile, suite).convertTo(TimeUnit.NANOSECONDS);
         final long sliceNs = row.params().containsKey(Params.RATE)
-                ? LONG_SLICE.toNanos()
-                : Math.max(SLICE.toNanos(), Math.min(LONG_SLICE.toNanos(), iterationNs / MAX_SLICES_PER_ITERATION));
-        final int perIteration = (int) Math.max(1, iterationNs / sliceNs);
-        final int slices = perIteration * jmh.measuredIterations();
+                ? MAX_SLICE_TIME.toNanos()
+                : Math.max(
+                        MIN_SLICE_TIME.toNanos(),
+                        Math.min(MAX_SLICE_TIME.toNanos(), iterationNs / MAX_SLICES_PER_ITERATION));
+        final int slicesPerIteration = (int) Math.max(1, iterationNs / sliceNs);
+        final int slices = slicesPerIteration * jmh.measurementIterations();
         final Duration warmUp = Duration.ofNanos(jmh.warmupTime(profile, suite).convertTo(TimeUnit.NANOSECONDS));
         final boolean isAdaptive = !jmh.warmUpLimit(profile, suite).isZero();
         return new Slicing(
                 isAdaptive ? WARM_UP_SLICES : jmh.warmupIterations(suite),
-                // Most of the time goes to the boundaries and the adaptive warm-up.
+                // The slice boundaries and the adaptive warm-up take most of the warm-up time, so the slices are
+                // shortened.
                 isAdaptive ? warmUp.multipliedBy(jmh.warmupIterations(suite)).dividedBy(5L * WARM_UP_SLICES) : warmUp,
                 slices,
-                Duration.ofNanos(iterationNs / perIteration),
-                iterationNs >= MIN_INTERVAL.toNanos() ? perIteration : slices);
+                Duration.ofNanos(iterationNs / slicesPerIteration),
+                iterationNs >= MIN_INTERVAL.toNanos() ? slicesPerIteration : slices);
     }
 
     /** Returns why a row of an experiment cannot be sliced; empty if it can. */
     static Optional<String> exclusionReason(final Experiment experiment, final PlannedRow row) {
         final SuitePlan plan = Suites.forPlanning(row.benchmark()).plan();
         final String reason;
-        if (plan.isOverLink() || row.params().containsKey(Params.IMPAIR)) {
+        if (plan.usesEmulatedLink() || row.params().containsKey(Params.IMPAIR)) {
             reason = "emulated link";
         } else if (Suites.of(row.benchmark()).isEmpty()) {
             reason = "a plain JMH benchmark";
         } else if (!plan.has(SuiteTrait.SLICEABLE)) {
             reason = "the suite needs continuous operation";
-        } else if (experiment.usesHosts() || experiment.server().isAddress()) {
+        } else if (experiment.usesHosts() || experiment.server().isExternal()) {
             reason = "remote server";
         } else if (!experiment.jmh().options().getProfilers().isEmpty()
                 || experiment.jmh().options().shouldDoGC().orElse(false)) {
@@ -91,6 +98,6 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
 
     /** Returns the warm-up and the measurement as text. */
     public String describe() {
-        return "warm-up, then " + slices + " slices of " + time.toMillis() + " ms";
+        return "warm-up, then " + slices + " slices of " + sliceTime.toMillis() + " ms";
     }
 }

@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * An estimator of the remaining run time. It starts from the plan and adapts to the measured fork durations. Not
- * thread-safe.
+ * An estimator of the remaining run time. It starts with the planned fork duration, and adapts to the measured fork
+ * durations. Not thread-safe.
  */
 final class EtaEstimator {
     private final LongSupplier clockNs;
-    private int forks;
+    private int totalForks;
     private final long plannedForkNs;
-    private int finished;
+    private int finishedForks;
     private long elapsedNs;
     private long forkStartNs;
     private boolean isForkRunning;
@@ -21,48 +21,49 @@ final class EtaEstimator {
 
     EtaEstimator(final RunPlan plan, final LongSupplier clockNs) {
         this.clockNs = clockNs;
-        this.forks = plan.forkCount();
+        this.totalForks = plan.forkCount();
         this.plannedForkNs = plan.forkTime().toNanos();
     }
 
     void onForkStart() {
-        onStart(1);
+        onGroupStart(1);
     }
 
-    void onStart(final int forkCount) {
+    void onGroupStart(final int forkCount) {
         runningForks = forkCount;
         forkStartNs = clockNs.getAsLong();
         isForkRunning = true;
     }
 
     void onForkEnd() {
-        // The first result of a slice group carries the time of the whole group.
+        // The duration of a whole slice group is added when its first fork ends.
         elapsedNs += isForkRunning ? clockNs.getAsLong() - forkStartNs : 0;
-        finished++;
+        finishedForks++;
         isForkRunning = false;
     }
 
-    void replan(final int newForks) {
-        forks = newForks;
+    void updateTotalForks(final int newTotalForks) {
+        totalForks = newTotalForks;
     }
 
     long elapsedNs() {
         return elapsedNs;
     }
 
-    int finished() {
-        return finished;
+    int finishedForks() {
+        return finishedForks;
     }
 
-    int forks() {
-        return forks;
+    int totalForks() {
+        return totalForks;
     }
 
     Duration remaining() {
         // The planned duration counts as one extra sample, so that an atypical first fork does not dominate.
-        final long forkNs = (elapsedNs + plannedForkNs) / (finished + 1);
-        final long runningNs = isForkRunning ? Math.min(forkNs * runningForks, clockNs.getAsLong() - forkStartNs) : 0;
-        return Duration.ofNanos(Math.max(0, forkNs * (forks - finished) - runningNs));
+        final long meanForkNs = (elapsedNs + plannedForkNs) / (finishedForks + 1);
+        final long runningNs =
+                isForkRunning ? Math.min(meanForkNs * runningForks, clockNs.getAsLong() - forkStartNs) : 0;
+        return Duration.ofNanos(Math.max(0, meanForkNs * (totalForks - finishedForks) - runningNs));
     }
 
     static String format(final Duration duration) {

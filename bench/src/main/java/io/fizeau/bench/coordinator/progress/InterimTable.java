@@ -14,66 +14,72 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The geometric means over the forks so far, one line for each transport and variant. Used by one thread at a time. */
+/**
+ * A table of the geometric means of the completed forks, with one line for each transport and variant. Used by one
+ * thread at a time.
+ */
 final class InterimTable {
     private static final String TITLE = "so far (forks)";
     private static final int MAX_LINE_WIDTH = 120;
 
     private final Set<String> scenarios = new LinkedHashSet<>();
-    private final Map<PlannedRow, List<Double>> values = new LinkedHashMap<>();
+    private final Map<PlannedRow, List<Double>> valuesByRow = new LinkedHashMap<>();
     private final Map<PlannedRow, String> units = new LinkedHashMap<>();
-    private final Map<PlannedRow, Integer> failures = new LinkedHashMap<>();
-    private final Map<String, Map<String, PlannedRow>> forks = new LinkedHashMap<>();
+    private final Map<PlannedRow, Integer> failureCounts = new LinkedHashMap<>();
+    private final Map<String, Map<String, PlannedRow>> rowsByTransport = new LinkedHashMap<>();
 
     InterimTable(final Collection<PlannedRow> rows) {
-        for (final PlannedRow fork : rows) {
-            scenarios.add(fork.scenarioLabel());
-            forks.computeIfAbsent(fork.subject(), name -> new LinkedHashMap<>()).put(fork.scenarioLabel(), fork);
+        for (final PlannedRow row : rows) {
+            scenarios.add(row.scenarioLabel());
+            rowsByTransport
+                    .computeIfAbsent(row.transportAndVariant(), name -> new LinkedHashMap<>())
+                    .put(row.scenarioLabel(), row);
         }
     }
 
-    void add(final PlannedRow fork, final double value, final String unit) {
-        values.computeIfAbsent(fork, any -> new ArrayList<>()).add(value);
-        units.put(fork, unit);
+    void add(final PlannedRow row, final double value, final String unit) {
+        valuesByRow.computeIfAbsent(row, any -> new ArrayList<>()).add(value);
+        units.put(row, unit);
     }
 
-    void addFailure(final PlannedRow fork) {
-        failures.merge(fork, 1, Integer::sum);
+    void addFailure(final PlannedRow row) {
+        failureCounts.merge(row, 1, Integer::sum);
     }
 
     /**
      * Returns a header and one line per transport and variant. Each cell shows the mean and the number of forks.
      */
     List<String> lines() {
-        final int labelWidth = forks.keySet().stream().mapToInt(String::length).reduce(TITLE.length(), Math::max);
+        final int labelWidth =
+                rowsByTransport.keySet().stream().mapToInt(String::length).reduce(TITLE.length(), Math::max);
         final List<String> lines = new ArrayList<>();
-        final StringBuilder header = new StringBuilder(pad(TITLE, labelWidth));
+        final StringBuilder header = new StringBuilder(padRight(TITLE, labelWidth));
         scenarios.forEach(scenario -> header.append("  ").append(padLeft(scenario, width(scenario))));
         if (header.length() > MAX_LINE_WIDTH) {
             return oneLinePerRow();
         }
         lines.add(header.toString());
-        for (final Map.Entry<String, Map<String, PlannedRow>> transport : forks.entrySet()) {
-            final StringBuilder line = new StringBuilder(pad(transport.getKey(), labelWidth));
+        for (final Map.Entry<String, Map<String, PlannedRow>> transport : rowsByTransport.entrySet()) {
+            final StringBuilder line = new StringBuilder(padRight(transport.getKey(), labelWidth));
             for (final String scenario : scenarios) {
-                final PlannedRow fork = transport.getValue().get(scenario);
-                line.append("  ").append(padLeft(fork == null ? "" : cell(fork), width(scenario)));
+                final PlannedRow row = transport.getValue().get(scenario);
+                line.append("  ").append(padLeft(row == null ? "" : cell(row), width(scenario)));
             }
             lines.add(line.toString());
         }
         return lines;
     }
 
-    /** Returns the layout for scenarios that do not fit side by side. */
+    /** Returns the table with one line per row. This layout is used if the scenarios do not fit side by side. */
     private List<String> oneLinePerRow() {
-        final List<PlannedRow> rows = forks.values().stream()
+        final List<PlannedRow> rows = rowsByTransport.values().stream()
                 .flatMap(rowsByScenario -> rowsByScenario.values().stream())
-                .filter(row -> values.containsKey(row) || failures.containsKey(row))
+                .filter(row -> valuesByRow.containsKey(row) || failureCounts.containsKey(row))
                 .toList();
         final int width =
-                rows.stream().mapToInt(fork -> fork.toString().length()).max().orElse(0);
+                rows.stream().mapToInt(row -> row.toString().length()).max().orElse(0);
         return Stream.concat(
-                        Stream.of(TITLE), rows.stream().map(fork -> pad(fork.toString(), width) + "  " + cell(fork)))
+                        Stream.of(TITLE), rows.stream().map(row -> padRight(row.toString(), width) + "  " + cell(row)))
                 .toList();
     }
 
@@ -85,20 +91,21 @@ final class InterimTable {
         };
     }
 
-    private String cell(final PlannedRow fork) {
-        final List<Double> forkValues = values.getOrDefault(fork, List.of());
-        final int failed = failures.getOrDefault(fork, 0);
-        final String failedText = failed == 0 ? "" : " !" + failed;
+    private String cell(final PlannedRow row) {
+        final List<Double> forkValues = valuesByRow.getOrDefault(row, List.of());
+        final int failureCount = failureCounts.getOrDefault(row, 0);
+        final String failureSuffix = failureCount == 0 ? "" : " !" + failureCount;
         if (forkValues.isEmpty()) {
-            return failed == 0 ? "..." : "FAILED" + failedText;
+            return failureCount == 0 ? "..." : "FAILED" + failureSuffix;
         }
         final double[] samples =
                 forkValues.stream().mapToDouble(Double::doubleValue).toArray();
-        // As in the final table, which has no geometric mean of values that include zero.
+        // Uses the median if any value is not positive, as the final table does, because the geometric mean is then
+        // undefined.
         final double mean = Summary.of(samples).min() > 0
                 ? RatioEstimate.geometricMean(samples)
                 : Summary.of(samples).median();
-        return format(mean, units.getOrDefault(fork, "")) + " (" + samples.length + failedText + ')';
+        return format(mean, units.getOrDefault(row, "")) + " (" + samples.length + failureSuffix + ')';
     }
 
     private static String round(final double value) {
@@ -109,7 +116,7 @@ final class InterimTable {
         return Math.max(scenario.length(), "1234.56 us (10 !1)".length());
     }
 
-    private static String pad(final String text, final int width) {
+    private static String padRight(final String text, final int width) {
         return text + " ".repeat(width - text.length());
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A progress display that redraws a table in place, followed by the current activity and the remaining time. A daemon
- * thread refreshes it once a second, which is cheap compared with a measuring fork. All state is guarded by
+ * thread refreshes the display once a second, which adds negligible load to a running fork. All state is guarded by
  * {@code this}.
  */
 public final class LiveProgress implements ProgressListener {
@@ -30,7 +30,7 @@ public final class LiveProgress implements ProgressListener {
     private int rounds;
     private List<String> estimates = List.of();
     private String activity = "";
-    private int drawnLines;
+    private int drawnLineCount;
     private boolean isMeasuring;
     private boolean isClosed;
 
@@ -61,54 +61,54 @@ public final class LiveProgress implements ProgressListener {
     }
 
     @Override
-    public synchronized void onNote(final String line) {
+    public synchronized void onMessage(final String line) {
         erase();
         terminal.out().println(line);
         draw();
     }
 
     @Override
-    public synchronized void onFork(final int index, final int round, final PlannedRow fork) {
-        activity = "round " + (round + 1) + '/' + rounds + "  " + fork;
+    public synchronized void onForkStart(final int index, final int round, final PlannedRow row) {
+        activity = "round " + (round + 1) + '/' + rounds + "  " + row;
         isMeasuring = true;
         eta.onForkStart();
         draw();
     }
 
     @Override
-    public synchronized void onGroup(final int round, final List<PlannedRow> rows) {
+    public synchronized void onGroupStart(final int round, final List<PlannedRow> rows) {
         activity = "round " + (round + 1) + '/' + rounds + "  " + ProgressListener.groupName(rows);
         isMeasuring = true;
-        eta.onStart(rows.size());
+        eta.onGroupStart(rows.size());
         draw();
     }
 
     @Override
-    public synchronized void onEstimates(final List<String> estimates, final int rounds, final int forks) {
+    public synchronized void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {
         erase();
         this.estimates = estimates;
         this.rounds = rounds;
-        eta.replan(forks);
+        eta.updateTotalForks(totalForks);
         draw();
     }
 
     @Override
     public synchronized void onResult(
-            final PlannedRow fork, final String metric, final double value, final String unit) {
+            final PlannedRow row, final String metric, final double value, final String unit) {
         eta.onForkEnd();
-        table.add(fork, value, unit);
+        table.add(row, value, unit);
         draw();
     }
 
     @Override
-    public synchronized void onFailure(final PlannedRow fork, final String reason) {
+    public synchronized void onFailure(final PlannedRow row, final String reason) {
         eta.onForkEnd();
-        table.addFailure(fork);
-        onNote("FAILED  " + fork + ": " + reason);
+        table.addFailure(row);
+        onMessage("FAILED  " + row + ": " + reason);
     }
 
     @Override
-    public synchronized void onRound(final int round) {
+    public synchronized void onRoundEnd(final int round) {
         draw();
     }
 
@@ -130,26 +130,27 @@ public final class LiveProgress implements ProgressListener {
         lines.addAll(estimates);
         lines.add(status());
         final StringBuilder text = new StringBuilder();
-        if (drawnLines > 0) {
-            text.append(String.format(Locale.ROOT, CURSOR_UP, drawnLines));
+        if (drawnLineCount > 0) {
+            text.append(String.format(Locale.ROOT, CURSOR_UP, drawnLineCount));
         }
         lines.forEach(
                 line -> text.append(terminal.truncate(line)).append(CLEAR_LINE).append('\n'));
-        drawnLines = lines.size();
+        drawnLineCount = lines.size();
         terminal.out().print(text);
     }
 
     private String status() {
         final String remaining = EtaEstimator.format(eta.remaining());
         return isMeasuring
-                ? String.format(Locale.ROOT, "[%d/%d, %s left] %s", eta.finished(), eta.forks(), remaining, activity)
+                ? String.format(
+                        Locale.ROOT, "[%d/%d, %s left] %s", eta.finishedForks(), eta.totalForks(), remaining, activity)
                 : String.format(Locale.ROOT, "[rounds will take %s] %s", remaining, activity);
     }
 
     private void erase() {
-        if (drawnLines > 0) {
-            terminal.out().print(String.format(Locale.ROOT, CURSOR_UP, drawnLines) + CLEAR_BELOW);
-            drawnLines = 0;
+        if (drawnLineCount > 0) {
+            terminal.out().print(String.format(Locale.ROOT, CURSOR_UP, drawnLineCount) + CLEAR_BELOW);
+            drawnLineCount = 0;
         }
     }
 }

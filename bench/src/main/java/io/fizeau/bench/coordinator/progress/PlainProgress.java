@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /** Append-only progress output for logs and pipes: one line per fork, and an occasional table. Used by one thread. */
 public final class PlainProgress implements ProgressListener {
-    /** The total fork time after which a long first round prints an interim table. */
+    /** If the first round takes longer than this, an interim table is printed before the round ends. */
     private static final Duration FIRST_TABLE_DELAY = Duration.ofSeconds(25);
 
     private final PrintStream out;
@@ -38,22 +38,22 @@ public final class PlainProgress implements ProgressListener {
     }
 
     @Override
-    public void onNote(final String line) {
+    public void onMessage(final String line) {
         out.println(line);
     }
 
     @Override
-    public void onFork(final int index, final int round, final PlannedRow fork) {
+    public void onForkStart(final int index, final int round, final PlannedRow row) {
         beforeStart(round);
-        openLine(fork);
+        openLine(row);
         eta.onForkStart();
     }
 
     @Override
-    public void onGroup(final int round, final List<PlannedRow> rows) {
+    public void onGroupStart(final int round, final List<PlannedRow> rows) {
         beforeStart(round);
         out.println(prefix() + ProgressListener.groupName(rows) + " ...");
-        eta.onStart(rows.size());
+        eta.onGroupStart(rows.size());
     }
 
     private void beforeStart(final int newRound) {
@@ -64,43 +64,43 @@ public final class PlainProgress implements ProgressListener {
     }
 
     private String prefix() {
-        return "[" + (eta.finished() + 1) + '/' + eta.forks() + ", round " + (round + 1) + '/' + rounds + ", "
+        return "[" + (eta.finishedForks() + 1) + '/' + eta.totalForks() + ", round " + (round + 1) + '/' + rounds + ", "
                 + EtaEstimator.format(eta.remaining()) + " left] ";
     }
 
-    private void openLine(final PlannedRow fork) {
-        out.print(prefix() + fork + " ... ");
+    private void openLine(final PlannedRow row) {
+        out.print(prefix() + row + " ... ");
         isLineOpen = true;
     }
 
-    private void closeLine(final PlannedRow fork, final String result) {
-        out.println(isLineOpen ? result : "  " + fork + ": " + result);
+    private void closeLine(final PlannedRow row, final String result) {
+        out.println(isLineOpen ? result : "  " + row + ": " + result);
         isLineOpen = false;
         eta.onForkEnd();
     }
 
     @Override
-    public void onResult(final PlannedRow fork, final String metric, final double value, final String unit) {
-        table.add(fork, value, unit);
-        closeLine(fork, InterimTable.format(value, unit) + " (" + metric + ')');
+    public void onResult(final PlannedRow row, final String metric, final double value, final String unit) {
+        table.add(row, value, unit);
+        closeLine(row, InterimTable.format(value, unit) + " (" + metric + ')');
     }
 
     @Override
-    public void onFailure(final PlannedRow fork, final String reason) {
-        table.addFailure(fork);
-        closeLine(fork, "FAILED: " + reason);
+    public void onFailure(final PlannedRow row, final String reason) {
+        table.addFailure(row);
+        closeLine(row, "FAILED: " + reason);
     }
 
     @Override
-    public void onEstimates(final List<String> estimates, final int rounds, final int forks) {
+    public void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {
         this.rounds = rounds;
-        eta.replan(forks);
+        eta.updateTotalForks(totalForks);
         estimates.forEach(out::println);
     }
 
     @Override
-    public void onRound(final int round) {
-        // After rounds 1, 2, 4, 8 and so on, unless the result follows at once.
+    public void onRoundEnd(final int round) {
+        // Prints a table after rounds 1, 2, 4, 8 and so on, unless the final result follows immediately.
         if (Integer.bitCount(round + 1) == 1 && (round == 0 || round + 1 < rounds)) {
             printTable();
         }

@@ -16,8 +16,8 @@ public interface ProgressListener extends AutoCloseable {
     /** Reports progress within a step, as a short phrase. Only interactive terminals show it. */
     default void onDetail(final String description) {}
 
-    /** Prints a permanent line. */
-    void onNote(String line);
+    /** Prints a line that stays on the terminal when the display is redrawn. */
+    void onMessage(String line);
 
     /**
      * Reports the start of a fork.
@@ -25,36 +25,39 @@ public interface ProgressListener extends AutoCloseable {
      * @param index the zero-based position in execution order.
      * @param round the zero-based round.
      */
-    void onFork(int index, int round, PlannedRow fork);
+    void onForkStart(int index, int round, PlannedRow row);
 
-    /** Reports that the forks of one scenario start together. Their results follow without calls of {@link #onFork}. */
-    default void onGroup(final int round, final List<PlannedRow> rows) {}
+    /**
+     * Reports that the forks of one scenario start together as a slice group. {@link #onForkStart} is not called for these
+     * forks.
+     */
+    default void onGroupStart(final int round, final List<PlannedRow> rows) {}
 
     /**
      * Reports the state of a sequential run after a round.
      *
-     * @param estimates one line for each ratio that decides when to stop.
-     * @param rounds the rounds until the run may stop next.
-     * @param forks the forks of all these rounds.
+     * @param estimates one line for each ratio that the stopping rule evaluates.
+     * @param rounds the total number of rounds after which the stopping rule is evaluated next.
+     * @param totalForks the total number of forks in those rounds.
      */
-    default void onEstimates(final List<String> estimates, final int rounds, final int forks) {}
+    default void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {}
 
     /** Reports the result of a successful fork. */
-    default void onResult(final PlannedRow fork, final String metric, final double value, final String unit) {}
+    default void onResult(final PlannedRow row, final String metric, final double value, final String unit) {}
 
     /**
      * Reports a failed fork.
      *
      * @param reason a one-line explanation.
      */
-    void onFailure(PlannedRow fork, String reason);
+    void onFailure(PlannedRow row, String reason);
 
     /**
      * Reports the end of a round.
      *
      * @param round the zero-based round.
      */
-    default void onRound(final int round) {}
+    default void onRoundEnd(final int round) {}
 
     /** Stops the display. Idempotent. */
     @Override

@@ -8,7 +8,7 @@ public final class ProgressListeners {
     private ProgressListeners() {}
 
     /** Returns a live display for an interactive terminal, and append-only output otherwise. */
-    public static ProgressListener of(final Terminal terminal, final RunPlan plan) {
+    public static ProgressListener create(final Terminal terminal, final RunPlan plan) {
         return terminal.isInteractive()
                 ? new LiveProgress(terminal, plan)
                 : new PlainProgress(terminal.out(), plan, System::nanoTime);

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * Append-only progress output for a sweep: one line per probe with its verdict, which traces the search. Used by one
- * thread.
+ * Append-only progress output for a sweep. It prints one line for each probe (a fork at one offered rate) with the
+ * probe's verdict, so that the user can follow the search. Used by one thread.
  */
 public final class SweepProgress implements ProgressListener {
     private static final String CLEAR_LINE = "\r\033[K";
 
     private final Terminal terminal;
-    private Duration remaining = Duration.ZERO;
+    private Duration remainingTime = Duration.ZERO;
     private boolean isDetailShown;
 
     /** Creates the progress output for a terminal. */
@@ -23,10 +23,10 @@ public final class SweepProgress implements ProgressListener {
 
     /** Updates the remaining time. It is an estimate, because the number of probes depends on their results. */
     public void onRemainingTime(final Duration time) {
-        remaining = time;
+        remainingTime = time;
     }
 
-    /** Prints the verdict of a probe, which ends the line that {@link #onFork} began. */
+    /** Prints the verdict of a probe, which ends the line that {@link #onForkStart} began. */
     public void onVerdict(final String verdict) {
         terminal.out().println(verdict);
     }
@@ -46,20 +46,20 @@ public final class SweepProgress implements ProgressListener {
     }
 
     @Override
-    public void onNote(final String line) {
+    public void onMessage(final String line) {
         clearDetail();
         terminal.out().println(line);
     }
 
     @Override
-    public void onFork(final int index, final int round, final PlannedRow fork) {
+    public void onForkStart(final int index, final int round, final PlannedRow row) {
         clearDetail();
         terminal.out()
-                .printf(Locale.ROOT, "[%d, about %s left] %s ... ", index + 1, EtaEstimator.format(remaining), fork);
+                .printf(Locale.ROOT, "[%d, about %s left] %s ... ", index + 1, EtaEstimator.format(remainingTime), row);
     }
 
     @Override
-    public void onFailure(final PlannedRow fork, final String reason) {
+    public void onFailure(final PlannedRow row, final String reason) {
         onVerdict("FAILED: " + reason);
     }
 

@@ -30,8 +30,8 @@ import java.util.zip.ZipFile;
  */
 public record BuildInfo(
         String version, String gitCommit, String gitDirty, String jarSha256, Map<String, String> dependencies) {
-    private static final String PROPERTIES = "build.properties";
-    private static final String VERSION = "version";
+    private static final String PROPERTIES_FILE = "build.properties";
+    private static final String VERSION_KEY = "version";
 
     /**
      * Returns the identity of this build. Runs {@code git}, if installed, with a timeout.
@@ -54,9 +54,9 @@ public record BuildInfo(
     public static BuildInfo ofJar(final Path jar, final String gitCommit, final String gitDirty) throws IOException {
         final Properties properties = new Properties();
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            // Its package differs between versions.
+            // The package of the properties file differs between versions.
             final ZipEntry entry = zip.stream()
-                    .filter(candidate -> candidate.getName().matches("io/fizeau/bench/.*runfolder/" + PROPERTIES))
+                    .filter(candidate -> candidate.getName().matches("io/fizeau/bench/.*runfolder/" + PROPERTIES_FILE))
                     .findFirst()
                     .orElse(null);
             if (entry != null) {
@@ -72,7 +72,7 @@ public record BuildInfo(
             final Properties properties, final String gitCommit, final String gitDirty, final String jarSha256) {
         final Map<String, String> dependencies = new TreeMap<>();
         properties.stringPropertyNames().forEach(name -> dependencies.put(name, properties.getProperty(name)));
-        dependencies.remove(VERSION);
+        dependencies.remove(VERSION_KEY);
         return new BuildInfo(
                 versionIn(properties), gitCommit, gitDirty, jarSha256, Collections.unmodifiableMap(dependencies));
     }
@@ -88,16 +88,16 @@ public record BuildInfo(
      * @param library its name, such as {@code agrona}.
      */
     public static String currentVersionOf(final String library) {
-        return properties().getProperty(library, HostFiles.UNAVAILABLE + "not in " + PROPERTIES);
+        return properties().getProperty(library, HostFiles.UNAVAILABLE + "not in " + PROPERTIES_FILE);
     }
 
     private static String versionIn(final Properties properties) {
-        return properties.getProperty(VERSION, HostFiles.UNAVAILABLE + "not in " + PROPERTIES);
+        return properties.getProperty(VERSION_KEY, HostFiles.UNAVAILABLE + "not in " + PROPERTIES_FILE);
     }
 
     private static Properties properties() {
         final Properties properties = new Properties();
-        try (InputStream in = BuildInfo.class.getResourceAsStream(PROPERTIES)) {
+        try (InputStream in = BuildInfo.class.getResourceAsStream(PROPERTIES_FILE)) {
             if (in != null) {
                 properties.load(in);
             }

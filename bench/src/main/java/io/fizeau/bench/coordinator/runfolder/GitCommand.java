@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A wrapper for the {@code git} command, which unlike a direct reader supports every repository format. Stateless.
+ * A wrapper for the {@code git} command. Unlike code that reads {@code .git} directly, the command supports every
+ * repository format. Stateless.
  */
 public final class GitCommand {
     private static final long TIMEOUT_S = 20;
@@ -27,9 +28,9 @@ public final class GitCommand {
         builder.command().addAll(List.of(arguments));
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         // Redirects to a file, so that a hung git cannot block this thread in a read.
-        final Path output = Files.createTempFile("fizeau-git", ".txt");
+        final Path outputFile = Files.createTempFile("fizeau-git", ".txt");
         try {
-            final Process process = builder.redirectOutput(output.toFile()).start();
+            final Process process = builder.redirectOutput(outputFile.toFile()).start();
             process.getOutputStream().close();
             if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
@@ -38,9 +39,9 @@ public final class GitCommand {
             if (process.exitValue() != 0) {
                 throw new IOException("git " + arguments[0] + " failed with exit status " + process.exitValue());
             }
-            return Files.readString(output, StandardCharsets.UTF_8).strip();
+            return Files.readString(outputFile, StandardCharsets.UTF_8).strip();
         } finally {
-            Files.deleteIfExists(output);
+            Files.deleteIfExists(outputFile);
         }
     }
 }

@@ -35,7 +35,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * JMH had run the forks in one invocation.
  */
 public final class JmhJson {
-    /** The prefix of the JVM option that sets after how many frames JMH resets the stream from a fork. */
+    /** The prefix of the JVM option that sets the number of frames after which JMH resets a fork's object stream. */
     public static final String LINK_RESET_OPTION = "-Djmh.link.resetEach=";
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -54,18 +54,18 @@ public final class JmhJson {
     }
 
     /**
-     * Returns an equal result whose derived values are computed once, which makes writing it several times faster. JMH
-     * otherwise recomputes all secondary results of an iteration for each one that it writes, and a fork has about
-     * fifty.
+     * Returns an equivalent result that caches its derived values, which makes writing it several times faster. Without
+     * the cache, JMH recomputes all secondary results of an iteration whenever it writes one of them, and a fork has
+     * about fifty.
      */
     public static RunResult memoize(final RunResult result) {
         return memoize(result, iteration -> List.of());
     }
 
     /**
-     * Like {@link #memoize(RunResult)}, with additional secondary results.
+     * Like {@link #memoize(RunResult)}, but also adds secondary results.
      *
-     * @param extraResults returns those of an iteration, given its index in the fork.
+     * @param extraResults returns the additional results of an iteration, given the iteration's index in the fork.
      */
     public static RunResult memoize(final RunResult result, final IntFunction<List<Result<?>>> extraResults) {
         return new RunResult(
@@ -86,18 +86,21 @@ public final class JmhJson {
         return memoized;
     }
 
-    /** Returns a fork with one iteration that aggregates all of its own. Many time slices are costly to keep and to write. */
-    public static BenchmarkResult condense(final BenchmarkResult fork) {
-        final IterationParams slices = fork.getParams().getMeasurement();
-        final IterationParams combined = new IterationParams(
-                slices.getType(),
+    /**
+     * Returns a copy of a fork's result in which all iterations are merged into one. Keeping and writing each time
+     * slice as a separate iteration would be expensive.
+     */
+    public static BenchmarkResult mergeIterations(final BenchmarkResult fork) {
+        final IterationParams sliceParams = fork.getParams().getMeasurement();
+        final IterationParams mergedParams = new IterationParams(
+                sliceParams.getType(),
                 1,
                 new TimeValue(
-                        slices.getTime().getTime() * slices.getCount(),
-                        slices.getTime().getTimeUnit()),
-                slices.getBatchSize());
-        final BenchmarkParams params = with(fork.getParams(), 1, combined, Map.of());
-        final IterationResult iteration = new IterationResult(params, combined, null);
+                        sliceParams.getTime().getTime() * sliceParams.getCount(),
+                        sliceParams.getTime().getTimeUnit()),
+                sliceParams.getBatchSize());
+        final BenchmarkParams params = copyWith(fork.getParams(), 1, mergedParams, Map.of());
+        final IterationResult iteration = new IterationResult(params, mergedParams, null);
         iteration.addResult(fork.getPrimaryResult());
         fork.getSecondaryResults().values().stream()
                 .filter(result -> !result.getRole().isDerivative())
@@ -120,9 +123,9 @@ public final class JmhJson {
         try (PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
         }
-        final StringWriter compact = new StringWriter();
+        final StringWriter compactJson = new StringWriter();
         try (JsonParser parser = JSON.createParser(bytes.toByteArray());
-                JsonGenerator generator = JSON.createGenerator(compact)) {
+                JsonGenerator generator = JSON.createGenerator(compactJson)) {
             // Skips the start of JMH's single-element array.
             parser.nextToken();
             parser.nextToken();
@@ -137,14 +140,14 @@ public final class JmhJson {
         } catch (final IOException e) {
             throw new IllegalStateException("JMH's JSON cannot be read", e);
         }
-        return compact.toString();
+        return compactJson.toString();
     }
 
     /**
      * Joins objects from {@link #format} into a JSON array with one per line. Formatting is expensive, so callers
      * reformat only the row that changed.
      */
-    static String array(final Collection<String> objects) {
+    static String joinAsArray(final Collection<String> objects) {
         return "[" + String.join(",\n", objects) + "]\n";
     }
 
@@ -180,10 +183,10 @@ public final class JmhJson {
 
     private static BenchmarkParams withForks(
             final BenchmarkParams params, final int forks, final Map<String, String> extraParams) {
-        return with(params, forks, params.getMeasurement(), extraParams);
+        return copyWith(params, forks, params.getMeasurement(), extraParams);
     }
 
-    private static BenchmarkParams with(
+    private static BenchmarkParams copyWith(
             final BenchmarkParams params,
             final int forks,
             final IterationParams measurement,

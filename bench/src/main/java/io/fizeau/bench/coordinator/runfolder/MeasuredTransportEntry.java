@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param spec the spec string.
  * @param name the transport's name.
- * @param guarantees the labels of its guarantees.
- * @param maxMessageBytes the max message size.
+ * @param guarantees the labels of the transport's guarantees.
+ * @param maxMessageBytes the maximum message size.
  * @param waitStrategy the wait strategy: {@code spinning}, {@code blocking} or {@code library threads}. Only transports
- *     with the same one are compared.
- * @param crossProcess false for the noise floor of the harness.
- * @param datagrams whether it sends datagrams, which a host may drop.
- * @param available whether it can run on this host.
- * @param reason why it is unavailable, or empty.
+ *     with the same wait strategy are compared.
+ * @param crossProcess whether the transport connects separate processes; false for the noise floor of the harness.
+ * @param datagrams whether the transport sends datagrams, which a host may drop.
+ * @param available whether the transport can run on this host.
+ * @param reason why the transport is unavailable, or empty.
  * @param tck the TCK result.
- * @param baseSpec its spec without layers and built-in security; null if it has neither.
+ * @param baseSpec the spec without layers and built-in security; null if the transport has neither.
  */
 public record MeasuredTransportEntry(
         String spec,

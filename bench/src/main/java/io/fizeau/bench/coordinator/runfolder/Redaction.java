@@ -31,23 +31,26 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class Redaction {
-    /** The redaction that changes nothing. */
+    /** A redaction that leaves all input unchanged. */
     public static final Redaction NONE = new Redaction(List.of(), List.of());
 
     private static final String HOST = "<host>";
     private static final String USER = "<user>";
     private static final String HOME = "~";
     private static final String WORKING_DIRECTORY = ".";
-    /** Not redacted: it identifies no person, and occurs in every kernel command line. */
+    /**
+     * The user name {@code root} is not redacted, because it identifies no person and occurs in every kernel command
+     * line.
+     */
     private static final String ROOT = "root";
 
     private static final String LOCALHOST = "localhost";
 
     /**
-     * The fields that readers use as keys: a host named tcp must not rename a transport. Only paths are redacted in
-     * them.
+     * The JSON fields whose values readers use as identifiers. Only paths are redacted in these fields, so that a host
+     * named {@code tcp}, for example, does not change a transport's name.
      */
-    private static final Set<String> IDENTIFIERS = Set.of(
+    private static final Set<String> IDENTIFIER_FIELDS = Set.of(
             "schema",
             "profile",
             "topology",
@@ -80,13 +83,13 @@ public final class Redaction {
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
 
-    private final List<Replacement> paths;
-    private final List<Replacement> pathsAndNames;
+    private final List<Replacement> pathReplacements;
+    private final List<Replacement> allReplacements;
 
-    private Redaction(final List<Replacement> paths, final List<Replacement> names) {
-        this.paths = paths;
-        this.pathsAndNames = new ArrayList<>(paths);
-        pathsAndNames.addAll(names);
+    private Redaction(final List<Replacement> pathReplacements, final List<Replacement> nameReplacements) {
+        this.pathReplacements = pathReplacements;
+        this.allReplacements = new ArrayList<>(pathReplacements);
+        allReplacements.addAll(nameReplacements);
     }
 
     /**
@@ -96,48 +99,52 @@ public final class Redaction {
      * @param users the accounts on all hosts.
      */
     public static Redaction of(final Collection<String> hostNames, final UserIdentity... users) {
-        final List<Replacement> paths = new ArrayList<>();
+        final List<Replacement> pathReplacements = new ArrayList<>();
         final String workingDirectory = Path.of("").toAbsolutePath().toString();
         if (Stream.of(users).noneMatch(user -> workingDirectory.equals(user.home()))) {
-            // Goes first, because it may be inside the user's home. The lookbehind keeps /app from matching in
-            // /opt/app.
-            addPath(paths, "(?<![A-Za-z0-9_])", workingDirectory, WORKING_DIRECTORY);
+            // The working directory is replaced first, because it may be inside the user's home. The lookbehind keeps
+            // /app from matching in /opt/app.
+            addPathReplacement(pathReplacements, "(?<![A-Za-z0-9_])", workingDirectory, WORKING_DIRECTORY);
         }
-        Stream.of(users).forEach(user -> addPath(paths, "", user.home(), HOME));
-        final List<Replacement> names = new ArrayList<>();
+        Stream.of(users).forEach(user -> addPathReplacement(pathReplacements, "", user.home(), HOME));
+        final List<Replacement> nameReplacements = new ArrayList<>();
         hostNames.stream()
                 .map(String::strip)
                 .filter(name -> !name.isEmpty() && !name.startsWith(LOCALHOST))
                 .distinct()
                 // Replaces a fully qualified name before its short form.
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .forEach(name -> names.add(Replacement.ofWord(name, HOST)));
+                .forEach(name -> nameReplacements.add(Replacement.ofWord(name, HOST)));
         for (final UserIdentity user : users) {
             if (!user.name().isEmpty() && !user.name().equals(ROOT)) {
-                names.add(Replacement.ofWord(user.name(), USER));
+                nameReplacements.add(Replacement.ofWord(user.name(), USER));
             }
         }
-        return new Redaction(paths, names);
+        return new Redaction(pathReplacements, nameReplacements);
     }
 
-    private static void addPath(
-            final List<Replacement> paths, final String prefixPattern, final String path, final String substitute) {
+    private static void addPathReplacement(
+            final List<Replacement> pathReplacements,
+            final String prefixPattern,
+            final String path,
+            final String substitute) {
         if (path.length() > 1) {
-            paths.add(new Replacement(
+            pathReplacements.add(new Replacement(
                     Pattern.compile(prefixPattern + Pattern.quote(path) + "(?![A-Za-z0-9_])"), substitute));
         }
     }
 
     /** Returns plain text with all names and paths redacted. */
-    public String input(final String input) {
-        return apply(pathsAndNames, input);
+    public String redactText(final String text) {
+        return apply(allReplacements, text);
     }
 
     /**
-     * Returns a JSON document with all names and paths redacted. It is reformatted unless there is nothing to redact.
+     * Returns a JSON document with all names and paths redacted. The document is reformatted, unless this redaction has
+     * no replacements.
      */
-    String json(final String document) {
-        if (pathsAndNames.isEmpty()) {
+    String redactJson(final String document) {
+        if (allReplacements.isEmpty()) {
             return document;
         }
         try {
@@ -147,7 +154,7 @@ public final class Redaction {
             final JsonNode root = redact("", JSON.readTree(document));
             if (root instanceof ObjectNode object && root.path("name").isTextual()) {
                 // At the top level this is a host's name, not an identifier.
-                object.put("name", input(root.path("name").asText()));
+                object.put("name", redactText(root.path("name").asText()));
             }
             return writer.writeValueAsString(root) + '\n';
         } catch (final JsonProcessingException e) {
@@ -157,7 +164,7 @@ public final class Redaction {
 
     /** Returns a stream that redacts plain text line by line and writes it to the target. */
     public OutputStream filter(final OutputStream target) {
-        return pathsAndNames.isEmpty() ? target : new RedactingOutputStream(target);
+        return allReplacements.isEmpty() ? target : new RedactingOutputStream(target);
     }
 
     private JsonNode redact(final String field, final JsonNode node) {
@@ -170,7 +177,8 @@ public final class Redaction {
                 array.set(i, redact(field, array.get(i)));
             }
         } else if (node.isTextual()) {
-            final String value = apply(IDENTIFIERS.contains(field) ? paths : pathsAndNames, node.textValue());
+            final String value =
+                    apply(IDENTIFIER_FIELDS.contains(field) ? pathReplacements : allReplacements, node.textValue());
             final Replacement hostReplacement = HOST_FIELD_REPLACEMENTS.get(field);
             return TextNode.valueOf(hostReplacement == null ? value : apply(List.of(hostReplacement), value));
         }
@@ -220,7 +228,7 @@ public final class Redaction {
         }
 
         private void writeLine() throws IOException {
-            out.write(input(line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
+            out.write(redactText(line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
             line.reset();
         }
     }

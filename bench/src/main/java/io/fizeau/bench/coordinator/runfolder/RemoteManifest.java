@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The manifest of a remote server. {@code fizeau serve} writes it, the user copies it to the client, and the run
- * stores it as {@code far/manifest.json}. Stateless.
+ * The manifest of a remote server. {@code fizeau serve} writes it, the user copies it to the client, and the run stores
+ * it as {@code remote/manifest.json}. Stateless.
  */
 public final class RemoteManifest {
     /** The format version. */
@@ -37,7 +37,7 @@ public final class RemoteManifest {
      * @throws TransportException if the file cannot be written.
      */
     public static void write(final Path file, final String transport, final BuildInfo build) {
-        final Map<String, Object> manifest = of(build);
+        final Map<String, Object> manifest = describeThisHost(build);
         manifest.put("transport", transport);
         try {
             Files.writeString(file, JSON.writeValueAsString(manifest) + '\n');
@@ -49,7 +49,7 @@ public final class RemoteManifest {
         }
     }
 
-    private static Map<String, Object> of(final BuildInfo build) {
+    private static Map<String, Object> describeThisHost(final BuildInfo build) {
         final Map<String, Object> manifest = new LinkedHashMap<>();
         manifest.put("schema", SCHEMA);
         manifest.put("startedAt", Instant.now().toString());
@@ -65,11 +65,11 @@ public final class RemoteManifest {
     /**
      * Prints the manifest of this host on one line.
      *
-     * @param args the user's name for this host; its address, or an empty string to use the local host's; then any
-     *     aliases.
+     * @param args the name by which the user refers to this host; the host's address, or an empty string for the local
+     *     host's default address; and any aliases.
      */
     public static void main(final String[] args) throws IOException {
-        final Map<String, Object> manifest = of(BuildInfo.read(Path.of("")));
+        final Map<String, Object> manifest = describeThisHost(BuildInfo.read(Path.of("")));
         final InetAddress address = args[1].isEmpty() ? InetAddress.getLocalHost() : InetAddress.getByName(args[1]);
         manifest.put("name", args[0]);
         manifest.put("aliases", String.join(" ", List.of(args).subList(1, args.length)));
@@ -81,7 +81,7 @@ public final class RemoteManifest {
     /** Returns the names and IP addresses of the host that a manifest describes. Some may be empty. */
     public static List<String> namesAndAddresses(final String text) {
         return Stream.of(hostName(text), valueAt(text, "/name"), valueAt(text, "/address"), valueAt(text, "/aliases"))
-                .flatMap(names -> Stream.of(HostFiles.isKnown(names) ? names.split(" ", -1) : new String[0]))
+                .flatMap(names -> Stream.of(HostFiles.isAvailable(names) ? names.split(" ", -1) : new String[0]))
                 .map(name -> name.replaceAll("^.*@|%.*$", "")) // user@host, IPv6 zone ID
                 .toList();
     }

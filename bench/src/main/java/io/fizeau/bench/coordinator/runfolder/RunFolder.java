@@ -34,18 +34,18 @@ import org.openjdk.jmh.results.RunResult;
  */
 public final class RunFolder {
     /** The file with the resolved experiment. */
-    public static final String EXPERIMENT = "experiment.yaml";
+    public static final String EXPERIMENT_FILE = "experiment.yaml";
 
-    /** The directory with a directory of traces for each fork. */
-    public static final String TRACES = "traces";
+    /** The directory that contains one subdirectory of traces for each fork. */
+    public static final String TRACES_DIRECTORY = "traces";
 
-    /** Enough for the files of one fork and the manifest of a long run. */
+    /** The disk space to reserve, which is enough for the files of one fork and the manifest of a long run. */
     private static final int RESERVE_BYTES = 256 << 10;
 
     private static final String RESERVE_FILE = "reserve.tmp";
 
-    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
-    private static final DateTimeFormatter TIME =
+    private static final Pattern LABEL_PATTERN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -65,8 +65,8 @@ public final class RunFolder {
      *
      * @throws TransportException if the label is invalid.
      */
-    public static String checkedLabel(final String label) {
-        if (!LABEL.matcher(label).matches()) {
+    public static String validateLabel(final String label) {
+        if (!LABEL_PATTERN.matcher(label).matches()) {
             throw TransportException.badRequest("--label '" + label
                     + "' is not allowed: use up to 64 letters, digits, dots, dashes and underscores,"
                     + " starting with a letter or digit");
@@ -76,34 +76,35 @@ public final class RunFolder {
 
     /** Returns the directory name of a run. */
     public static String name(final Instant startedAt, final String label) {
-        return TIME.format(startedAt) + '-' + label;
+        return TIMESTAMP_FORMAT.format(startedAt) + '-' + label;
     }
 
     /**
      * Checks that run folders can be created in a directory, without changing anything.
      *
-     * @param runs the parent directory of run folders; it need not exist yet.
+     * @param runsDirectory the parent directory of run folders; it need not exist yet.
      * @throws TransportException if it is not a writable directory.
      * @throws UncheckedIOException if the disk is full.
      */
-    public static void check(final Path runs) {
-        Path existing = runs.toAbsolutePath().normalize();
-        while (!Files.exists(existing) && existing.getParent() != null) {
-            existing = existing.getParent();
+    public static void checkWritable(final Path runsDirectory) {
+        Path existingAncestor = runsDirectory.toAbsolutePath().normalize();
+        while (!Files.exists(existingAncestor) && existingAncestor.getParent() != null) {
+            existingAncestor = existingAncestor.getParent();
         }
-        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw TransportException.badRequest("cannot create run folders in " + runs + ": " + existing
-                    + (Files.isDirectory(existing) ? " is not writable" : " is not a directory")
-                    + "; choose another directory with --out");
+        if (!Files.isDirectory(existingAncestor) || !Files.isWritable(existingAncestor)) {
+            throw TransportException.badRequest(
+                    "cannot create run folders in " + runsDirectory + ": " + existingAncestor
+                            + (Files.isDirectory(existingAncestor) ? " is not writable" : " is not a directory")
+                            + "; choose another directory with --out");
         }
         try {
-            final long freeBytes = Files.getFileStore(existing).getUsableSpace();
+            final long freeBytes = Files.getFileStore(existingAncestor).getUsableSpace();
             if (freeBytes < 2L * RESERVE_BYTES) {
                 throw new IOException("its disk has only " + (freeBytes >> 10) + " KiB left");
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(
-                    "cannot create run folders in " + runs + ": " + reason(e)
+                    "cannot create run folders in " + runsDirectory + ": " + reason(e)
                             + "; free some space, or choose another directory with --out",
                     e);
         }
@@ -112,30 +113,30 @@ public final class RunFolder {
     /**
      * Creates an empty run folder without redaction.
      *
-     * @param runs the parent directory; created if it is missing.
-     * @param label a label that passed {@link #checkedLabel}.
-     * @throws TransportException if {@link #check} fails.
+     * @param runsDirectory the parent directory; created if it is missing.
+     * @param label a label that passed {@link #validateLabel}.
+     * @throws TransportException if {@link #checkWritable} fails.
      */
-    public static RunFolder create(final Path runs, final Instant startedAt, final String label) {
-        return create(runs, startedAt, label, Redaction.NONE);
+    public static RunFolder create(final Path runsDirectory, final Instant startedAt, final String label) {
+        return create(runsDirectory, startedAt, label, Redaction.NONE);
     }
 
     /**
      * Creates an empty run folder.
      *
-     * @param runs the parent directory; created if it is missing.
-     * @param label a label that passed {@link #checkedLabel}.
+     * @param runsDirectory the parent directory; created if it is missing.
+     * @param label a label that passed {@link #validateLabel}.
      * @param redaction the redaction to apply to all its files.
-     * @throws TransportException if {@link #check} fails.
+     * @throws TransportException if {@link #checkWritable} fails.
      */
     public static RunFolder create(
-            final Path runs, final Instant startedAt, final String label, final Redaction redaction) {
-        check(runs);
+            final Path runsDirectory, final Instant startedAt, final String label, final Redaction redaction) {
+        checkWritable(runsDirectory);
         final String name = name(startedAt, label);
         try {
-            Files.createDirectories(runs);
+            Files.createDirectories(runsDirectory);
             for (int attempt = 1; ; attempt++) {
-                final Path path = runs.resolve(attempt == 1 ? name : name + '-' + attempt);
+                final Path path = runsDirectory.resolve(attempt == 1 ? name : name + '-' + attempt);
                 try {
                     Files.createDirectory(path);
                     Files.createDirectory(path.resolve("jmh"));
@@ -148,7 +149,7 @@ public final class RunFolder {
                 }
             }
         } catch (final IOException e) {
-            throw unwritable(runs.resolve(name), e);
+            throw writeFailure(runsDirectory.resolve(name), e);
         }
     }
 
@@ -177,7 +178,7 @@ public final class RunFolder {
     }
 
     /** Returns the histogram directory, which is created by the first fork that writes a histogram. */
-    public Path histograms() {
+    public Path histogramDirectory() {
         return path.resolve("histograms");
     }
 
@@ -192,9 +193,9 @@ public final class RunFolder {
      *
      * @param index the fork's position in execution order.
      */
-    public Optional<Path> traces(final int index) {
+    public Optional<Path> traceDirectory(final int index) {
         return isTracing
-                ? Optional.of(path.toAbsolutePath().resolve(TRACES).resolve(forkPrefix(index)))
+                ? Optional.of(path.toAbsolutePath().resolve(TRACES_DIRECTORY).resolve(forkPrefix(index)))
                 : Optional.empty();
     }
 
@@ -211,7 +212,7 @@ public final class RunFolder {
     public void writeFork(final int index, final RunResult result) {
         write(
                 forkFile(index),
-                JmhJson.array(List.of(JmhJson.format(JmhJson.merge(result.getBenchmarkResults(), Map.of())))));
+                JmhJson.joinAsArray(List.of(JmhJson.format(JmhJson.merge(result.getBenchmarkResults(), Map.of())))));
     }
 
     /**
@@ -224,7 +225,7 @@ public final class RunFolder {
     }
 
     /**
-     * Updates one row in {@code jmh.json}, which merges all forks so far.
+     * Updates one row in {@code jmh.json}, which contains the merged results of all completed forks.
      *
      * @param params the row's parameters, including those that JMH does not know, such as the variant.
      * @param forks all forks of the row, in execution order.
@@ -232,12 +233,12 @@ public final class RunFolder {
     public void writeMerged(
             final String benchmark, final Map<String, String> params, final Collection<BenchmarkResult> forks) {
         mergedJsonByRow.put(List.of(benchmark, params), JmhJson.format(JmhJson.merge(forks, params)));
-        write("jmh.json", JmhJson.array(mergedJsonByRow.values()));
+        write("jmh.json", JmhJson.joinAsArray(mergedJsonByRow.values()));
     }
 
     /** Writes the resolved experiment, in YAML. */
     public void writeExperiment(final String yaml) {
-        writeAtomically(EXPERIMENT, redaction.input(yaml));
+        writeAtomically(EXPERIMENT_FILE, redaction.redactText(yaml));
     }
 
     /** Writes the current state of the manifest. */
@@ -255,7 +256,7 @@ public final class RunFolder {
         try {
             Files.createDirectories(path.resolve("remote"));
         } catch (final IOException e) {
-            throw unwritable(path.resolve("remote"), e);
+            throw writeFailure(path.resolve("remote"), e);
         }
         remoteManifestCount++;
         write(
@@ -280,13 +281,13 @@ public final class RunFolder {
      * @param index the fork's position in execution order.
      */
     public void redactHistograms(final int index) {
-        if (redaction == Redaction.NONE || !Files.isDirectory(histograms())) {
+        if (redaction == Redaction.NONE || !Files.isDirectory(histogramDirectory())) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(histograms(), forkPrefix(index) + "*")) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(histogramDirectory(), forkPrefix(index) + "*")) {
             for (final Path file : files) {
                 final List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8).stream()
-                        .map(line -> line.startsWith("#") ? redaction.input(line) : line)
+                        .map(line -> line.startsWith("#") ? redaction.redactText(line) : line)
                         .toList();
                 try {
                     writeAtomically(path.relativize(file).toString(), String.join("\n", lines) + '\n');
@@ -296,7 +297,7 @@ public final class RunFolder {
                 }
             }
         } catch (final IOException e) {
-            throw unwritable(histograms(), e);
+            throw writeFailure(histogramDirectory(), e);
         }
     }
 
@@ -309,7 +310,7 @@ public final class RunFolder {
     }
 
     private void write(final String file, final String json) {
-        writeAtomically(file, redaction.json(json));
+        writeAtomically(file, redaction.redactJson(json));
     }
 
     private void writeAtomically(final String file, final String text) {
@@ -320,15 +321,15 @@ public final class RunFolder {
         try {
             AtomicFile.write(path.resolve(file), bytes);
         } catch (final IOException e) {
-            throw unwritable(path.resolve(file), e);
+            throw writeFailure(path.resolve(file), e);
         }
     }
 
-    private static UncheckedIOException unwritable(final Path file, final IOException e) {
+    private static UncheckedIOException writeFailure(final Path file, final IOException e) {
         return new UncheckedIOException("cannot write " + file + ": " + reason(e), e);
     }
 
-    /** Returns the reason without the file name, which may be that of a temporary file. */
+    /** Returns the reason for an I/O error. The file name is omitted, because it may refer to a temporary file. */
     private static String reason(final IOException e) {
         final String reason = e instanceof FileSystemException fileError ? fileError.getReason() : e.getMessage();
         return reason == null ? e.getClass().getSimpleName() : reason;

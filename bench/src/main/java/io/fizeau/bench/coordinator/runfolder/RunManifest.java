@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  * @param forks all forks in execution order.
  * @param stopping how a sequential run chose its number of rounds; null if that was fixed.
  * @param sweep the settings and results of a sweep; null for other runs.
- * @param baseline the variant or value that the user selected as the baseline; empty for the first.
+ * @param baseline the variant or value that the user selected as the baseline; empty if none was selected.
  * @param variants the compared variants; absent if the run compares the values of a suite's parameter.
- * @param order the planned values of each parameter that has several.
- * @param suites the suites that plug-ins define; every reader knows the built-in ones.
+ * @param order the planned values of each parameter that has more than one value.
+ * @param suites the suites that plug-ins define. Built-in suites are not stored.
  */
 public record RunManifest(
         String schema,

@@ -10,11 +10,14 @@ import java.io.PrintStream;
 public final class RunReports {
     private RunReports() {}
 
-    /** Writes the report and prints its path. Only prints an error, because the results are already stored. */
+    /**
+     * Writes the report and prints its path. A failure is printed instead of thrown, because the results are already
+     * stored.
+     */
     public static void write(final RunResults results, final PrintStream out) {
         try {
             final WrittenReport report = results.writeReport();
-            report.problems().forEach(problem -> out.println(ControlCharacters.escape(problem)));
+            report.errors().forEach(problem -> out.println(ControlCharacters.escape(problem)));
             out.println("Report: " + report.file());
         } catch (final ResultsException e) {
             out.println("No report: " + ControlCharacters.escape(String.valueOf(e.getMessage())));

@@ -11,11 +11,11 @@ import java.util.Optional;
 /**
  * The client and server traces of a connection, one of which may be missing. Immutable.
  *
- * @param fork the fork's position in execution order; empty if unknown.
+ * @param forkPrefix the fork's position in execution order; empty if unknown.
  * @param client the client's trace.
  * @param server the server's trace.
  */
-public record TracedConnection(String fork, Optional<Trace> client, Optional<Trace> server) {
+public record TracedConnection(String forkPrefix, Optional<Trace> client, Optional<Trace> server) {
 
     /** Returns the messages that one side sent; empty if that side has no trace. */
     public Optional<TracedDirection> direction(final TraceSide sender) {
@@ -25,16 +25,16 @@ public record TracedConnection(String fork, Optional<Trace> client, Optional<Tra
     }
 
     /** Returns a description with the transport, connection ID, fork and process IDs. */
-    public String name() {
+    public String description() {
         final TraceHeader header = anyTrace().header();
         if (header.isCluster()) {
-            return header.transport()
+            return header.transportName()
                     + String.format(Locale.ROOT, ", client %016x", header.connectionId())
-                    + (fork.isEmpty() ? "" : ", fork " + fork);
+                    + (forkPrefix.isEmpty() ? "" : ", fork " + forkPrefix);
         }
-        return header.transport()
+        return header.transportName()
                 + String.format(Locale.ROOT, ", connection %016x", header.connectionId())
-                + (fork.isEmpty() ? "" : ", fork " + fork)
+                + (forkPrefix.isEmpty() ? "" : ", fork " + forkPrefix)
                 + client.map(trace -> ", client in process " + trace.header().pid())
                         .orElse("")
                 + server.map(trace -> ", server in process " + trace.header().pid())
@@ -53,8 +53,9 @@ public record TracedConnection(String fork, Optional<Trace> client, Optional<Tra
         }
         if (client.isPresent()
                 && server.isPresent()
-                && !(TracedDirection.isNumbered(client.get()) && TracedDirection.isNumbered(server.get()))) {
-            warnings.add("datagrams of " + anyTrace().header().transport()
+                && !(TracedDirection.hasSequenceNumbers(client.get())
+                        && TracedDirection.hasSequenceNumbers(server.get()))) {
+            warnings.add("datagrams of " + anyTrace().header().transportName()
                     + " have no sequence numbers: received datagrams cannot be matched with sent ones");
         }
         client.ifPresent(trace -> addOverflowWarning(warnings, "client", trace));

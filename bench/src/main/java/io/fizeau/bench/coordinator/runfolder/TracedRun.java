@@ -56,7 +56,7 @@ public record TracedRun(List<TracedConnection> connections) {
 
     private static Map<String, List<Trace>> tracesByFork(final RunFiles files) {
         final Map<String, List<Trace>> traces = new TreeMap<>();
-        for (final RunFile file : files.list(RunFolder.TRACES + '/')) {
+        for (final RunFile file : files.list(RunFolder.TRACES_DIRECTORY + '/')) {
             final String[] segments = file.name().split("/", -1);
             if (segments.length == 3 && file.name().endsWith(TraceFile.SUFFIX)) {
                 try {
@@ -70,22 +70,22 @@ public record TracedRun(List<TracedConnection> connections) {
         return traces;
     }
 
-    private static List<TracedConnection> connectionsOfFork(final String fork, final List<Trace> connectionsOfFork) {
+    private static List<TracedConnection> connectionsOfFork(final String fork, final List<Trace> forkTraces) {
         final Map<Long, List<Trace>> traces = new LinkedHashMap<>();
-        for (final Trace trace : connectionsOfFork) {
+        for (final Trace trace : forkTraces) {
             traces.computeIfAbsent(trace.header().connectionId(), id -> new ArrayList<>())
                     .add(trace);
         }
         return traces.values().stream()
                 .map(connectionTraces -> new TracedConnection(
                         fork,
-                        withRole(connectionTraces, TraceRole.CLIENT),
-                        withRole(connectionTraces, TraceRole.SERVER)))
+                        findByRole(connectionTraces, TraceRole.CLIENT),
+                        findByRole(connectionTraces, TraceRole.SERVER)))
                 .sorted(Comparator.comparingLong(TracedConnection::startNs))
                 .toList();
     }
 
-    private static Optional<Trace> withRole(final List<Trace> traces, final TraceRole role) {
+    private static Optional<Trace> findByRole(final List<Trace> traces, final TraceRole role) {
         return traces.stream().filter(trace -> trace.header().role() == role).findFirst();
     }
 }

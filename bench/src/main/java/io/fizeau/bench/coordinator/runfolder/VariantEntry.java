@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A variant in the run manifest. The first six components are those of the experiment file; the others are as at
- * the manifest's top level.
+ * A variant in the run manifest. The first six components match the keys of a variant in the experiment file. The
+ * remaining components have the same meaning as in {@link RunManifest}.
  *
- * @param against the other build; empty for this one.
+ * @param against the variant's build; empty for the running build.
  */
 public record VariantEntry(
         String name,

@@ -22,26 +22,35 @@ final class BuildCompatibility {
 
     private BuildCompatibility() {}
 
-    /** Returns what the build reports about each transport, by spec. Starts a JVM. */
+    /**
+     * Checks that the other build can run the transports, and returns the metadata that it reports for each spec.
+     * Starts a JVM.
+     */
     static Map<String, Map<String, Object>> checkTransports(final BuildQuery query, final List<String> specs) {
-        final List<String> arguments = new ArrayList<>(List.of(BuildStatement.TRANSPORTS));
+        final List<String> arguments = new ArrayList<>(List.of(BuildQueryMain.TRANSPORTS_QUERY));
         arguments.addAll(specs);
         final Map<String, Object> response = query.execute(QUERY_TIMEOUT_S, test -> {}, arguments);
-        if (!BuildStatement.serialForm().equals(response.get("form"))) {
-            throw ExternalBuild.rejection(
+        if (!BuildQueryMain.serialForm().equals(response.get("form"))) {
+            throw ExternalBuild.unusableBuildError(
                     query.name(), "serialises its latencies in a format that this build cannot read");
         }
         final Map<String, Map<String, Object>> transports = JSON.convertValue(
-                response.get(BuildStatement.TRANSPORTS), new TypeReference<Map<String, Map<String, Object>>>() {});
+                response.get(BuildQueryMain.TRANSPORTS_QUERY),
+                new TypeReference<Map<String, Map<String, Object>>>() {});
         for (final String spec : specs) {
             checkTransport(query.name(), spec, transports.getOrDefault(spec, Map.of("error", "no response")));
         }
         return transports;
     }
 
-    /** Returns a warning for each parameter that the build lacks and this run leaves at its default. */
+    /**
+     * Checks that the other build has the benchmarks of the rows. Returns a warning for each parameter that the other
+     * build lacks and that this run leaves at its default.
+     */
     static List<String> checkBenchmarks(
-            final String build, final Map<String, BenchmarkListEntry> otherBenchmarks, final List<PlannedRow> rows) {
+            final String buildName,
+            final Map<String, BenchmarkListEntry> otherBenchmarks,
+            final List<PlannedRow> rows) {
         final Map<String, BenchmarkListEntry> localBenchmarks = BenchmarkEntries.installed();
         final Set<String> warnings = new LinkedHashSet<>();
         for (final PlannedRow row : rows) {
@@ -50,8 +59,8 @@ final class BuildCompatibility {
             final BenchmarkListEntry otherEntry = otherBenchmarks.get(row.benchmark());
             final String name = shortName(row.benchmark());
             if (otherEntry == null) {
-                throw ExternalBuild.rejection(
-                        build,
+                throw ExternalBuild.unusableBuildError(
+                        buildName,
                         "has no benchmark " + name + ": choose others with --suites; it has "
                                 + otherBenchmarks.keySet().stream()
                                         .map(BuildCompatibility::shortName)
@@ -59,16 +68,18 @@ final class BuildCompatibility {
             }
             final String difference = difference(localEntry, otherEntry);
             if (!difference.isEmpty()) {
-                throw ExternalBuild.rejection(build, "defines a different benchmark as " + name + ": " + difference);
+                throw ExternalBuild.unusableBuildError(
+                        buildName, "defines a different benchmark as " + name + ": " + difference);
             }
-            warnings.addAll(checkParams(build, row, localEntry, otherEntry));
+            warnings.addAll(checkParams(buildName, row, localEntry, otherEntry));
         }
         return List.copyOf(warnings);
     }
 
     /**
-     * Compares the settings that a fork takes from this build's benchmark list, although its code was generated for the
-     * other build's.
+     * Describes the first difference between the benchmark settings of two builds, or returns an empty string. The
+     * settings must match, because a fork takes them from this build's benchmark list but runs code that was generated
+     * for the other build.
      */
     private static String difference(final BenchmarkListEntry localEntry, final BenchmarkListEntry otherEntry) {
         if (localEntry.getMode() != otherEntry.getMode()) {
@@ -77,19 +88,20 @@ final class BuildCompatibility {
         if (!localEntry.generatedTarget().equals(otherEntry.generatedTarget())) {
             return "a different generated class";
         }
-        if (!text(localEntry.getTimeUnit()).equals(text(otherEntry.getTimeUnit()))) {
-            return "time unit " + text(otherEntry.getTimeUnit()) + " in that build, " + text(localEntry.getTimeUnit())
-                    + " in this one";
+        if (!valueOrUnset(localEntry.getTimeUnit()).equals(valueOrUnset(otherEntry.getTimeUnit()))) {
+            return "time unit " + valueOrUnset(otherEntry.getTimeUnit()) + " in that build, "
+                    + valueOrUnset(localEntry.getTimeUnit()) + " in this one";
         }
-        if (!text(localEntry.getOperationsPerInvocation()).equals(text(otherEntry.getOperationsPerInvocation()))) {
-            return text(otherEntry.getOperationsPerInvocation()) + " operations per invocation in that build, "
-                    + text(localEntry.getOperationsPerInvocation()) + " in this one";
+        if (!valueOrUnset(localEntry.getOperationsPerInvocation())
+                .equals(valueOrUnset(otherEntry.getOperationsPerInvocation()))) {
+            return valueOrUnset(otherEntry.getOperationsPerInvocation()) + " operations per invocation in that build, "
+                    + valueOrUnset(localEntry.getOperationsPerInvocation()) + " in this one";
         }
         return "";
     }
 
     private static List<String> checkParams(
-            final String build,
+            final String buildName,
             final PlannedRow row,
             final BenchmarkListEntry localEntry,
             final BenchmarkListEntry otherEntry) {
@@ -98,8 +110,8 @@ final class BuildCompatibility {
         final String name = shortName(row.benchmark());
         for (final String param : otherParams.keySet()) {
             if (!localParams.containsKey(param)) {
-                throw ExternalBuild.rejection(
-                        build, "has a parameter " + param + " of " + name + " that this build does not have");
+                throw ExternalBuild.unusableBuildError(
+                        buildName, "has a parameter " + param + " of " + name + " that this build does not have");
             }
         }
         final List<String> warnings = new ArrayList<>();
@@ -107,34 +119,35 @@ final class BuildCompatibility {
             final String value = row.params().get(param.getKey());
             if (!otherParams.containsKey(param.getKey())) {
                 if (!List.of(value).equals(Arrays.asList(param.getValue()))) {
-                    throw ExternalBuild.rejection(
-                            build,
+                    throw ExternalBuild.unusableBuildError(
+                            buildName,
                             "has no parameter " + param.getKey() + " of " + name + ", and this run sets it to "
                                     + value);
                 }
-                warnings.add("build " + build + " has no parameter " + param.getKey() + " in " + name
+                warnings.add("build " + buildName + " has no parameter " + param.getKey() + " in " + name
                         + "; this build uses its default, " + value);
             }
         }
         return warnings;
     }
 
-    private static void checkTransport(final String build, final String spec, final Map<String, Object> metadata) {
+    private static void checkTransport(final String buildName, final String spec, final Map<String, Object> metadata) {
         final Object error = metadata.get("error");
         if (error != null) {
-            throw ExternalBuild.rejection(build, "does not have the transport " + spec + ": " + error);
+            throw ExternalBuild.unusableBuildError(buildName, "does not have the transport " + spec + ": " + error);
         }
         if (!Boolean.TRUE.equals(metadata.get("available"))) {
-            throw ExternalBuild.rejection(build, "cannot run " + spec + " here: " + metadata.get("reason"));
+            throw ExternalBuild.unusableBuildError(
+                    buildName, "cannot run " + spec + " here: " + metadata.get("reason"));
         }
     }
 
-    private static String text(final org.openjdk.jmh.util.Optional<?> value) {
+    private static String valueOrUnset(final org.openjdk.jmh.util.Optional<?> value) {
         return value.hasValue() ? String.valueOf(value.get()) : "unset";
     }
 
     private static String shortName(final String benchmark) {
-        final int method = benchmark.lastIndexOf('.');
-        return benchmark.substring(benchmark.lastIndexOf('.', method - 1) + 1);
+        final int methodSeparatorIndex = benchmark.lastIndexOf('.');
+        return benchmark.substring(benchmark.lastIndexOf('.', methodSeparatorIndex - 1) + 1);
     }
 }

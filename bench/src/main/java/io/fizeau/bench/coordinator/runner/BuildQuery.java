@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A query to another build. It runs that build's {@link BuildStatement} in a separate process.
+ * A query to another build. It runs that build's {@link BuildQueryMain} in a separate process.
  * Used by one thread.
  *
  * @param name the user's name for the build.
@@ -32,28 +32,28 @@ record BuildQuery(String name, String classPath, String plugins) {
      * Runs the query and returns the fields of the response.
      *
      * @param onTest receives the name of each finished test, if the query runs tests.
-     * @param arguments the arguments of {@link BuildStatement#main}.
+     * @param arguments the arguments of {@link BuildQueryMain#main}.
      * @throws TransportException if there is no response. The message includes the build's error output.
      */
     Map<String, Object> execute(final long timeoutS, final Consumer<String> onTest, final List<String> arguments) {
-        try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-question"))) {
-            final Path errors = workspace.root().resolve("errors.txt");
+        try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-query"))) {
+            final Path errorFile = workspace.root().resolve("errors.txt");
             // Redirects to a file, so that no process started by the other build can block this thread in a read.
-            final Path output = Files.createFile(workspace.root().resolve("output.txt"));
+            final Path outputFile = Files.createFile(workspace.root().resolve("output.txt"));
             final Process process = workspace.start(new ProcessBuilder(command(arguments))
-                    .redirectOutput(output.toFile())
-                    .redirectError(errors.toFile()));
-            final String response = read(process, output, timeoutS, onTest);
+                    .redirectOutput(outputFile.toFile())
+                    .redirectError(errorFile.toFile()));
+            final String response = readResponse(process, outputFile, timeoutS, onTest);
             if (response.isEmpty()) {
-                throw ExternalBuild.rejection(
+                throw ExternalBuild.unusableBuildError(
                         name,
                         "is incompatible with this build (the " + arguments.get(0) + " query "
-                                + errorSummary(errors)
+                                + errorSummary(errorFile)
                                 + "): measure each from its own working tree, and compare several runs of both");
             }
             return JSON.readValue(response, new TypeReference<Map<String, Object>>() {});
         } catch (final IOException e) {
-            throw ExternalBuild.rejection(name, "cannot be queried: " + e.getMessage(), e);
+            throw ExternalBuild.unusableBuildError(name, "cannot be queried: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
@@ -66,19 +66,19 @@ record BuildQuery(String name, String classPath, String plugins) {
         command.addAll(PluginLoader.jvmArguments(plugins));
         command.add("-cp");
         command.add(classPath);
-        command.add(BuildStatement.class.getName());
+        command.add(BuildQueryMain.class.getName());
         command.addAll(arguments);
         return command;
     }
 
     /** Reads the output until the process exits or the timeout expires. */
-    private static String read(
-            final Process process, final Path output, final long timeoutS, final Consumer<String> onTest)
+    private static String readResponse(
+            final Process process, final Path outputFile, final long timeoutS, final Consumer<String> onTest)
             throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
         String response = "";
         String pending = "";
-        try (InputStream in = Files.newInputStream(output)) {
+        try (InputStream in = Files.newInputStream(outputFile)) {
             for (boolean isRunning = true; isRunning; ) {
                 isRunning = !process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) && System.nanoTime() - deadlineNs < 0;
                 // Buffers raw bytes as Latin-1, so that a UTF-8 character split across two reads stays intact.
@@ -86,10 +86,10 @@ record BuildQuery(String name, String classPath, String plugins) {
                 final int end = pending.lastIndexOf('\n') + 1;
                 for (final String line :
                         decodeUtf8(pending.substring(0, end)).lines().toList()) {
-                    if (line.startsWith(BuildStatement.RESPONSE_PREFIX)) {
-                        response = line.substring(BuildStatement.RESPONSE_PREFIX.length());
-                    } else if (line.startsWith(BuildStatement.TEST_PREFIX)) {
-                        onTest.accept(line.substring(BuildStatement.TEST_PREFIX.length()));
+                    if (line.startsWith(BuildQueryMain.RESPONSE_PREFIX)) {
+                        response = line.substring(BuildQueryMain.RESPONSE_PREFIX.length());
+                    } else if (line.startsWith(BuildQueryMain.TEST_PREFIX)) {
+                        onTest.accept(line.substring(BuildQueryMain.TEST_PREFIX.length()));
                     }
                 }
                 pending = pending.substring(end);
@@ -102,8 +102,8 @@ record BuildQuery(String name, String classPath, String plugins) {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    private static String errorSummary(final Path errors) throws IOException {
-        return Files.readAllLines(errors, StandardCharsets.UTF_8).stream()
+    private static String errorSummary(final Path errorFile) throws IOException {
+        return Files.readAllLines(errorFile, StandardCharsets.UTF_8).stream()
                 .filter(line -> BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("WARNING"))
                 .findFirst()
                 .map(line -> "failed: "

@@ -21,11 +21,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A variant whose build and plug-ins were found and can measure its rows. Immutable.
+ * A variant whose build and plug-ins have been resolved, and have been checked to support the variant's rows.
+ * Immutable.
  *
- * @param transportMetadata the metadata that its build reports for each transport, by spec; see
- *     {@link BuildStatement#transport}.
- * @param warnings differences between its build and this one.
+ * @param transportMetadata the metadata that the variant's build reports for each transport, by spec; see
+ *     {@link BuildQueryMain}.
+ * @param warnings the differences between the variant's build and the running build.
  */
 public record Deployment(
         PlannedVariant variant,
@@ -41,7 +42,7 @@ public record Deployment(
             final PlannedVariant variant, final List<PlannedRow> rows, final BuildInfo build, final ForkLaunch launch) {
         final Transports registry = registry(launch);
         final Map<String, Map<String, Object>> transportMetadata = new LinkedHashMap<>();
-        specs(rows).forEach(spec -> transportMetadata.put(spec, BuildStatement.transport(registry.resolve(spec))));
+        specs(rows).forEach(spec -> transportMetadata.put(spec, BuildQueryMain.transport(registry.resolve(spec))));
         return new Deployment(variant, build, launch, transportMetadata, List.of());
     }
 
@@ -53,46 +54,50 @@ public record Deployment(
     public static Deployment ofOtherBuild(
             final PlannedVariant variant,
             final List<PlannedRow> rows,
-            final ExternalBuild other,
+            final ExternalBuild otherBuild,
             final ForkLaunch launch) {
-        final List<String> warnings = BuildCompatibility.checkBenchmarks(other.name(), launch.benchmarks(), rows);
+        final List<String> warnings = BuildCompatibility.checkBenchmarks(otherBuild.name(), launch.benchmarks(), rows);
         return new Deployment(
                 variant,
-                other.buildInfo(),
+                otherBuild.buildInfo(),
                 launch,
-                BuildCompatibility.checkTransports(query(other.name(), launch), specs(rows)),
+                BuildCompatibility.checkTransports(query(otherBuild.name(), launch), specs(rows)),
                 warnings);
     }
 
     /**
-     * Returns the manifest's entries for its transports. Runs the TCK for each that has no cached result, which takes seconds.
+     * Returns the manifest entries for the variant's transports. Runs the TCK for each transport that has no cached
+     * result, which takes several seconds.
      *
-     * @param cache the directory of cached TCK results.
-     * @param skipsTck whether only cached results are used.
+     * @param cacheDirectory the directory of cached TCK results.
+     * @param skipTck true to use only cached results.
      */
-    public List<MeasuredTransportEntry> transports(
-            final Path cache,
-            final boolean skipsTck,
+    public List<MeasuredTransportEntry> transportEntries(
+            final Path cacheDirectory,
+            final boolean skipTck,
             final ProgressListener progress,
-            final GracefulShutdown interruption) {
+            final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
-        final TckCache results = new TckCache(cache, registry, build.jarSha256());
-        final TckResults verdicts =
-                variant.build().isEmpty() && launch.plugins().equals(PluginLoader.installed())
-                        ? new TckResults(results, progress, interruption)
-                        : new TckResults(results, progress, interruption, this::runTck);
+        final TckCache tckCache = new TckCache(cacheDirectory, registry, build.jarSha256());
+        final TckResults tckResults =
+                variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
+                        ? new TckResults(tckCache, progress, shutdown)
+                        : new TckResults(tckCache, progress, shutdown, this::runTck);
         final List<MeasuredTransportEntry> entries = new ArrayList<>();
         transportMetadata.forEach((spec, metadata) -> {
             final ConfiguredTransport transport = registry.resolve(spec);
             entries.add(TransportEntries.of(
-                    registry, transport, metadata, skipsTck ? verdicts.cached(transport) : verdicts.of(transport)));
+                    registry,
+                    transport,
+                    metadata,
+                    skipTck ? tckResults.cachedResult(transport) : tckResults.getOrRun(transport)));
         });
         return entries;
     }
 
     private TckEntry runTck(final String spec, final Consumer<String> onTest) {
         return JSON.convertValue(
-                query(variant.build(), launch).execute(TCK_TIMEOUT_S, onTest, List.of(BuildStatement.TCK, spec)),
+                query(variant.build(), launch).execute(TCK_TIMEOUT_S, onTest, List.of(BuildQueryMain.TCK_QUERY, spec)),
                 TckEntry.class);
     }
 

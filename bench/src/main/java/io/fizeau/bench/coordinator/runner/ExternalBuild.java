@@ -25,8 +25,9 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  */
 public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<String, BenchmarkListEntry> benchmarks) {
     /**
-     * The classes that a compatible build has: one that marks the current SPI, parameter names and serialised classes,
-     * and the profilers that JMH in this process makes a fork load.
+     * The classes that a compatible build must contain. The first class serves as a version marker for the current SPI,
+     * parameter names and serialized classes. The others are the profilers that the coordinator's JMH instructs each
+     * fork to load.
      */
     private static final List<String> REQUIRED_CLASSES = List.of(
             "io.fizeau.core.transport.ThreadingSupport",
@@ -61,29 +62,29 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
      * @throws TransportException if the file is missing or is not a compatible benchmarks jar.
      */
     static ExternalBuild of(final String name, final Path jar, final String gitCommit, final String gitDirty) {
-        final Path absolute = jar.toAbsolutePath().normalize();
-        if (!Files.isRegularFile(absolute)) {
-            throw rejection(name, "was not found: " + absolute + " is not a file");
+        final Path absoluteJar = jar.toAbsolutePath().normalize();
+        if (!Files.isRegularFile(absoluteJar)) {
+            throw unusableBuildError(name, "was not found: " + absoluteJar + " is not a file");
         }
         try {
-            final Map<String, BenchmarkListEntry> benchmarks = BenchmarkEntries.of(absolute);
+            final Map<String, BenchmarkListEntry> benchmarks = BenchmarkEntries.read(absoluteJar);
             if (benchmarks.isEmpty()) {
-                throw rejection(
+                throw unusableBuildError(
                         name,
                         "is not a benchmarks jar: it lists no JMH benchmarks; use a jar such as"
                                 + " bench/target/benchmarks.jar");
             }
             for (final String className : REQUIRED_CLASSES) {
-                if (!containsClass(absolute, className)) {
-                    throw rejection(
+                if (!containsClass(absoluteJar, className)) {
+                    throw unusableBuildError(
                             name,
                             "is too old to run together with this build (it has no " + className
                                     + "): run that build on its own, then use 'fizeau compare'");
                 }
             }
-            return new ExternalBuild(name, absolute, BuildInfo.ofJar(absolute, gitCommit, gitDirty), benchmarks);
+            return new ExternalBuild(name, absoluteJar, BuildInfo.ofJar(absoluteJar, gitCommit, gitDirty), benchmarks);
         } catch (final IOException e) {
-            throw rejection(name, "is not a valid jar: " + e.getMessage(), e);
+            throw unusableBuildError(name, "is not a valid jar: " + e.getMessage(), e);
         }
     }
 
@@ -97,7 +98,7 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
         final String localVersion = thisBuild.dependencies().getOrDefault(JMH, "");
         final String otherVersion = buildInfo.dependencies().getOrDefault(JMH, "");
         if (!localVersion.equals(otherVersion)) {
-            throw rejection(
+            throw unusableBuildError(
                     name,
                     "has JMH " + otherVersion + " and this build JMH " + localVersion + ": the versions must match");
         }
@@ -109,11 +110,12 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
         }
     }
 
-    static TransportException rejection(final String name, final String reason) {
-        return rejection(name, reason, null);
+    static TransportException unusableBuildError(final String name, final String reason) {
+        return unusableBuildError(name, reason, null);
     }
 
-    static TransportException rejection(final String name, final String reason, final @Nullable Throwable cause) {
+    static TransportException unusableBuildError(
+            final String name, final String reason, final @Nullable Throwable cause) {
         return TransportException.badRequest("--against " + name + ' ' + reason, cause);
     }
 }

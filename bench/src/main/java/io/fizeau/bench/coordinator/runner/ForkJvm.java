@@ -31,10 +31,10 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  */
 public final class ForkJvm {
     /** A line of -XX:+PrintFlagsFinal: type, name, value, kind, origin. */
-    private static final Pattern FLAG =
+    private static final Pattern FLAG_PATTERN =
             Pattern.compile("\\s*\\S+\\s+(\\w+)\\s*=\\s*(.*?)\\s+\\{[^}]*}\\s*\\{([^}]*)}\\s*");
 
-    private static final Set<String> ALWAYS_RECORDED = Set.of(
+    private static final Set<String> ALWAYS_RECORDED_FLAGS = Set.of(
             "MaxHeapSize", "InitialHeapSize", "MaxDirectMemorySize", "AlwaysPreTouch", "UseTransparentHugePages");
 
     private ForkJvm() {}
@@ -61,8 +61,8 @@ public final class ForkJvm {
                 .forEach(ForkJvm::requireStart);
     }
 
-    private static void requireStart(final List<String> jvm) {
-        final List<String> command = new ArrayList<>(jvm);
+    private static void requireStart(final List<String> jvmCommand) {
+        final List<String> command = new ArrayList<>(jvmCommand);
         command.add("-version");
         String reason;
         try {
@@ -83,8 +83,8 @@ public final class ForkJvm {
             Thread.currentThread().interrupt();
             reason = "interrupted";
         }
-        throw TransportException.badRequest(
-                "the JVM " + jvm.get(0) + " does not start: " + reason + BenchmarkJvm.describeEnvironmentOptions());
+        throw TransportException.badRequest("the JVM " + jvmCommand.get(0) + " does not start: " + reason
+                + BenchmarkJvm.describeEnvironmentOptions());
     }
 
     static Map<String, String> describe(final BenchmarkParams params) {
@@ -107,11 +107,11 @@ public final class ForkJvm {
 
     /** Adds the garbage collector, the heap settings and all non-default flags. */
     static void addFlags(final Map<String, String> metadata, final List<String> lines) {
-        lines.stream().map(FLAG::matcher).filter(Matcher::matches).forEach(flag -> {
+        lines.stream().map(FLAG_PATTERN::matcher).filter(Matcher::matches).forEach(flag -> {
             final String name = flag.group(1);
             final String value = flag.group(2);
             if (!name.equals("PrintFlagsFinal")
-                    && (ALWAYS_RECORDED.contains(name) || !flag.group(3).startsWith("default"))) {
+                    && (ALWAYS_RECORDED_FLAGS.contains(name) || !flag.group(3).startsWith("default"))) {
                 metadata.put("flag." + name, value);
             }
         });

@@ -14,12 +14,13 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.util.Utils;
 
 /**
- * How the forks of a variant start. Their servers inherit all of it. Immutable.
+ * The launch configuration of a variant's forks. The forks' servers inherit the same configuration. Immutable.
  *
- * @param java the executable; empty for the benchmark's or this process's.
+ * @param java the {@code java} executable; empty to use the one that the benchmark declares, or else the one that runs
+ *     this process.
  * @param jvmArgs the user's JVM options.
  * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#toPropertyValue}.
- * @param benchmarks the benchmarks of the variant's build by full name, for their default JVM options.
+ * @param benchmarks the benchmarks of the variant's build by fully qualified name. They supply the default JVM options.
  */
 public record ForkLaunch(
         String java,
@@ -27,7 +28,7 @@ public record ForkLaunch(
         String classPath,
         String plugins,
         Map<String, BenchmarkListEntry> benchmarks) {
-    private static final String CLASS_PATH = "java.class.path";
+    private static final String CLASS_PATH_PROPERTY = "java.class.path";
 
     /** Copies the collections. */
     public ForkLaunch {
@@ -35,13 +36,16 @@ public record ForkLaunch(
         benchmarks = Map.copyOf(benchmarks);
     }
 
-    /** Returns the launch of this process's build and plug-ins with a variant's JDK and JVM options. */
-    public static ForkLaunch ofThisProcess(final PlannedVariant jvm) {
+    /**
+     * Returns a launch configuration that combines this process's build and plug-ins with a variant's JDK and JVM
+     * options.
+     */
+    public static ForkLaunch ofThisProcess(final PlannedVariant variant) {
         return new ForkLaunch(
-                jvm.java(),
-                jvm.jvmArgs(),
+                variant.java(),
+                variant.jvmArgs(),
                 BenchProperties.read().classPath(),
-                PluginLoader.installed(),
+                PluginLoader.currentPropertyValue(),
                 BenchmarkEntries.installed());
     }
 
@@ -50,16 +54,19 @@ public record ForkLaunch(
         return java.isEmpty() ? entry(benchmark).getJvm().orElse(Utils.getCurrentJvm()) : java;
     }
 
-    /** Returns the JVM options of a benchmark's forks: those of its annotations, overridden by the user's. */
+    /**
+     * Returns the JVM options of a benchmark's forks. The user's options override the options in the benchmark's
+     * annotations.
+     */
     public List<String> jvmArgs(final String benchmark) {
         final BenchmarkListEntry entry = entry(benchmark);
-        final List<String> declared = Stream.of(
+        final List<String> declaredArgs = Stream.of(
                         entry.getJvmArgsPrepend().orElse(List.of()),
                         entry.getJvmArgs().orElse(BenchmarkJvm.flags()),
                         entry.getJvmArgsAppend().orElse(List.of()))
                 .flatMap(Collection::stream)
                 .toList();
-        return BenchmarkJvm.override(declared, jvmArgs);
+        return BenchmarkJvm.override(declaredArgs, jvmArgs);
     }
 
     private BenchmarkListEntry entry(final String benchmark) {
@@ -68,11 +75,11 @@ public record ForkLaunch(
 
     /** Runs an action that launches one fork. JMH has no option for the class path; it reads the system property. */
     void withClassPath(final Runnable launchAction) {
-        final String previous = System.setProperty(CLASS_PATH, classPath);
+        final String previousClassPath = System.setProperty(CLASS_PATH_PROPERTY, classPath);
         try {
             launchAction.run();
         } finally {
-            System.setProperty(CLASS_PATH, previous);
+            System.setProperty(CLASS_PATH_PROPERTY, previousClassPath);
         }
     }
 }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The files in which forks report their setup, such as CPU affinity and idle strategy. A fork receives the file
- * name as a system property. Plain JMH benchmarks write no notes.
+ * The files that hold the notes of forks. Notes are key-value metadata in which a fork reports its setup, such as CPU
+ * affinity and idle strategy. A fork receives the file name as a system property. Plain JMH benchmarks write no notes.
  */
 final class ForkNotes implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -65,10 +65,10 @@ final class ForkNotes implements AutoCloseable {
      * measurement iteration; empty if there are none.
      */
     static JsonNode readAndDeleteNoise(final Path file) {
-        final Path noise = ForkFiles.noise(file);
+        final Path noiseFile = ForkFiles.noiseFile(file);
         try {
-            final JsonNode iterations = JSON.readTree(Files.readString(noise));
-            Files.delete(noise);
+            final JsonNode iterations = JSON.readTree(Files.readString(noiseFile));
+            Files.delete(noiseFile);
             return iterations;
         } catch (final IOException e) {
             // The file is missing or truncated, which readers see as absent metrics.
@@ -80,11 +80,11 @@ final class ForkNotes implements AutoCloseable {
      * Returns the JVM metadata of the first queried server, or an empty map. The file is kept, so that later forks
      * do not query again.
      */
-    Map<String, String> server() {
+    Map<String, String> serverMetadata() {
         try {
-            return Files.exists(ForkFiles.server(file()))
+            return Files.exists(ForkFiles.serverManifestFile(file()))
                     ? JSON.readValue(
-                            Files.readString(ForkFiles.server(file())),
+                            Files.readString(ForkFiles.serverManifestFile(file())),
                             new TypeReference<LinkedHashMap<String, String>>() {})
                     : Map.of();
         } catch (final IOException e) {

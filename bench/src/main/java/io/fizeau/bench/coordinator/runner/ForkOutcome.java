@@ -14,7 +14,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param reason the cause of the failure in one line, or empty.
  * @param notes metadata about its setup.
  * @param noise an array with the noise metrics of each measurement iteration.
- * @param server the JVM metadata of the first queried server, or an empty map.
+ * @param serverMetadata the JVM metadata of the first queried server, or an empty map.
  * @param startedAt the start time.
  * @param endedAt the end time.
  */
@@ -23,7 +23,7 @@ public record ForkOutcome(
         String reason,
         Map<String, String> notes,
         JsonNode noise,
-        Map<String, String> server,
+        Map<String, String> serverMetadata,
         Instant startedAt,
         Instant endedAt) {
     /** Returns whether the fork produced a result. */
@@ -35,11 +35,11 @@ public record ForkOutcome(
     public ForkOutcome withNotes(final Map<String, String> extraNotes) {
         final Map<String, String> merged = new TreeMap<>(notes);
         merged.putAll(extraNotes);
-        return new ForkOutcome(result, reason, merged, noise, server, startedAt, endedAt);
+        return new ForkOutcome(result, reason, merged, noise, serverMetadata, startedAt, endedAt);
     }
 
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
-    public ForkOutcome interrupted() {
-        return new ForkOutcome(null, "interrupted", notes, noise, server, startedAt, Instant.now());
+    public ForkOutcome asInterrupted() {
+        return new ForkOutcome(null, "interrupted", notes, noise, serverMetadata, startedAt, Instant.now());
     }
 }

@@ -64,13 +64,22 @@ public final class ForkRunner implements AutoCloseable {
 
     private static final long CDS_TRAINING_MS = 50;
 
-    /** The time that a slice waits for its turn counts towards JMH's limit, so {@link SliceGroup} enforces its own. */
+    /**
+     * JMH's iteration timeout for sliced forks, which is effectively disabled. JMH would count the time that a fork
+     * spends waiting for its next slice, so {@link SliceGroup} enforces the timeout instead.
+     */
     private static final Duration SLICED_ITERATION_TIMEOUT = Duration.ofDays(1);
 
-    /** After a reset, JMH's link would send all class descriptors and parameters again in the middle of the slices. */
+    /**
+     * Disables the resets of the object stream between JMH and a fork. After a reset, JMH would send all class
+     * descriptors and parameters again while slices are being measured.
+     */
     private static final String NO_LINK_RESETS = JmhJson.LINK_RESET_OPTION + Integer.MAX_VALUE;
 
-    /** Holds the whole output of a sliced fork, so that the outputs of a group do not mix. */
+    /**
+     * The log buffer is large enough for the whole output of a sliced fork, so that the output of a group's forks is
+     * not interleaved.
+     */
     private static final int LOG_BUFFER_BYTES = 256 << 10;
 
     private final Profile profile;
@@ -102,16 +111,17 @@ public final class ForkRunner implements AutoCloseable {
     }
 
     /**
-     * Creates a CDS archive with a short, discarded fork, so that later forks start faster. Does nothing if the class
-     * path has directories, which HotSpot cannot archive, or if the fork would leave traces or profiler output.
+     * Creates a CDS archive by running a short fork whose result is discarded, so that later forks start faster. Does
+     * nothing if the class path contains directories, which HotSpot cannot archive, or if the fork would write traces
+     * or profiler output.
      *
-     * @param row the row of the training fork. Other forks benefit from the classes that they share with it.
+     * @param row the row of the training fork. Only the classes that this fork loads are archived.
      */
     public void archiveClasses(final PlannedRow row) {
-        final String classes = launch.classPath();
-        if (folder.traces(0).isPresent()
+        final String classPath = launch.classPath();
+        if (folder.traceDirectory(0).isPresent()
                 || !jmh.options().getProfilers().isEmpty()
-                || Stream.of(classes.split(File.pathSeparator))
+                || Stream.of(classPath.split(File.pathSeparator))
                         .anyMatch(entry -> !Files.isRegularFile(Path.of(entry)))) {
             return;
         }
@@ -140,12 +150,13 @@ public final class ForkRunner implements AutoCloseable {
      */
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
         while (true) {
-            final int suspensions = JobControl.awaitRunning();
+            final int suspensionCount = JobControl.awaitRunning();
             final ForkOutcome outcome = run(
                     row,
                     round,
-                    options(row, index, folder.histograms(), Optional.empty()).build());
-            if (suspensions == JobControl.suspensions() || JobControl.isShuttingDown()) {
+                    options(row, index, folder.histogramDirectory(), Optional.empty())
+                            .build());
+            if (suspensionCount == JobControl.suspensionCount() || JobControl.isShuttingDown()) {
                 return outcome;
             }
         }
@@ -160,11 +171,11 @@ public final class ForkRunner implements AutoCloseable {
         }
         final Duration timeout = forkTimeout(row);
         final RunningFork fork = new RunningFork(options, launch, openLog(true), true, timeout, () -> {});
-        final boolean isOnTime;
+        final boolean hasExitedInTime;
         try (fork) {
-            isOnTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
+            hasExitedInTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
         }
-        final String failure = !isOnTime
+        final String failure = !hasExitedInTime
                 ? RunningFork.timeoutMessage("the fork", timeout)
                 : fork.hasIterationTimedOut()
                         ? RunningFork.timeoutMessage("an iteration", iterationTimeout(row))
@@ -182,26 +193,26 @@ public final class ForkRunner implements AutoCloseable {
      * Launches a row's fork for a {@link SliceGroup}. The caller closes it.
      *
      * @param index the fork's position in execution order, which names its files.
-     * @param whileLaunching runs periodically while this method blocks.
+     * @param idleTask runs periodically while this method blocks.
      * @throws IOException if its control socket cannot be created.
      */
-    SlicedFork launchSliced(final PlannedRow row, final int index, final Slicing slicing, final Runnable whileLaunching)
+    SlicedFork launchSliced(final PlannedRow row, final int index, final Slicing slicing, final Runnable idleTask)
             throws IOException {
         final Path notesFile = notes.file(index);
         final SliceSettings settings = new SliceSettings(
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
                 notes.directory().resolve(index + ".sock"));
-        final Options options = options(row, index, folder.histograms(), Optional.of(settings))
+        final Options options = options(row, index, folder.histogramDirectory(), Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
-                .measurementTime(timeValue(slicing.time()))
+                .measurementTime(timeValue(slicing.sliceTime()))
                 .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()))
                 .build();
         return new SlicedFork(
                 settings.socket(),
-                () -> new RunningFork(options, launch, openLog(false), false, forkTimeout(row), whileLaunching),
+                () -> new RunningFork(options, launch, openLog(false), false, forkTimeout(row), idleTask),
                 forkTimeout(row),
                 iterationTimeout(row),
                 (result, failure, startedAt) -> outcome(notesFile, result, failure, startedAt));
@@ -225,25 +236,28 @@ public final class ForkRunner implements AutoCloseable {
                 result == null ? failure : "",
                 ForkNotes.readAndDelete(notesFile),
                 ForkNotes.readAndDeleteNoise(notesFile),
-                notes.server(),
+                notes.serverMetadata(),
                 startedAt,
                 Instant.now());
     }
 
     /** Measures the core-to-core latency if client and server were pinned to different CPUs. */
-    private static Map<String, String> coreToCoreNotes(final String client, final String server) {
-        if (!client.matches(CPU_PATTERN) || !server.matches(CPU_PATTERN) || client.equals(server)) {
+    private static Map<String, String> coreToCoreNotes(final String clientCpu, final String serverCpu) {
+        if (!clientCpu.matches(CPU_PATTERN) || !serverCpu.matches(CPU_PATTERN) || clientCpu.equals(serverCpu)) {
             return Map.of();
         }
-        try (CoreToCoreProbe probe = new CoreToCoreProbe(
-                new CpuPlacement(OptionalInt.of(Integer.parseInt(client)), OptionalInt.of(Integer.parseInt(server))))) {
+        try (CoreToCoreProbe probe = new CoreToCoreProbe(new CpuPlacement(
+                OptionalInt.of(Integer.parseInt(clientCpu)), OptionalInt.of(Integer.parseInt(serverCpu))))) {
             final long roundTripNs = probe.roundTripNs();
             return roundTripNs == 0 ? Map.of() : Map.of(CORE_TO_CORE_NOTE, Long.toString(roundTripNs));
         }
     }
 
     private ChainedOptionsBuilder options(
-            final PlannedRow row, final int index, final Path histograms, final Optional<SliceSettings> slices) {
+            final PlannedRow row,
+            final int index,
+            final Path histogramDirectory,
+            final Optional<SliceSettings> sliceSettings) {
         final Options userOptions = jmh.options();
         final Suite suite = Suites.forPlanning(row.benchmark());
         final ChainedOptionsBuilder options = new OptionsBuilder()
@@ -254,37 +268,43 @@ public final class ForkRunner implements AutoCloseable {
                 .shouldFailOnError(true)
                 .warmupIterations(jmh.warmupIterations(suite))
                 .warmupTime(jmh.warmupTime(profile, suite))
-                .measurementIterations(jmh.measuredIterations())
-                .measurementTime(jmh.measuredTime(profile, suite))
+                .measurementIterations(jmh.measurementIterations())
+                .measurementTime(jmh.measurementTime(profile, suite))
                 .jvm(launch.java(row.benchmark()))
                 .jvmArgsPrepend()
                 .jvmArgs(launch.jvmArgs(row.benchmark()).toArray(String[]::new))
-                .jvmArgsAppend(appendedJvmArgs(row, index, slices))
+                .jvmArgsAppend(appendedJvmArgs(row, index, sliceSettings))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
-        // Added first, so that its allocations at iteration boundaries are not attributed to the benchmark.
+        // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
+        // benchmark.
         options.addProfiler(NoiseProfiler.class);
         row.params().forEach((name, value) -> options.param(name, value));
-        // JMH's GC profiler would divide by the time that a slice waits for its turn.
-        if (slices.isEmpty()
+        // JMH's GC profiler is omitted for sliced forks, because its rates would include the time spent waiting for the
+        // next slice.
+        if (sliceSettings.isEmpty()
                 && userOptions.getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
         }
         options.addProfiler(ServerProfiler.class);
-        options.addProfiler(LatencyProfiler.class, "hlog=" + histograms + ";prefix=" + RunFolder.forkPrefix(index));
+        options.addProfiler(
+                LatencyProfiler.class, "hlog=" + histogramDirectory + ";prefix=" + RunFolder.forkPrefix(index));
         return options;
     }
 
-    /** Includes the planned duration, because JMH's timeout counts from the start of the iteration. */
+    /**
+     * Returns the timeout of an iteration. It includes the planned duration, because JMH's timeout counts from the
+     * start of the iteration.
+     */
     private Duration iterationTimeout(final PlannedRow row) {
         final org.openjdk.jmh.util.Optional<TimeValue> userTimeout =
                 jmh.options().getTimeout();
         return userTimeout.hasValue()
                 ? Duration.ofMillis(userTimeout.get().convertTo(TimeUnit.MILLISECONDS))
-                : jmh.longestIteration(profile, Suites.forPlanning(row.benchmark()))
+                : jmh.maxIterationTime(profile, Suites.forPlanning(row.benchmark()))
                         .plus(OpenLoopParams.maxOverrun(row.params()))
                         .plus(warmUpLimit(row))
-                        .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectingSeconds(row));
+                        .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectTimeSeconds(row));
     }
 
     private Duration warmUpLimit(final PlannedRow row) {
@@ -292,47 +312,53 @@ public final class ForkRunner implements AutoCloseable {
     }
 
     private Duration forkTimeout(final PlannedRow row) {
-        final Duration planned = jmh.forkTime(profile, Suites.forPlanning(row.benchmark()))
+        final Duration plannedDuration = jmh.forkTime(profile, Suites.forPlanning(row.benchmark()))
                 .plus(OpenLoopParams.maxOverrun(row.params())
                         .multipliedBy(jmh.iterations(Suites.forPlanning(row.benchmark()))));
         final Duration userTimeout = jmh.options().getTimeout().hasValue()
                 ? iterationTimeout(row).multipliedBy(jmh.iterations(Suites.forPlanning(row.benchmark())))
                 : Duration.ZERO;
-        return (planned.compareTo(userTimeout) > 0 ? planned : userTimeout)
+        return (plannedDuration.compareTo(userTimeout) > 0 ? plannedDuration : userTimeout)
                 .plus(warmUpLimit(row))
                 .plus(FORK_TIMEOUT_MARGIN)
-                .plusSeconds(connectingSeconds(row));
+                .plusSeconds(connectTimeSeconds(row));
     }
 
-    /** Ten thousand TLS handshakes take a minute or more. */
-    private static int connectingSeconds(final PlannedRow row) {
+    /**
+     * Returns the extra time allowed for establishing a row's connections. Ten thousand TLS handshakes take a minute or
+     * more.
+     */
+    private static int connectTimeSeconds(final PlannedRow row) {
         return row.connections() / CONNECTS_PER_SECOND;
     }
 
-    private String[] appendedJvmArgs(final PlannedRow row, final int index, final Optional<SliceSettings> slices) {
+    private String[] appendedJvmArgs(
+            final PlannedRow row, final int index, final Optional<SliceSettings> sliceSettings) {
         final List<String> arguments = new ArrayList<>();
-        // First: JvmCommand treats this property as the end of the options that servers inherit.
-        arguments.add(
-                "-D" + BenchProperties.NOTES_PROPERTY + '=' + (slices.isPresent() ? notes.file(index) : notes.file()));
-        slices.ifPresent(settings -> arguments.addAll(List.of(settings.jvmArgument(), NO_LINK_RESETS)));
+        // This property must come first, because JvmCommand treats it as the end of the options that servers inherit.
+        arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
+                + (sliceSettings.isPresent() ? notes.file(index) : notes.file()));
+        sliceSettings.ifPresent(settings -> arguments.addAll(List.of(settings.jvmArgument(), NO_LINK_RESETS)));
         if (!warmUpLimit(row).isZero()) {
             arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
                     + warmUpLimit(row).toMillis());
         }
         arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
-        folder.traces(index).ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
+        folder.traceDirectory(index)
+                .ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
         arguments.addAll(link.jvmArguments(row));
         return arguments.toArray(new String[0]);
     }
 
-    private JmhLog openLog(final boolean isAlone) {
+    private JmhLog openLog(final boolean autoFlush) {
         try {
             final OutputStream file =
                     Files.newOutputStream(folder.jmhLog(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            return new JmhLog(folder.redaction().filter(new BufferedOutputStream(file, LOG_BUFFER_BYTES)), isAlone);
+            return new JmhLog(folder.redaction().filter(new BufferedOutputStream(file, LOG_BUFFER_BYTES)), autoFlush);
         } catch (final IOException e) {
-            // Results matter more than the log. On a full disk, writing them fails too and is reported.
+            // The fork runs without a log, because results matter more. If the disk is full, writing the results fails
+            // too, and that error is reported.
             return new JmhLog(OutputStream.nullOutputStream(), false);
         }
     }

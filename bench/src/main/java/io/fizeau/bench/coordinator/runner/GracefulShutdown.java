@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A shutdown hook that lets a run finish cleanly on SIGINT or SIGTERM. The run's thread continues during JVM shutdown.
- * The hook asks it to stop, terminates the child processes so that it need not wait for them, and delays the exit until
- * the run has written its files or a timeout expires. Thread-safe.
+ * The hook asks that thread to stop, and terminates the child processes so that the thread need not wait for them. The
+ * hook then delays the exit until the run has written its files or a timeout expires. Thread-safe.
  */
 public final class GracefulShutdown implements AutoCloseable {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
 
     private final Thread hook = new Thread(this::onShutdown, "fizeau-interruption");
-    private final CountDownLatch finished = new CountDownLatch(1);
+    private final CountDownLatch finishedLatch = new CountDownLatch(1);
     private volatile boolean isRequested;
     /** Written by the run's thread, read by the hook. */
     private volatile @Nullable Thread interruptibleThread;
@@ -34,7 +34,7 @@ public final class GracefulShutdown implements AutoCloseable {
      * Runs work that writes no run files. On shutdown, the calling thread is interrupted and the process exits without
      * waiting for it.
      */
-    public <T> T interruptibly(final Supplier<T> work) {
+    public <T> T runInterruptibly(final Supplier<T> work) {
         interruptibleThread = Thread.currentThread();
         try {
             return work.get();
@@ -44,10 +44,10 @@ public final class GracefulShutdown implements AutoCloseable {
         }
     }
 
-    /** Marks the run as finished. Releases a waiting hook, or removes it. */
+    /** Marks the run as finished. Releases the shutdown hook if it is waiting, and unregisters it otherwise. */
     @Override
     public void close() {
-        finished.countDown();
+        finishedLatch.countDown();
         if (!isRequested) {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
@@ -58,7 +58,7 @@ public final class GracefulShutdown implements AutoCloseable {
     }
 
     private void onShutdown() {
-        if (finished.getCount() == 0) {
+        if (finishedLatch.getCount() == 0) {
             return;
         }
         isRequested = true;
@@ -66,12 +66,12 @@ public final class GracefulShutdown implements AutoCloseable {
         final Thread thread = interruptibleThread;
         ChildProcesses.terminate();
         if (thread != null) {
-            // Other hooks release the thread's resources. Interrupting it early keeps it from opening more.
+            // Other hooks release the thread's resources. The interrupt keeps the thread from acquiring more.
             thread.interrupt();
             return;
         }
         try {
-            if (!finished.await(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!finishedLatch.await(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 ChildProcesses.terminate();
             }
         } catch (final InterruptedException e) {

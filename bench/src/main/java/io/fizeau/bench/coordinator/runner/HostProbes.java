@@ -17,9 +17,9 @@ import java.util.function.DoubleSupplier;
 public final class HostProbes {
     private static final Duration UNIX_SOCKET_PROBE_DURATION = Duration.ofMillis(500);
 
-    private final List<String> hosts;
+    private final List<String> hostManifests;
     private final Map<String, Double> values = new LinkedHashMap<>();
-    private final Map<String, String> notes = new LinkedHashMap<>();
+    private final Map<String, String> probeNotes = new LinkedHashMap<>();
 
     /** Creates the probes for a single-host run. */
     public HostProbes() {
@@ -29,21 +29,21 @@ public final class HostProbes {
     /**
      * Creates the probes for a run.
      *
-     * @param hosts the host manifests, the client's first and the server's second; empty for a single-host run.
+     * @param hostManifests the host manifests, the client's first and the server's second; empty for a single-host run.
      */
-    public HostProbes(final List<String> hosts) {
-        this.hosts = List.copyOf(hosts);
-        for (int i = 0; i < hosts.size(); i++) {
-            notes.put("network." + MultiHostRun.role(i), MultiHostRun.describe(hosts.get(i)));
+    public HostProbes(final List<String> hostManifests) {
+        this.hostManifests = List.copyOf(hostManifests);
+        for (int i = 0; i < hostManifests.size(); i++) {
+            probeNotes.put("network." + MultiHostRun.role(i), MultiHostRun.describe(hostManifests.get(i)));
         }
     }
 
-    List<String> hosts() {
-        return hosts;
+    List<String> hostManifests() {
+        return hostManifests;
     }
 
     /** Probes the clock and the round-trip times before the first fork. Takes about half a second. */
-    public void runBefore() {
+    public void probeBeforeRun() {
         final ClockProbe clock = ClockProbe.run();
         values.put("clockCostNs", clock.costNs());
         values.put("clockTickNs", clock.tickNs());
@@ -52,7 +52,7 @@ public final class HostProbes {
     }
 
     /** Probes the round-trip times again, to detect a change in the host's state. Takes about half a second. */
-    public void runAfter() {
+    public void probeAfterRun() {
         probeUnixSocket("unixSocketRttNsAfter");
         probeNetwork("connectNsAfter");
     }
@@ -61,13 +61,13 @@ public final class HostProbes {
         return Collections.unmodifiableMap(values);
     }
 
-    Map<String, String> notes() {
-        return Collections.unmodifiableMap(notes);
+    Map<String, String> probeNotes() {
+        return Collections.unmodifiableMap(probeNotes);
     }
 
     private void probeNetwork(final String name) {
-        if (!hosts.isEmpty()) {
-            put(name, () -> ConnectProbe.medianRoundTripNs(RemoteManifest.valueAt(hosts.get(1), "/address")));
+        if (!hostManifests.isEmpty()) {
+            put(name, () -> ConnectProbe.medianRoundTripNs(RemoteManifest.valueAt(hostManifests.get(1), "/address")));
         }
     }
 
@@ -79,7 +79,7 @@ public final class HostProbes {
         try {
             values.put(name, probe.getAsDouble());
         } catch (final TransportException e) {
-            notes.put(name, String.valueOf(e.getMessage()));
+            probeNotes.put(name, String.valueOf(e.getMessage()));
         }
     }
 }

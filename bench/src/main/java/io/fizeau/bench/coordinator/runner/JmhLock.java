@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JMH's lock file, held for a whole run. JMH would acquire it separately for each fork, so another JMH could start
- * between two forks and make the next one fail. This class acquires it once and tells JMH to ignore it.
+ * JMH's lock file, held for a whole run. JMH would acquire the lock separately for each fork, so another JMH process
+ * could start between two forks and make the next fork fail. This class acquires the lock once, and configures JMH to
+ * ignore it.
  */
 public final class JmhLock {
     private static final String IGNORE_LOCK_PROPERTY = "jmh.ignoreLock";
@@ -24,12 +25,12 @@ public final class JmhLock {
     private JmhLock() {}
 
     /**
-     * Runs work while holding the lock, unless the user told JMH to ignore it. Must be called before JMH's
-     * {@code Runner} is loaded, because that reads the property once.
+     * Runs work while holding the lock, unless the user set {@code jmh.ignoreLock}. Must be called before JMH's
+     * {@code Runner} class is loaded, because {@code Runner} reads that property only once.
      *
-     * @param onWaiting is called every second with the seconds waited for the lock, starting at 0; null to fail instead
-     *     of waiting.
-     * @throws TransportException if another JMH holds the lock, or the thread is interrupted while waiting.
+     * @param onWaiting is called every second with the number of seconds spent waiting, starting at 0; null to fail
+     *     instead of waiting.
+     * @throws TransportException if another JMH process holds the lock, or the thread is interrupted while waiting.
      */
     public static <T> T withLock(final @Nullable LongConsumer onWaiting, final Supplier<T> work) {
         return IS_IGNORED

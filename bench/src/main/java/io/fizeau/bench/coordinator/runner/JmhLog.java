@@ -17,8 +17,8 @@ final class JmhLog extends PrintStream {
     private String exitStatus = ""; // Set by println.
     private final List<String> lastLines = new ArrayList<>();
 
-    JmhLog(final OutputStream target, final boolean flushesLines) {
-        super(target, flushesLines, StandardCharsets.UTF_8);
+    JmhLog(final OutputStream target, final boolean autoFlush) {
+        super(target, autoFlush, StandardCharsets.UTF_8);
     }
 
     @Override
@@ -36,7 +36,7 @@ final class JmhLog extends PrintStream {
         if (line.startsWith("<forked VM failed with exit code ")) {
             exitStatus = line.replaceAll("\\D+", "");
         } else if (!exitStatus.isEmpty() && !line.startsWith("<") && BenchmarkJvm.isDiagnosticLine(line)) {
-            // The last lines of the fork's output and errors follow.
+            // After the exit code, JMH prints the last lines of the fork's standard output and standard error.
             lastLines.add(line.strip());
         }
     }
@@ -45,12 +45,13 @@ final class JmhLog extends PrintStream {
      * Returns why the JVM failed to start or crashed: the first error line and the next line, which names the cause.
      */
     String exitReason() {
-        int first = 0;
-        while (first < lastLines.size() && !lastLines.get(first).matches("(?i).*\\berror\\b.*")) {
-            first++;
+        int firstErrorIndex = 0;
+        while (firstErrorIndex < lastLines.size()
+                && !lastLines.get(firstErrorIndex).matches("(?i).*\\berror\\b.*")) {
+            firstErrorIndex++;
         }
-        final List<String> errorLines = first < lastLines.size()
-                ? lastLines.subList(first, Math.min(lastLines.size(), first + 2))
+        final List<String> errorLines = firstErrorIndex < lastLines.size()
+                ? lastLines.subList(firstErrorIndex, Math.min(lastLines.size(), firstErrorIndex + 2))
                 : lastLines.subList(Math.max(0, lastLines.size() - 1), lastLines.size());
         return "the fork's JVM ended with exit status " + exitStatus + ": "
                 + (errorLines.isEmpty() ? "no output" : String.join(": ", errorLines))

@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Stops and resumes child processes, and detects when the user suspends this one with Ctrl-Z. Thread-safe. */
+/** Stops and resumes child processes, and detects when the user suspends this process with Ctrl-Z. Thread-safe. */
 final class JobControl {
-    // The numbers on all Linux architectures except Alpha, MIPS, PA-RISC and SPARC.
+    // These signal numbers apply to all Linux architectures except Alpha, MIPS, PA-RISC and SPARC.
     private static final int SIGCONT = 18;
     private static final int SIGSTOP = 19;
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final AtomicInteger SUSPENSIONS = new AtomicInteger();
+    private static final AtomicInteger SUSPENSION_COUNT = new AtomicInteger();
     private static volatile boolean isSuspended; // Set by the signal handlers.
 
     private static volatile boolean isShuttingDown; // Set by the shutdown hook.
@@ -24,14 +24,14 @@ final class JobControl {
     private static final boolean IS_AVAILABLE = loadLibC();
 
     static {
-        handle("CONT", () -> {
-            SUSPENSIONS.incrementAndGet();
+        installSignalHandler("CONT", () -> {
+            SUSPENSION_COUNT.incrementAndGet();
             isSuspended = false;
         });
-        // The kernel does not stop the first process of a PID namespace, so that one has to wait by itself.
+        // The kernel does not stop the init process of a PID namespace, so that process must pause itself.
         if (ProcessHandle.current().pid() == 1) {
-            handle("TSTP", () -> {
-                SUSPENSIONS.incrementAndGet();
+            installSignalHandler("TSTP", () -> {
+                SUSPENSION_COUNT.incrementAndGet();
                 isSuspended = true;
             });
         }
@@ -55,19 +55,22 @@ final class JobControl {
     }
 
     /** Returns a number that changes whenever this process is suspended or continued. */
-    static int suspensions() {
-        return SUSPENSIONS.get();
+    static int suspensionCount() {
+        return SUSPENSION_COUNT.get();
     }
 
-    /** Blocks while the run is suspended, and returns {@link #suspensions()}. */
+    /** Blocks while the run is suspended, and returns {@link #suspensionCount()}. */
     static int awaitRunning() {
         while (isSuspended && !isShuttingDown) {
             LockSupport.parkNanos(POLL_NS);
         }
-        return suspensions();
+        return suspensionCount();
     }
 
-    /** Notes that the process is ending. Many senders of SIGTERM follow it with SIGCONT, which must not repeat a fork. */
+    /**
+     * Records that the process is shutting down. Many tools send SIGCONT after SIGTERM, and that SIGCONT must not cause
+     * a fork to be repeated.
+     */
     static void onShutdown() {
         isShuttingDown = true;
     }
@@ -93,21 +96,25 @@ final class JobControl {
         }
     }
 
-    /** Uses reflection because javac warns about {@code sun.misc.Signal}, although JEP 260 keeps it accessible. */
-    private static void handle(final String name, final Runnable handler) {
+    /**
+     * Installs a signal handler. Uses reflection because javac warns about {@code sun.misc.Signal}, although JEP 260
+     * keeps it accessible.
+     */
+    private static void installSignalHandler(final String name, final Runnable handler) {
         try {
-            final Class<?> signal = Class.forName("sun.misc.Signal");
-            final Class<?> type = Class.forName("sun.misc.SignalHandler");
+            final Class<?> signalClass = Class.forName("sun.misc.Signal");
+            final Class<?> handlerClass = Class.forName("sun.misc.SignalHandler");
             final Object proxy = MethodHandleProxies.asInterfaceInstance(
-                    type,
+                    handlerClass,
                     MethodHandles.dropArguments(
                             MethodHandles.publicLookup()
                                     .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
                                     .bindTo(handler),
                             0,
-                            signal));
-            signal.getMethod("handle", signal, type)
-                    .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
+                            signalClass));
+            signalClass
+                    .getMethod("handle", signalClass, handlerClass)
+                    .invoke(null, signalClass.getConstructor(String.class).newInstance(name), proxy);
         } catch (final ReflectiveOperationException ignored) {
             // A platform without this signal has no job control to detect.
         }

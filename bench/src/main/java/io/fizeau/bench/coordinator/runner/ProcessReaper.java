@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A watchdog process that terminates other processes if this JVM is killed. A JVM stopped by SIGSTOP notices neither
- * the end of its input nor SIGTERM. Not thread-safe.
+ * A watchdog process that terminates other processes if this JVM is killed. It is needed because a child JVM that was
+ * stopped by SIGSTOP reacts neither to end-of-file on its input nor to SIGTERM. Not thread-safe.
  */
 public final class ProcessReaper implements AutoCloseable {
-    /** Keeps the last line of its input, a list of process ids, and acts when the input ends. */
+    /**
+     * The watchdog script. Each input line is a list of process IDs. At end-of-file, the script terminates the
+     * processes in the last list.
+     */
     private static final String SCRIPT = """
             trap '' INT HUP
             pids=

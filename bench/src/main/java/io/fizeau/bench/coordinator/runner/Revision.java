@@ -28,8 +28,8 @@ import java.util.zip.ZipFile;
  * @param directory the cache directory of its jar.
  */
 public record Revision(String name, String commit, Path home, Path directory) {
-    private static final String JAR = "benchmarks.jar";
-    private static final String SOURCE = "source";
+    private static final String JAR_NAME = "benchmarks.jar";
+    private static final String SOURCE_DIRECTORY_PREFIX = "source";
     private static final Duration MAX_BUILD_TIME = Duration.ofHours(1);
     private static final int PLAIN_PROGRESS_INTERVAL_S = 10;
     private static final int MAX_REASON_LENGTH = 180;
@@ -44,7 +44,7 @@ public record Revision(String name, String commit, Path home, Path directory) {
      */
     public static Revision find(final String name, final Path home, final Path cache) {
         if (!Files.exists(home.resolve(".git"))) {
-            throw ExternalBuild.rejection(
+            throw ExternalBuild.unusableBuildError(
                     name, "is neither a file nor a revision: " + home + " is not a git working tree");
         }
         try {
@@ -52,7 +52,7 @@ public record Revision(String name, String commit, Path home, Path directory) {
                     GitCommand.run(home, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}");
             return new Revision(name, commit, home, cache.resolve(commit));
         } catch (final IOException e) {
-            throw ExternalBuild.rejection(
+            throw ExternalBuild.unusableBuildError(
                     name, "is neither an existing jar nor a revision of this repository (" + e.getMessage() + ')', e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
@@ -66,37 +66,41 @@ public record Revision(String name, String commit, Path home, Path directory) {
      * @throws TransportException if the build fails. The message gives the reason and the log file.
      */
     public ExternalBuild build(final Terminal terminal) {
-        final Path jar = directory.resolve(JAR);
+        final Path jar = directory.resolve(JAR_NAME);
         try {
             deleteStaleSources();
             if (!Files.isRegularFile(jar)) {
                 Files.createDirectories(directory);
-                try (TemporaryWorkspace source = new TemporaryWorkspace(ScratchDirectory.create(directory, SOURCE))) {
+                try (TemporaryWorkspace source =
+                        new TemporaryWorkspace(ScratchDirectory.create(directory, SOURCE_DIRECTORY_PREFIX))) {
                     export(source.root());
                     runMaven(source, terminal);
                     // Publishes only a complete jar. A concurrent build of the same commit produces an equivalent one.
                     Files.move(
-                            source.root().resolve("bench/target").resolve(JAR),
+                            source.root().resolve("bench/target").resolve(JAR_NAME),
                             jar,
                             StandardCopyOption.ATOMIC_MOVE,
                             StandardCopyOption.REPLACE_EXISTING);
                 }
             }
         } catch (final IOException e) {
-            throw ExternalBuild.rejection(name, "cannot be built: " + e.getMessage(), e);
+            throw ExternalBuild.unusableBuildError(name, "cannot be built: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
         return ExternalBuild.of(name, jar, commit, "false");
     }
 
-    /** Deletes the sources left by killed builds. Recent ones may belong to a running process. */
+    /**
+     * Deletes the source directories that killed builds left behind. Recent directories are kept, because a running
+     * build may be using them.
+     */
     private void deleteStaleSources() throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
         final Instant cutoff = Instant.now().minus(MAX_BUILD_TIME);
-        try (DirectoryStream<Path> sources = Files.newDirectoryStream(directory, SOURCE + '*')) {
+        try (DirectoryStream<Path> sources = Files.newDirectoryStream(directory, SOURCE_DIRECTORY_PREFIX + '*')) {
             for (final Path source : sources) {
                 try {
                     if (Files.getLastModifiedTime(source).toInstant().isBefore(cutoff)) {
@@ -128,7 +132,7 @@ public record Revision(String name, String commit, Path home, Path directory) {
         }
         Files.delete(archive);
         if (!Files.exists(source.resolve("mvnw")) || !Files.exists(source.resolve("bench/pom.xml"))) {
-            throw ExternalBuild.rejection(
+            throw ExternalBuild.unusableBuildError(
                     name, "(" + shortCommit() + ") cannot be built: it has no mvnw or no bench/pom.xml");
         }
     }
@@ -137,7 +141,7 @@ public record Revision(String name, String commit, Path home, Path directory) {
             throws IOException, InterruptedException {
         final Path javaHome = Path.of(System.getProperty("java.home"));
         if (!Files.exists(javaHome.resolve("bin/javac"))) {
-            throw ExternalBuild.rejection(
+            throw ExternalBuild.unusableBuildError(
                     name, "must be built, and the running Java has no compiler: set FIZEAU_JAVA to a JDK's java");
         }
         final Path log = directory.resolve("build.log");
@@ -156,7 +160,7 @@ public record Revision(String name, String commit, Path home, Path directory) {
             terminal.out().print("\r\033[K");
         }
         if (process.exitValue() != 0) {
-            throw ExternalBuild.rejection(
+            throw ExternalBuild.unusableBuildError(
                     name, "(" + shortCommit() + ") cannot be built: " + reason(log) + "; the full log is in " + log);
         }
     }

@@ -33,7 +33,7 @@ public final class RoundRunner {
     /** A row is abandoned after this many consecutive failures. */
     private static final int MAX_CONSECUTIVE_FAILURES = 2;
 
-    /** From this many forks on, a CDS archive saves more time than it takes to create. */
+    /** The minimum number of forks for which a CDS archive saves more time than it takes to create. */
     private static final int MIN_FORKS_FOR_CDS = 10;
 
     private final RunPlan plan;
@@ -68,40 +68,40 @@ public final class RoundRunner {
     }
 
     /**
-     * Runs all rounds, or until an interruption or a write error.
+     * Runs all rounds. Stops early if the run is interrupted or a file cannot be written.
      *
-     * @param launches maps the name of each variant to the way its forks start.
-     * @param sequential decides on the rounds beyond those of the plan; empty to run exactly those.
+     * @param launches the launch configuration of each variant, by variant name.
+     * @param stoppingRule the stopping rule that may add rounds to the plan; empty to run exactly the planned rounds.
      * @param onResult receives each successful fork's complete result, on the calling thread.
      */
     public RunOutcome run(
             final RunFolder folder,
             final RunMetadata metadata,
             final Map<String, ForkLaunch> launches,
-            final Optional<SequentialStop> sequential,
+            final Optional<SequentialStop> stoppingRule,
             final BiConsumer<PlannedRow, RunResult> onResult) {
         final RunRecorder recorder = new RunRecorder(folder, plan, metadata);
         int plannedForks = plan.forkCount();
         try {
             launches.forEach((name, launch) -> runners.put(name, new ForkRunner(profile, jmh, folder, link, launch)));
             archiveClasses();
-            final ScenarioRunner scenarios = new ScenarioRunner(
+            final ScenarioRunner scenarioRunner = new ScenarioRunner(
                     plan,
                     runners,
                     new HostMemory(HostFiles.ofThisHost())::availableBytes,
                     progress,
                     () -> isStopped(recorder));
-            final Predicate<PlannedRow> isNeeded = row ->
-                    !isAbandoned(row) && sequential.map(stop -> stop.needs(row)).orElse(true);
+            final Predicate<PlannedRow> isNeeded = row -> !isAbandoned(row)
+                    && stoppingRule.map(rule -> rule.needsMoreRounds(row)).orElse(true);
             int rounds = plan.rounds();
-            sequential.ifPresent(stop -> recorder.onStopping(stop.state(), plan.rounds()));
+            stoppingRule.ifPresent(rule -> recorder.onStoppingStatus(rule.status(), plan.rounds()));
             for (int round = 0; round < rounds && !isStopped(recorder) && !areAllAbandoned(); round++) {
-                final Duration time = runRound(scenarios, recorder, round, isNeeded, onResult);
-                if (sequential.isPresent() && !isStopped(recorder)) {
-                    final SequentialStop stop = sequential.get();
-                    final List<String> estimates = stop.onRoundEnd(folder.path(), round + 1, time);
-                    rounds = stop.plannedRounds(round + 1);
-                    recorder.onStopping(stop.state(), rounds);
+                final Duration elapsedTime = runRound(scenarioRunner, recorder, round, isNeeded, onResult);
+                if (stoppingRule.isPresent() && !isStopped(recorder)) {
+                    final SequentialStop rule = stoppingRule.get();
+                    final List<String> estimates = rule.onRoundEnd(folder.path(), round + 1, elapsedTime);
+                    rounds = rule.plannedRounds(round + 1);
+                    recorder.onStoppingStatus(rule.status(), rounds);
                     plannedForks = recorder.forkCount()
                             + (rounds - round - 1)
                                     * (int) plan.rows().stream()
@@ -115,15 +115,18 @@ public final class RoundRunner {
         }
         final boolean isComplete = !isStopped(recorder);
         if (isComplete) {
-            progress.onStep("probing the machine again");
-            metadata.probes().runAfter();
+            progress.onStep("probing the host again");
+            metadata.probes().probeAfterRun();
         }
-        final String forks = recorder.forkCount() + " of " + plannedForks + " forks";
-        recorder.finish(isComplete, isComplete ? "" : RunRecorder.stopReason(forks, recorder.writeError()));
+        final String forkCountText = recorder.forkCount() + " of " + plannedForks + " forks";
+        recorder.finish(isComplete, isComplete ? "" : RunRecorder.stopReason(forkCountText, recorder.writeError()));
         return new RunOutcome(!isStopped(recorder), recorder.writeError(), recorder.failedCount());
     }
 
-    /** Variants get no archive: not every build, JDK and collector supports one, and all must start alike. */
+    /**
+     * Creates a CDS archive if the run has no variants. Not every build, JDK and garbage collector supports an archive,
+     * and all variants must start under the same conditions.
+     */
     private void archiveClasses() {
         final ForkRunner runner = runners.get(PlannedVariant.DEFAULT.name());
         if (runner == null || plan.forkCount() < MIN_FORKS_FOR_CDS) {
@@ -133,7 +136,7 @@ public final class RoundRunner {
                 .filter(row -> Suites.of(row.benchmark())
                         .filter(suite -> suite.plan().has(SuiteTrait.NOISE_FLOOR))
                         .isPresent())
-                // The first row is the noise floor, which loads no server classes.
+                // Selects the last row, because the first row is the noise floor, which loads no server classes.
                 .reduce((first, second) -> second)
                 .ifPresent(row -> {
                     progress.onStep("creating a class data archive, so that forks start faster");
@@ -155,80 +158,85 @@ public final class RoundRunner {
 
     /** Returns the time spent on the recorded forks, which excludes the time for which the run was suspended. */
     private Duration runRound(
-            final ScenarioRunner scenarios,
+            final ScenarioRunner scenarioRunner,
             final RunRecorder recorder,
             final int round,
             final Predicate<PlannedRow> isNeeded,
             final BiConsumer<PlannedRow, RunResult> onResult) {
         final int firstIndex = recorder.forkCount();
-        Duration time = Duration.ZERO;
-        for (final List<PlannedRow> scenario : plan.order(round)) {
+        Duration elapsedTime = Duration.ZERO;
+        for (final List<PlannedRow> scenario : plan.executionOrder(round)) {
             final List<ForkOutcome> outcomes = new ArrayList<>();
-            scenarios.run(scenario.stream().filter(isNeeded).toList(), recorder.forkCount(), round, (row, outcome) -> {
-                outcomes.add(outcome);
-                final int orderInRound = recorder.forkCount() - firstIndex;
-                if (shutdown.isRequested() && !outcome.isOk()) {
-                    recorder.add(row, round, orderInRound, outcome.interrupted());
-                    return;
-                }
-                recorder.add(row, round, orderInRound, outcome);
-                report(row, outcome, recorder);
-                if (outcome.result() != null) {
-                    onResult.accept(row, outcome.result());
-                }
-            });
+            scenarioRunner.run(
+                    scenario.stream().filter(isNeeded).toList(), recorder.forkCount(), round, (row, outcome) -> {
+                        outcomes.add(outcome);
+                        final int orderInRound = recorder.forkCount() - firstIndex;
+                        if (shutdown.isRequested() && !outcome.isOk()) {
+                            recorder.add(row, round, orderInRound, outcome.asInterrupted());
+                            return;
+                        }
+                        recorder.add(row, round, orderInRound, outcome);
+                        report(row, outcome, recorder);
+                        if (outcome.result() != null) {
+                            onResult.accept(row, outcome.result());
+                        }
+                    });
             if (isStopped(recorder)) {
-                return time;
+                return elapsedTime;
             }
-            time = time.plus(timeCovered(outcomes));
+            elapsedTime = elapsedTime.plus(wallClockTime(outcomes));
         }
         recorder.onRoundEnd();
-        progress.onRound(round);
-        return time;
+        progress.onRoundEnd(round);
+        return elapsedTime;
     }
 
-    /** Returns the time in which at least one of the forks was alive. They must be in the order of their starts. */
-    private static Duration timeCovered(final List<ForkOutcome> forks) {
-        Duration time = Duration.ZERO;
-        Instant until = Instant.MIN;
+    /** Returns the time during which at least one of the forks was running. The forks must be sorted by start time. */
+    private static Duration wallClockTime(final List<ForkOutcome> forks) {
+        Duration elapsedTime = Duration.ZERO;
+        Instant coveredEnd = Instant.MIN;
         for (final ForkOutcome fork : forks) {
-            final Instant from = Collections.max(List.of(until, fork.startedAt()));
-            until = Collections.max(List.of(from, fork.endedAt()));
-            time = time.plus(Duration.between(from, until));
+            final Instant coveredStart = Collections.max(List.of(coveredEnd, fork.startedAt()));
+            coveredEnd = Collections.max(List.of(coveredStart, fork.endedAt()));
+            elapsedTime = elapsedTime.plus(Duration.between(coveredStart, coveredEnd));
         }
-        return time;
+        return elapsedTime;
     }
 
-    /** Reports the fork's median latency if it has one, else the suite's first primary metric, else JMH's score. */
+    /**
+     * Reports the suite's first primary metric if the fork has a secondary result for it. Otherwise reports the median
+     * latency, or JMH's score if the primary metric is throughput or the fork has no latencies.
+     */
     private void reportValue(final PlannedRow row, final RunResult result) {
-        final Map<String, Result<?>> secondary = new HashMap<>();
-        result.getSecondaryResults().forEach(secondary::put);
-        final Metric primary =
+        final Map<String, Result<?>> secondaryResults = new HashMap<>();
+        result.getSecondaryResults().forEach(secondaryResults::put);
+        final Metric primaryMetric =
                 Suites.forPlanning(row.benchmark()).primaryMetrics().get(0);
-        final Result<?> declared = secondary.get(primary.id());
-        final Result<?> median = secondary.getOrDefault("response:p50", secondary.get("service:p50"));
+        final Result<?> primaryMetricResult = secondaryResults.get(primaryMetric.id());
+        final Result<?> median = secondaryResults.getOrDefault("response:p50", secondaryResults.get("service:p50"));
         final Result<?> score = result.getPrimaryResult();
-        if (declared != null) {
-            progress.onResult(row, primary.label(), declared.getScore(), declared.getScoreUnit());
-        } else if (median != null && !primary.equals(Metrics.THROUGHPUT)) {
+        if (primaryMetricResult != null) {
+            progress.onResult(
+                    row, primaryMetric.label(), primaryMetricResult.getScore(), primaryMetricResult.getScoreUnit());
+        } else if (median != null && !primaryMetric.equals(Metrics.THROUGHPUT)) {
             progress.onResult(row, "p50", median.getScore(), median.getScoreUnit());
         } else {
-            final String label = primary.equals(Metrics.THROUGHPUT) ? primary.label() : "score";
+            final String label = primaryMetric.equals(Metrics.THROUGHPUT) ? primaryMetric.label() : "score";
             progress.onResult(row, label, score.getScore(), score.getScoreUnit());
         }
     }
 
-    private void report(final PlannedRow fork, final ForkOutcome outcome, final RunRecorder recorder) {
+    private void report(final PlannedRow row, final ForkOutcome outcome, final RunRecorder recorder) {
         final RunResult result = outcome.result();
         if (result != null) {
-            consecutiveFailures.put(fork, 0);
-            reportValue(fork, result);
+            consecutiveFailures.put(row, 0);
+            reportValue(row, result);
             return;
         }
-        progress.onFailure(fork, outcome.reason());
-        if (consecutiveFailures.merge(fork, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
-            progress.onNote("giving up " + fork + " after " + MAX_CONSECUTIVE_FAILURES + " failures in a row");
-            recorder.abandon(fork, outcome.reason());
+        progress.onFailure(row, outcome.reason());
+        if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
+            progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures");
+            recorder.abandon(row, outcome.reason());
         }
     }
 }

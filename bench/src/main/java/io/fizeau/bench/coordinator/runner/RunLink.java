@@ -10,7 +10,8 @@ public interface RunLink extends AutoCloseable {
     List<String> jvmArguments(PlannedRow row);
 
     /**
-     * Configures the link for a fork. Resets the impairment with a seed that all rows of a round share.
+     * Configures the link for a fork. Resets the impairment with a random seed that is the same for all rows of a
+     * round.
      *
      * @param round the zero-based round.
      */

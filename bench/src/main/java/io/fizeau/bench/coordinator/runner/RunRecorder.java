@@ -26,9 +26,10 @@ import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 
 /**
- * Records the results of a run in its folder. The files are complete after every fork, so even a kill loses no finished
- * measurement. After a write error, reserved disk space takes the last fork and the manifest; {@link #writeError()}
- * then returns the error, and the run should stop. Used by one thread.
+ * Records the results of a run in its folder. The files are updated after every fork, so no finished measurement is
+ * lost even if the process is killed. After a write error, reserved disk space is released so that the last fork and
+ * the manifest can still be written. {@link #writeError()} then returns the error, and the run should stop. Used by one
+ * thread.
  */
 public final class RunRecorder {
     private static final String RUNNING_REASON = "still running, or killed";
@@ -41,13 +42,13 @@ public final class RunRecorder {
     private final List<NoiseForkEntry> noise = new ArrayList<>();
     private final List<SkippedEntry> skipped = new ArrayList<>();
     /** The metadata of the client's and the server's JVM, by variant. */
-    private final Map<String, Map<String, String>> jvms = new HashMap<>();
+    private final Map<String, Map<String, String>> clientJvmByVariant = new HashMap<>();
 
-    private final Map<String, Map<String, String>> servers = new HashMap<>();
+    private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
 
     private int plannedRounds;
     private int finishedRounds;
-    private @Nullable StoppingStatus stopping;
+    private @Nullable StoppingStatus stoppingStatus;
     private String writeError = ""; // Set by tryWrite.
     private @Nullable SweepEntry sweep; // Set by the run's thread.
 
@@ -58,10 +59,10 @@ public final class RunRecorder {
         this.metadata = metadata;
         this.plannedRounds = plan.rounds();
         plan.skipped().forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
-        metadata.probes().hosts().stream()
+        metadata.probes().hostManifests().stream()
                 .skip(1)
                 .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
-        tryWrite(this::save);
+        tryWrite(this::writeInterimManifest);
         tryWrite(folder::reserveSpace);
     }
 
@@ -90,11 +91,11 @@ public final class RunRecorder {
         final int index = forks.size();
         final RunResult result = outcome.result();
         if (result != null) {
-            jvms.computeIfAbsent(row.variant(), variant -> ForkJvm.describe(result.getParams()));
+            clientJvmByVariant.computeIfAbsent(row.variant(), variant -> ForkJvm.describe(result.getParams()));
         }
         final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
-        if (!outcome.server().isEmpty()) {
-            servers.put(row.variant(), outcome.server());
+        if (!outcome.serverMetadata().isEmpty()) {
+            serverJvmByVariant.put(row.variant(), outcome.serverMetadata());
         }
         noise.add(new NoiseForkEntry(index, row.benchmark(), row.params(), outcome.noise()));
         forks.add(new ManifestForkEntry(
@@ -109,7 +110,7 @@ public final class RunRecorder {
                 outcome.startedAt().toString(),
                 outcome.endedAt().toString(),
                 outcome.notes()));
-        tryWrite(this::save);
+        tryWrite(this::writeInterimManifest);
         tryWrite(() -> folder.writeNoise(new NoiseFile(NoiseFile.SCHEMA, List.copyOf(noise))));
         tryWrite(() -> folder.redactHistograms(index));
         if (result != null && isStored && writeError.isEmpty()) {
@@ -117,7 +118,7 @@ public final class RunRecorder {
             for (final BenchmarkResult fork : result.getBenchmarkResults()) {
                 final boolean isSliced = fork.getIterationResults().stream()
                         .anyMatch(iteration -> iteration.getSecondaryResults().containsKey(Slices.DURATION));
-                rowForks.add(isSliced ? JmhJson.condense(fork) : fork);
+                rowForks.add(isSliced ? JmhJson.mergeIterations(fork) : fork);
             }
             tryWrite(() -> folder.writeMerged(row.benchmark(), row.params(), rowForks));
         }
@@ -142,17 +143,20 @@ public final class RunRecorder {
     }
 
     void abandon(final PlannedRow row, final String reason) {
-        skipped.add(new SkippedEntry(row.subject(), row.scenarioLabel() + " failed repeatedly: " + reason));
+        skipped.add(new SkippedEntry(row.transportAndVariant(), row.scenarioLabel() + " failed repeatedly: " + reason));
     }
 
-    /** Records the current state of a sweep; written with the next fork. */
+    /** Records the current state of a sweep. The state is written to the manifest with the next fork. */
     public void onSweep(final SweepEntry state) {
         sweep = state;
     }
 
-    /** Records the state of a sequential run and the rounds that it now plans; written with the next fork. */
-    void onStopping(final StoppingStatus state, final int rounds) {
-        stopping = state;
+    /**
+     * Records the state of a sequential run and its updated number of planned rounds. Both are written to the manifest
+     * with the next fork.
+     */
+    void onStoppingStatus(final StoppingStatus state, final int rounds) {
+        stoppingStatus = state;
         plannedRounds = rounds;
     }
 
@@ -169,33 +173,36 @@ public final class RunRecorder {
      */
     public void finish(final boolean isComplete, final String reason) {
         folder.releaseSpace();
-        tryWrite(() -> write(isComplete, reason));
+        tryWrite(() -> writeManifest(isComplete, reason));
     }
 
     /**
      * Returns the manifest's reason for an incomplete run.
      *
-     * @param forks the number of finished forks, as a phrase.
+     * @param forkCountText the number of finished forks, as a phrase.
      * @param writeError the write error; empty if the run was interrupted.
      */
-    public static String stopReason(final String forks, final String writeError) {
-        return writeError.isEmpty() ? "interrupted after " + forks : "stopped after " + forks + ": " + writeError;
+    public static String stopReason(final String forkCountText, final String writeError) {
+        return writeError.isEmpty()
+                ? "interrupted after " + forkCountText
+                : "stopped after " + forkCountText + ": " + writeError;
     }
 
-    private Map<String, String> jvm(final String variant) {
-        return jvms.getOrDefault(variant, Map.of());
+    private Map<String, String> clientJvm(final String variant) {
+        return clientJvmByVariant.getOrDefault(variant, Map.of());
     }
 
-    private Map<String, String> server(final String variant) {
-        return servers.getOrDefault(variant, Map.of("server", "unavailable: no server process reported its metadata"));
+    private Map<String, String> serverJvm(final String variant) {
+        return serverJvmByVariant.getOrDefault(
+                variant, Map.of("server", "unavailable: no server process reported its metadata"));
     }
 
-    private void save() {
-        write(false, RUNNING_REASON);
+    private void writeInterimManifest() {
+        writeManifest(false, RUNNING_REASON);
     }
 
-    private void write(final boolean isComplete, final String reason) {
-        final String first = plan.variants().get(0).name();
+    private void writeManifest(final boolean isComplete, final String reason) {
+        final String firstVariant = plan.variants().get(0).name();
         folder.writeManifest(new RunManifest(
                 RunManifest.SCHEMA,
                 metadata.label(),
@@ -208,20 +215,20 @@ public final class RunRecorder {
                 metadata.commandLine(),
                 metadata.build(),
                 metadata.host(),
-                jvm(first),
-                server(first),
+                clientJvm(firstVariant),
+                serverJvm(firstVariant),
                 metadata.impairment(),
                 new RoundsEntry(plannedRounds, finishedRounds, plan.seed()),
                 metadata.transports(),
                 List.copyOf(skipped),
                 metadata.probes().values(),
-                metadata.probes().notes(),
+                metadata.probes().probeNotes(),
                 List.copyOf(forks),
-                stopping,
+                stoppingStatus,
                 sweep,
                 plan.baseline(),
                 metadata.variants().stream()
-                        .map(entry -> entry.withJvms(jvm(entry.name()), server(entry.name())))
+                        .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
                         .toList(),
                 plan.valueOrder(),
                 Suites.fromPlugins()));

@@ -29,24 +29,24 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * A running JMH fork and the processes that it has started. JMH's runner has a thread of its own, so several forks can be
- * alive together; they must be launched one at a time. Used by one thread.
+ * A running JMH fork and the processes that it has started. Each instance runs JMH's runner on a separate thread, so
+ * several forks can be alive at the same time. They must be launched one at a time. Used by one thread.
  */
 final class RunningFork implements AutoCloseable {
-    /** How JMH begins its message when a fork's JVM exits without a result. */
+    /** The prefix of JMH's error message for a fork whose JVM exits without a result. */
     private static final String JVM_EXIT_MESSAGE = "Forked VM failed with exit code";
 
     private static final Set<String> RESULT_METHODS = Set.of("iteration", "iterationResult", "endBenchmark", "endRun");
 
-    private static final Duration LAUNCH_POLL = Duration.ofMillis(100);
+    private static final Duration LAUNCH_POLL_INTERVAL = Duration.ofMillis(100);
 
     final Instant startedAt = Instant.now();
 
     private final JmhLog log;
     private final CompletableFuture<Boolean> launched = new CompletableFuture<>();
     private final CompletableFuture<Boolean> exited = new CompletableFuture<>();
-    private final AtomicLong iterations = new AtomicLong();
-    private final List<ProcessHandle> roots;
+    private final AtomicLong iterationCount = new AtomicLong();
+    private final List<ProcessHandle> rootProcesses;
     private List<ProcessHandle> processes = List.of();
     private @Nullable ProcessReaper reaper;
     private volatile @Nullable RunResult result; // Set by JMH's thread.
@@ -56,36 +56,36 @@ final class RunningFork implements AutoCloseable {
      * Launches the fork, and blocks until it begins its first iteration, ends, or exceeds the time limit.
      *
      * @param log receives JMH's output, and is closed when the fork ends.
-     * @param logsResults false for slices, whose results would flood the log and keep the coordinator busy.
-     * @param whileLaunching runs periodically until the constructor returns; it must not start processes.
+     * @param logResults false for slices, whose results would flood the log and keep the coordinator busy.
+     * @param idleTask runs periodically until the constructor returns; it must not start processes.
      */
     RunningFork(
             final Options options,
             final ForkLaunch launch,
             final JmhLog log,
-            final boolean logsResults,
+            final boolean logResults,
             final Duration timeout,
-            final Runnable whileLaunching) {
+            final Runnable idleTask) {
         this.log = log;
         final Set<ProcessHandle> existingChildren =
                 ProcessHandle.current().children().collect(Collectors.toSet());
         launch.withClassPath(() -> {
-            PinnedThreads.newDaemon("jmh-runner", () -> run(options, logsResults))
+            PinnedThreads.newDaemon("jmh-runner", () -> run(options, logResults))
                     .start();
-            while (!await(launched, LAUNCH_POLL) && Instant.now().isBefore(startedAt.plus(timeout))) {
-                whileLaunching.run();
+            while (!await(launched, LAUNCH_POLL_INTERVAL) && Instant.now().isBefore(startedAt.plus(timeout))) {
+                idleTask.run();
             }
         });
-        roots = ProcessHandle.current()
+        rootProcesses = ProcessHandle.current()
                 .children()
                 .filter(child -> !existingChildren.contains(child))
                 .toList();
         guardProcesses();
     }
 
-    private void run(final Options options, final boolean logsResults) {
+    private void run(final Options options, final boolean logResults) {
         try (log) {
-            result = new Runner(options, output(logsResults)).runSingle();
+            result = new Runner(options, outputFormat(logResults)).runSingle();
         } catch (final RunnerException | RuntimeException | Error e) {
             final String reason = reason(e);
             failure = reason.startsWith(JVM_EXIT_MESSAGE) ? log.exitReason() : reason;
@@ -95,19 +95,19 @@ final class RunningFork implements AutoCloseable {
         }
     }
 
-    private OutputFormat output(final boolean logsResults) {
-        final OutputFormat text = OutputFormatFactory.createFormatInstance(log, VerboseMode.NORMAL);
+    private OutputFormat outputFormat(final boolean logResults) {
+        final OutputFormat textFormat = OutputFormatFactory.createFormatInstance(log, VerboseMode.NORMAL);
         return (OutputFormat) Proxy.newProxyInstance(
                 OutputFormat.class.getClassLoader(),
                 new Class<?>[] {OutputFormat.class},
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("iteration")) {
-                        iterations.incrementAndGet();
+                        iterationCount.incrementAndGet();
                         launched.complete(true);
                     }
                     try {
-                        return logsResults || !RESULT_METHODS.contains(method.getName())
-                                ? method.invoke(text, arguments)
+                        return logResults || !RESULT_METHODS.contains(method.getName())
+                                ? method.invoke(textFormat, arguments)
                                 : null;
                     } catch (final InvocationTargetException e) {
                         throw e.getCause();
@@ -115,7 +115,10 @@ final class RunningFork implements AutoCloseable {
                 });
     }
 
-    /** Finds the fork's current processes. Returns whether they would be ended if the coordinator were killed. */
+    /**
+     * Updates the list of the fork's processes, and registers them with the {@link ProcessReaper}. Returns false if the
+     * reaper is not available.
+     */
     boolean guardProcesses() {
         processes = Stream.concat(processes.stream(), processTree().stream())
                 .distinct()
@@ -133,7 +136,7 @@ final class RunningFork implements AutoCloseable {
     }
 
     private List<ProcessHandle> processTree() {
-        return roots.stream()
+        return rootProcesses.stream()
                 .filter(ProcessHandle::isAlive)
                 .flatMap(root -> Stream.concat(root.descendants(), Stream.of(root)))
                 .toList();
@@ -145,11 +148,13 @@ final class RunningFork implements AutoCloseable {
     }
 
     /** Returns the number of iterations whose start JMH's runner has received. */
-    long iterations() {
-        return iterations.get();
+    long iterationCount() {
+        return iterationCount.get();
     }
 
-    /** Blocks until JMH has returned or the time has passed, and returns whether JMH has returned. */
+    /**
+     * Blocks until JMH's runner has returned or the timeout has expired, and returns whether the runner has returned.
+     */
     boolean awaitExit(final Duration timeout) {
         return await(exited, timeout);
     }
@@ -180,7 +185,7 @@ final class RunningFork implements AutoCloseable {
         return log.isTimedOut;
     }
 
-    /** Ends the processes that still run or are stopped, and waits for JMH to return. */
+    /** Terminates the fork's remaining processes, whether running or stopped, and waits for JMH's runner to return. */
     @Override
     public void close() {
         ChildProcesses.terminate(Stream.concat(processes.stream(), processTree().stream())
@@ -196,24 +201,24 @@ final class RunningFork implements AutoCloseable {
      * exceptions.
      */
     static String reason(final Throwable thrown) {
-        final Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        final Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
         final Deque<Throwable> queue = new ArrayDeque<>(List.of(thrown));
-        Throwable deepest = thrown;
+        Throwable rootCause = thrown;
         while (!queue.isEmpty()) {
             final Throwable next = queue.poll();
-            if (seen.add(next)) {
+            if (visited.add(next)) {
                 if (next instanceof TransportException) {
                     return oneLine(String.valueOf(next.getMessage()));
                 }
-                deepest = next;
+                rootCause = next;
                 if (next.getCause() != null) {
                     queue.add(next.getCause());
                 }
                 queue.addAll(List.of(next.getSuppressed()));
             }
         }
-        final String message = deepest.getMessage();
-        return oneLine(message == null ? deepest.getClass().getName() : message);
+        final String message = rootCause.getMessage();
+        return oneLine(message == null ? rootCause.getClass().getName() : message);
     }
 
     /** Returns the failure reason of a fork, iteration or slice that exceeded its timeout. */

@@ -25,10 +25,13 @@ import java.util.function.LongSupplier;
  * remembers the rows that cannot be sliced. Used by one thread.
  */
 final class ScenarioRunner {
-    /** The memory to keep available for one more client and server, unless a larger pair has been seen. */
-    private static final long MIN_PAIR_BYTES = 600L << 20;
+    /**
+     * The minimum estimate of the memory that one client and its server need. The estimate grows if a larger pair is
+     * observed.
+     */
+    private static final long MIN_FORK_MEMORY_BYTES = 600L << 20;
 
-    /** The factor by which a pair may grow after its warm-up. */
+    /** The factor by which the memory usage of a client and its server may grow after their warm-up. */
     private static final double MEMORY_GROWTH_FACTOR = 1.5;
 
     private final RunPlan plan;
@@ -36,8 +39,8 @@ final class ScenarioRunner {
     private final LongSupplier availableBytes;
     private final ProgressListener progress;
     private final BooleanSupplier isStopped;
-    private final Map<PlannedRow, String> unsliceable = new HashMap<>();
-    private long pairBytes = MIN_PAIR_BYTES;
+    private final Map<PlannedRow, String> unsliceableReasons = new HashMap<>();
+    private long forkMemoryBytes = MIN_FORK_MEMORY_BYTES;
 
     /** The receiver of outcomes, in the order of the forks' indexes. */
     interface ForkOutcomeConsumer {
@@ -62,12 +65,12 @@ final class ScenarioRunner {
         this.availableBytes = availableBytes;
         this.progress = progress;
         this.isStopped = isStopped;
-        unsliceable.putAll(plan.slices().optedOut());
+        unsliceableReasons.putAll(plan.slices().exclusionReasons());
         if (!JobControl.isAvailable()) {
             plan.slices()
-                    .sliced()
+                    .slicedRows()
                     .keySet()
-                    .forEach(row -> unsliceable.put(row, "processes cannot be stopped on this platform"));
+                    .forEach(row -> unsliceableReasons.put(row, "processes cannot be stopped on this platform"));
         }
     }
 
@@ -77,80 +80,84 @@ final class ScenarioRunner {
      * @param firstIndex the first fork's position in execution order.
      */
     void run(final List<PlannedRow> rows, final int firstIndex, final int round, final ForkOutcomeConsumer consumer) {
-        final List<PlannedRow> sliced = new ArrayList<>(rows);
-        sliced.removeIf(row -> !plan.slices().sliced().containsKey(row) || unsliceable.containsKey(row));
-        final List<PlannedRow> unsliced = new ArrayList<>(rows);
-        unsliced.removeAll(sliced);
-        final Set<PlannedRow> suspects = new HashSet<>();
+        final List<PlannedRow> slicedRows = new ArrayList<>(rows);
+        slicedRows.removeIf(row -> !plan.slices().slicedRows().containsKey(row) || unsliceableReasons.containsKey(row));
+        final List<PlannedRow> unslicedRows = new ArrayList<>(rows);
+        unslicedRows.removeAll(slicedRows);
+        final Set<PlannedRow> distortionSuspects = new HashSet<>();
         int index = firstIndex;
-        boolean isShortOfMemory = false;
-        while (sliced.size() > 1 && !isStopped.getAsBoolean()) {
-            if (availableBytes.getAsLong() < 2 * pairBytes) {
-                isShortOfMemory = true;
+        boolean isLowOnMemory = false;
+        while (slicedRows.size() > 1 && !isStopped.getAsBoolean()) {
+            if (availableBytes.getAsLong() < 2 * forkMemoryBytes) {
+                isLowOnMemory = true;
                 break;
             }
-            final int suspensions = JobControl.awaitRunning();
-            progress.onGroup(round, sliced);
-            final List<SlicedFork> forks = runGroup(sliced, index, round, suspensions);
-            if (suspensions != JobControl.suspensions()) {
-                progress.onNote("The run was suspended: repeating the forks that were running.");
+            final int suspensionCount = JobControl.awaitRunning();
+            progress.onGroupStart(round, slicedRows);
+            final List<SlicedFork> forks = runGroup(slicedRows, index, round, suspensionCount);
+            if (suspensionCount != JobControl.suspensionCount()) {
+                progress.onMessage("The run was suspended: repeating the forks that were running.");
                 forks.forEach(SlicedFork::outcome);
                 continue;
             }
             final List<ForkOutcome> outcomes =
                     forks.stream().map(SlicedFork::outcome).toList();
-            boolean isRepeated = false;
+            boolean mustRepeat = false;
             for (int i = 0; i < forks.size(); i++) {
-                if (!outcomes.get(i).isOk() && forks.get(i).isSlicingSuspect() && !isStopped.getAsBoolean()) {
-                    onFailureInSlices(sliced.get(i), outcomes.get(i), suspects);
-                    isRepeated = true;
+                if (!outcomes.get(i).isOk() && forks.get(i).mayHaveFailedDueToSlicing() && !isStopped.getAsBoolean()) {
+                    onFailureInSlices(slicedRows.get(i), outcomes.get(i), distortionSuspects);
+                    mustRepeat = true;
                 }
             }
             // The whole group is repeated, so that the forks of a round remain paired.
-            if (!isRepeated) {
+            if (!mustRepeat) {
                 final Map<String, String> notes = forks.size() > 1
                         ? Map.of(Slices.GROUP_NOTE, Integer.toString(index))
                         : Map.of(Slices.UNSLICED_NOTE, "too little memory for two clients and servers");
-                if (forks.size() < sliced.size() && !isShortOfMemory && !isStopped.getAsBoolean()) {
-                    progress.onNote("Low memory: only " + forks.size() + " of " + sliced.size()
-                            + " forks run together, so the intervals are wider.");
+                if (forks.size() < slicedRows.size() && !isLowOnMemory && !isStopped.getAsBoolean()) {
+                    progress.onMessage("Low memory: only " + forks.size() + " of " + slicedRows.size()
+                            + " forks run together, so the confidence intervals are wider.");
                 }
-                isShortOfMemory |= forks.size() < sliced.size();
-                outcomes.forEach(outcome -> consumer.accept(sliced.remove(0), outcome.withNotes(notes)));
+                isLowOnMemory |= forks.size() < slicedRows.size();
+                outcomes.forEach(outcome -> consumer.accept(slicedRows.remove(0), outcome.withNotes(notes)));
                 index += outcomes.size();
             }
-            sliced.stream().filter(unsliceable::containsKey).forEach(unsliced::add);
-            sliced.removeAll(unsliced);
+            slicedRows.stream().filter(unsliceableReasons::containsKey).forEach(unslicedRows::add);
+            slicedRows.removeAll(unslicedRows);
         }
-        unsliced.addAll(0, sliced);
-        for (final PlannedRow row : unsliced) {
+        unslicedRows.addAll(0, slicedRows);
+        for (final PlannedRow row : unslicedRows) {
             if (!isStopped.getAsBoolean()) {
                 consumer.accept(
                         row,
-                        runUnsliced(
-                                row, index++, round, isShortOfMemory ? "too little memory for the whole group" : ""));
+                        runUnsliced(row, index++, round, isLowOnMemory ? "too little memory for the whole group" : ""));
             }
         }
     }
 
-    /** Host noise can imitate distortion, so that needs two detections in one round. Any other failure counts at once. */
-    private void onFailureInSlices(final PlannedRow row, final ForkOutcome outcome, final Set<PlannedRow> suspects) {
-        if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && suspects.add(row)) {
-            progress.onNote("Repeating the group to confirm that slices distort " + row + ": " + outcome.reason());
+    /**
+     * Handles a sliced fork that failed. Host noise can look like distortion by slicing, so distortion must be detected
+     * twice in one round before the row runs unsliced. After any other failure, the row runs unsliced immediately.
+     */
+    private void onFailureInSlices(
+            final PlannedRow row, final ForkOutcome outcome, final Set<PlannedRow> distortionSuspects) {
+        if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && distortionSuspects.add(row)) {
+            progress.onMessage("Repeating the group to confirm that slices distort " + row + ": " + outcome.reason());
         } else {
-            progress.onNote("Warning: measuring " + row + " without time slices: " + outcome.reason());
-            unsliceable.put(row, outcome.reason());
+            progress.onMessage("Warning: measuring " + row + " without time slices: " + outcome.reason());
+            unsliceableReasons.put(row, outcome.reason());
         }
     }
 
-    /** Runs as many of the first rows as fit into memory, and returns their ended forks. */
+    /** Runs the longest prefix of the rows that fits into memory as one slice group, and returns the finished forks. */
     private List<SlicedFork> runGroup(
-            final List<PlannedRow> rows, final int firstIndex, final int round, final int suspensions) {
-        final BooleanSupplier isAborted = () -> isStopped.getAsBoolean() || suspensions != JobControl.suspensions();
+            final List<PlannedRow> rows, final int firstIndex, final int round, final int suspensionCount) {
+        final BooleanSupplier isAborted =
+                () -> isStopped.getAsBoolean() || suspensionCount != JobControl.suspensionCount();
         final List<SlicedFork> forks = new ArrayList<>();
         try (SliceGroup group = new SliceGroup(isAborted)) {
             for (final PlannedRow row : rows) {
-                if (isAborted.getAsBoolean() || (!forks.isEmpty() && availableBytes.getAsLong() < pairBytes)) {
+                if (isAborted.getAsBoolean() || (!forks.isEmpty() && availableBytes.getAsLong() < forkMemoryBytes)) {
                     break;
                 }
                 final SlicedFork fork;
@@ -160,15 +167,15 @@ final class ScenarioRunner {
                                     row,
                                     firstIndex + forks.size(),
                                     Objects.requireNonNull(
-                                            plan.slices().sliced().get(row)),
+                                            plan.slices().slicedRows().get(row)),
                                     group::keepAlive);
                 } catch (final IOException e) {
-                    unsliceable.put(row, "no Unix socket can be created: " + e.getMessage());
+                    unsliceableReasons.put(row, "no Unix socket can be created: " + e.getMessage());
                     break;
                 }
                 forks.add(fork);
                 group.add(fork);
-                pairBytes = Math.max(pairBytes, (long) (MEMORY_GROWTH_FACTOR
+                forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR
                         * new HostMemory(HostFiles.ofThisHost()).residentBytes(fork.processes())));
             }
             final Map<String, String> params = rows.get(0).params();
@@ -182,10 +189,11 @@ final class ScenarioRunner {
         return forks;
     }
 
-    private ForkOutcome runUnsliced(final PlannedRow row, final int index, final int round, final String otherReason) {
-        progress.onFork(index, round, row);
+    private ForkOutcome runUnsliced(
+            final PlannedRow row, final int index, final int round, final String defaultReason) {
+        progress.onForkStart(index, round, row);
         final ForkOutcome outcome = runner(row).run(row, index, round);
-        final String reason = unsliceable.getOrDefault(row, otherReason);
+        final String reason = unsliceableReasons.getOrDefault(row, defaultReason);
         return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
     }
 

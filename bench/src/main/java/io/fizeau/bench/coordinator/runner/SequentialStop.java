@@ -18,35 +18,37 @@ import java.util.Set;
 public final class SequentialStop {
     private final SequentialStoppingRule rule;
     private final Duration timeLimit;
-    private StoppingStatus state;
-    private Optional<Set<RowKey>> unresolved = Optional.empty();
+    private StoppingStatus status;
+    private Optional<Set<RowKey>> unresolvedRows = Optional.empty();
     private Duration elapsed = Duration.ZERO;
 
     /**
-     * Creates the stopping state. The time limit counts only the time in forks, and never prevents the first interim
-     * analysis.
+     * Creates the stopping state. Only time spent in forks counts towards the time limit. The first interim analysis
+     * takes place even if the limit has been exceeded.
      */
     public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit) {
         this.rule = rule;
         this.timeLimit = timeLimit;
-        this.state = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), StoppingState.RUNNING);
+        this.status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), StoppingState.RUNNING);
     }
 
-    StoppingStatus state() {
-        return state;
-    }
-
-    /** Returns the number of rounds after which the run may stop next. */
-    int plannedRounds(final int finishedRounds) {
-        return state.state() == StoppingState.RUNNING ? rule.nextLook(finishedRounds) : finishedRounds;
+    StoppingStatus status() {
+        return status;
     }
 
     /**
-     * Returns whether a row takes part in the next round. A scenario continues if a later interim analysis withdraws
-     * its verdict.
+     * Returns the total number of rounds at the next interim analysis, or the finished rounds if the run has stopped.
      */
-    boolean needs(final PlannedRow row) {
-        return unresolved
+    int plannedRounds(final int finishedRounds) {
+        return status.state() == StoppingState.RUNNING ? rule.roundsAtNextLook(finishedRounds) : finishedRounds;
+    }
+
+    /**
+     * Returns whether a row takes part in the next round. A resolved scenario is resumed if a later interim analysis
+     * finds it unresolved again.
+     */
+    boolean needsMoreRounds(final PlannedRow row) {
+        return unresolvedRows
                 .map(rows -> rows.contains(new RowKey(row.benchmark(), row.params())))
                 .orElse(true);
     }
@@ -56,7 +58,7 @@ public final class SequentialStop {
         elapsed = elapsed.plus(roundTime);
         final RunEvaluation evaluation;
         try {
-            evaluation = RunResults.interim(folder, rule.options());
+            evaluation = RunResults.evaluateInterim(folder, rule.options());
         } catch (final ResultsException e) {
             // No row has the selected metric yet. The final report explains that.
             update(finishedRounds, roundTime, Set.of(), false);
@@ -70,21 +72,22 @@ public final class SequentialStop {
     private void update(
             final int finishedRounds,
             final Duration roundTime,
-            final Set<RowKey> unresolvedNow,
+            final Set<RowKey> newUnresolvedRows,
             final boolean isTestable) {
-        final boolean isOutOfTime =
-                finishedRounds >= rule.nextLook(0) && elapsed.plus(roundTime).compareTo(timeLimit) > 0;
-        // The analysis at the time limit replaces the remaining ones, so it does not add to the error rate.
-        if (rule.nextLook(finishedRounds - 1) != finishedRounds && !isOutOfTime) {
+        final boolean isOutOfTime = finishedRounds >= rule.roundsAtNextLook(0)
+                && elapsed.plus(roundTime).compareTo(timeLimit) > 0;
+        // The analysis at the time limit replaces all remaining analyses, so it does not increase the type I error
+        // rate.
+        if (rule.roundsAtNextLook(finishedRounds - 1) != finishedRounds && !isOutOfTime) {
             return;
         }
-        unresolved = Optional.of(unresolvedNow);
-        if (unresolvedNow.isEmpty()) {
-            state = state.with(isTestable ? StoppingState.RESOLVED : StoppingState.NOTHING_TESTABLE);
+        unresolvedRows = Optional.of(newUnresolvedRows);
+        if (newUnresolvedRows.isEmpty()) {
+            status = status.withState(isTestable ? StoppingState.RESOLVED : StoppingState.NOTHING_TESTABLE);
         } else if (isOutOfTime) {
-            state = state.with(StoppingState.TIME_LIMIT);
-        } else if (rule.nextLook(finishedRounds) == 0) {
-            state = state.with(StoppingState.MAX_ROUNDS);
+            status = status.withState(StoppingState.TIME_LIMIT);
+        } else if (rule.roundsAtNextLook(finishedRounds) == 0) {
+            status = status.withState(StoppingState.MAX_ROUNDS);
         }
     }
 }

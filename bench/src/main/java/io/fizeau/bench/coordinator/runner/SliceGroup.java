@@ -10,14 +10,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Forks that are alive together and alternate in time slices. One runs while SIGSTOP holds the others. Used by one thread.
+ * A group of forks that are alive at the same time and are interleaved in time slices. One fork runs while the others
+ * are stopped with SIGSTOP. A <i>turn</i> is the period from resuming a fork to stopping it again: its warm-up, one
+ * slice, or a keep-alive. Used by one thread.
  */
 final class SliceGroup implements AutoCloseable {
-    /** A fork that has been stopped for this long gets an unrecorded turn, so that its liveness timeouts do not expire. */
-    private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(700);
+    /**
+     * A fork that has been stopped for this long gets a keep-alive turn, which is not measured, so that its liveness
+     * timeouts do not expire.
+     */
+    private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(700);
 
-    /** A keep-alive disturbs the running fork, so it interrupts only turns that are far longer than a slice. */
-    private static final long LONG_TURN_NS = TimeUnit.MILLISECONDS.toNanos(600);
+    /**
+     * A keep-alive turn disturbs the running fork, so it is granted concurrently only if the current turn has lasted
+     * this long, which is far longer than a slice.
+     */
+    private static final long LONG_TURN_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
     private final List<SlicedFork> forks = new ArrayList<>();
     private final BooleanSupplier isAborted;
@@ -34,20 +42,21 @@ final class SliceGroup implements AutoCloseable {
     }
 
     /**
-     * Runs cycles until all forks have ended. Each cycle gives every fork one turn, in random order. The first cycle is the
-     * adaptive warm-up, and runs in the order of launch, so that each fork has been stopped for long before it.
+     * Runs cycles until all forks have ended. Each cycle gives every fork one turn, in random order. The first cycle is
+     * the adaptive warm-up. It runs in launch order, so that every fork has been stopped for a long time before its
+     * turn.
      *
-     * @param coreToCoreNs probes the host before each cycle; returns 0 if it cannot.
+     * @param coreToCoreProbe measures the core-to-core latency before each cycle; returns 0 if it cannot be measured.
      */
-    void run(final Random random, final LongSupplier coreToCoreNs) {
+    void run(final Random random, final LongSupplier coreToCoreProbe) {
         final List<SlicedFork> order = new ArrayList<>(forks);
         long previousEndNs = 0;
         while (order.stream().anyMatch(SlicedFork::isStopped) && !isAborted.getAsBoolean()) {
-            final long probeNs = coreToCoreNs.getAsLong();
+            final long coreToCoreLatencyNs = coreToCoreProbe.getAsLong();
             for (final SlicedFork fork : order) {
                 keepAlive();
                 if (fork.isStopped() && !isAborted.getAsBoolean()) {
-                    fork.proceed(previousEndNs, probeNs);
+                    fork.resumeForSlice(previousEndNs, coreToCoreLatencyNs);
                     awaitTurnEnd(fork);
                     previousEndNs = fork.sliceEndNs();
                 }
@@ -58,23 +67,23 @@ final class SliceGroup implements AutoCloseable {
 
     private void awaitTurnEnd(final SlicedFork fork) {
         while (!isAborted.getAsBoolean() && !fork.poll()) {
-            if (fork.nsInState() > LONG_TURN_NS) {
+            if (fork.timeInStateNs() > LONG_TURN_THRESHOLD_NS) {
                 keepAlive();
             }
         }
     }
 
-    /** Serves the transports' timers in the forks that have been stopped for long. */
+    /** Briefly resumes each fork that has been stopped for a long time, so that its transport can run its timers. */
     void keepAlive() {
         for (final SlicedFork fork : forks) {
-            if (fork.isStopped() && fork.nsInState() > KEEP_ALIVE_NS && !isAborted.getAsBoolean()) {
+            if (fork.isStopped() && fork.timeInStateNs() > KEEP_ALIVE_INTERVAL_NS && !isAborted.getAsBoolean()) {
                 fork.grant(SliceTurn.KEEP_ALIVE);
                 awaitTurnEnd(fork);
             }
         }
     }
 
-    /** Ends all processes of the group, running or stopped. */
+    /** Terminates all processes of the group, whether running or stopped. */
     @Override
     public void close() {
         forks.forEach(SlicedFork::close);

@@ -32,8 +32,8 @@ import org.openjdk.jmh.results.RunResult;
 /** A member of a {@link SliceGroup}: a fork that is either running its turn, stopped, or ended. Used by one thread. */
 final class SlicedFork implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    private static final long LINK_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long LINK_POLL_NS = TimeUnit.MICROSECONDS.toNanos(20);
+    private static final long RESULT_TRANSFER_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long RESULT_TRANSFER_POLL_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
     private enum SlicedForkState {
         RUNNING,
@@ -44,10 +44,10 @@ final class SlicedFork implements AutoCloseable {
 
     /** The factory of an ended fork's outcome. */
     interface ForkOutcomeFactory {
-        ForkOutcome of(@Nullable RunResult result, String failure, Instant startedAt);
+        ForkOutcome create(@Nullable RunResult result, String failure, Instant startedAt);
     }
 
-    /** The values of {@link Slices}. */
+    /** The measurements of one slice, which are reported under the labels in {@link Slices}. */
     private record Slice(long durationNs, long medianNs, long boundaryNs, long coreToCoreNs) {}
 
     private final Selector selector = Selector.open();
@@ -93,28 +93,28 @@ final class SlicedFork implements AutoCloseable {
     /**
      * Resumes the stopped fork for its next slice.
      *
-     * @param groupEndNs when the group's previous slice ended; 0 before the first one.
-     * @param probeNs the core-to-core round trip of this cycle.
+     * @param previousSliceEndNs when the group's previous slice ended; 0 before the first one.
+     * @param coreToCoreLatencyNs the core-to-core round trip of this cycle.
      */
-    void proceed(final long groupEndNs, final long probeNs) {
-        previousEndNs = groupEndNs;
-        coreToCoreNs = probeNs;
+    void resumeForSlice(final long previousSliceEndNs, final long coreToCoreLatencyNs) {
+        previousEndNs = previousSliceEndNs;
+        coreToCoreNs = coreToCoreLatencyNs;
         grant(SliceTurn.PROCEED);
     }
 
     /** Resumes the stopped fork for one turn. */
     void grant(final SliceTurn turn) {
-        enter(SlicedForkState.RUNNING);
+        transitionTo(SlicedForkState.RUNNING);
         timeout = turnTimeout;
         try {
             Objects.requireNonNull(channel).grant(turn);
         } catch (final IOException e) {
-            enter(SlicedForkState.EXITING);
+            transitionTo(SlicedForkState.EXITING);
         }
         fork.processes().forEach(JobControl::resume);
     }
 
-    /** Waits briefly for the end of the turn, and stops the fork then. Returns whether the turn is over. */
+    /** Waits briefly for the current turn to end, and stops the fork if it has. Returns whether the turn has ended. */
     boolean poll() {
         try {
             if (state == SlicedForkState.EXITING) {
@@ -123,9 +123,9 @@ final class SlicedFork implements AutoCloseable {
                 onReadable();
             }
         } catch (final IOException e) {
-            enter(SlicedForkState.EXITING);
+            transitionTo(SlicedForkState.EXITING);
         }
-        if (state != SlicedForkState.STOPPED && !fork.hasExited() && nsInState() > timeout.toNanos()) {
+        if (state != SlicedForkState.STOPPED && !fork.hasExited() && timeInStateNs() > timeout.toNanos()) {
             abort(RunningFork.timeoutMessage(wasStopped ? "a slice" : "the fork", timeout));
         } else if (state != SlicedForkState.STOPPED && fork.hasExited()) {
             close();
@@ -141,12 +141,12 @@ final class SlicedFork implements AutoCloseable {
             return;
         }
         final SliceReady ready = channel.awaitReady();
-        if (ready.slice() > slices.size()) {
+        if (ready.sliceCount() > slices.size()) {
             sliceEndNs = ready.endNs();
             slices.add(new Slice(
                     ready.endNs() - ready.startNs(),
                     ready.medianNs(),
-                    previousEndNs == 0 ? 0 : ready.leadInNs() - previousEndNs,
+                    previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs,
                     coreToCoreNs));
         }
         final boolean isGuarded = wasStopped || fork.guardProcesses();
@@ -156,10 +156,10 @@ final class SlicedFork implements AutoCloseable {
             return;
         }
         fork.processes().forEach(JobControl::stop);
-        enter(SlicedForkState.STOPPED);
+        transitionTo(SlicedForkState.STOPPED);
         // JMH's runner must have deserialised this slice's results before the next slice needs both CPUs.
-        while (fork.iterations() < ready.iteration() && nsInState() < LINK_WAIT_NS) {
-            LockSupport.parkNanos(LINK_POLL_NS);
+        while (fork.iterationCount() < ready.iterationCount() && timeInStateNs() < RESULT_TRANSFER_TIMEOUT_NS) {
+            LockSupport.parkNanos(RESULT_TRANSFER_POLL_NS);
         }
     }
 
@@ -168,8 +168,8 @@ final class SlicedFork implements AutoCloseable {
         close();
     }
 
-    private void enter(final SlicedForkState next) {
-        state = next;
+    private void transitionTo(final SlicedForkState newState) {
+        state = newState;
         stateEnteredNs = System.nanoTime();
     }
 
@@ -178,12 +178,12 @@ final class SlicedFork implements AutoCloseable {
     }
 
     /** Returns whether a failure of this ended fork may be due to slicing: it was stopped, or it ignored the slices. */
-    boolean isSlicingSuspect() {
+    boolean mayHaveFailedDueToSlicing() {
         return wasStopped || fork.result() != null;
     }
 
-    /** Returns for how long the fork has been running its turn, or stopped. */
-    long nsInState() {
+    /** Returns the time since the fork's last state change. */
+    long timeInStateNs() {
         return System.nanoTime() - stateEnteredNs;
     }
 
@@ -200,15 +200,18 @@ final class SlicedFork implements AutoCloseable {
     ForkOutcome outcome() {
         final RunResult result = fork.result();
         if (result != null && !wasStopped) {
-            return outcomeFactory.of(null, "the benchmark never waited for its turn", fork.startedAt);
+            return outcomeFactory.create(null, "the benchmark never waited for its turn", fork.startedAt);
         }
-        return outcomeFactory.of(
+        return outcomeFactory.create(
                 result == null ? null : JmhJson.memoize(result, index -> results(slices.get(index))),
                 abortReason.isEmpty() ? fork.failure() : abortReason,
                 fork.startedAt);
     }
 
-    /** The fork does not report these itself, because serialising them would lengthen every boundary. */
+    /**
+     * Returns the JMH results of a slice. The coordinator creates them, because serializing them in the fork would
+     * lengthen the gap between slices.
+     */
     private static List<Result<?>> results(final Slice slice) {
         return List.of(
                 result(Slices.DURATION, slice.durationNs),
@@ -224,7 +227,7 @@ final class SlicedFork implements AutoCloseable {
     @Override
     public void close() {
         if (state != SlicedForkState.ENDED) {
-            enter(SlicedForkState.ENDED);
+            transitionTo(SlicedForkState.ENDED);
             fork.close();
             CloseHelper.quietCloseAll(channel, listener, selector);
         }

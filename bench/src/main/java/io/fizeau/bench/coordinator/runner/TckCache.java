@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record TckCache(Path directory, Transports transports, String jarSha256) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int NAME_BYTES = 12;
+    private static final int FILE_NAME_HASH_BYTES = 12;
 
     /** Creates a cache for this build. */
     public TckCache(final Path directory) {
@@ -67,29 +67,31 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         }
     }
 
-    /** Classes outside a jar can change undetected. */
+    /** Returns whether the build is a jar with a known hash. Classes outside a jar can change undetected. */
     private boolean isCacheable() {
-        return HostFiles.isKnown(jarSha256);
+        return HostFiles.isAvailable(jarSha256);
     }
 
     private Path file(final String spec) {
         final MessageDigest digest = BuildInfo.sha256();
         digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + spec).getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
-        for (final Object part : parts(transports, spec)) {
-            if (part.getClass().getClassLoader() instanceof PluginLoader plugin) {
+        for (final Object component : components(transports, spec)) {
+            if (component.getClass().getClassLoader() instanceof PluginLoader plugin) {
                 digest.update(hash(plugin).getBytes(StandardCharsets.UTF_8));
             }
         }
-        return directory.resolve(HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES) + ".json");
+        return directory.resolve(HexFormat.of().formatHex(digest.digest(), 0, FILE_NAME_HASH_BYTES) + ".json");
     }
 
     /** Returns the transport and the layers of a spec. */
-    static List<Object> parts(final Transports transports, final String spec) {
+    static List<Object> components(final Transports transports, final String spec) {
         final ConfiguredTransport resolved = transports.resolve(spec);
-        final List<Object> parts = new ArrayList<>(List.of(resolved.transport()));
-        resolved.spec().layers().forEach(layer -> parts.add(transports.layers().get(layer.name())));
-        return parts;
+        final List<Object> components = new ArrayList<>(List.of(resolved.transport()));
+        resolved.spec()
+                .layers()
+                .forEach(layer -> components.add(transports.layers().get(layer.name())));
+        return components;
     }
 
     private static String hash(final PluginLoader plugin) {

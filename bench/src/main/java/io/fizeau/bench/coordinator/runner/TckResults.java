@@ -31,11 +31,11 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     }
 
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
-    public TckEntry of(final ConfiguredTransport transport) {
+    public TckEntry getOrRun(final ConfiguredTransport transport) {
         final String spec = transport.spec().text();
-        final Optional<TckEntry> cached = cache.find(spec);
-        if (cached.isPresent()) {
-            return cached.get();
+        final Optional<TckEntry> cachedResult = cache.find(spec);
+        if (cachedResult.isPresent()) {
+            return cachedResult.get();
         }
         if (shutdown.isRequested()) {
             return TckEntry.notRun("interrupted");
@@ -44,7 +44,7 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
         final TckEntry result;
         final int[] finishedTests = new int[1];
         try {
-            result = shutdown.interruptibly(() -> executor.run(
+            result = shutdown.runInterruptibly(() -> executor.run(
                     spec,
                     test -> progress.onDetail(
                             "conformance tests of " + spec + ": " + ++finishedTests[0] + " tests, " + test)));
@@ -55,26 +55,27 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
             return TckEntry.notRun("interrupted");
         }
         cache.store(spec, result);
-        progress.onNote("conformance tests of " + spec + ": " + result.verdict() + ", " + result.passed() + " passed, "
-                + result.failed() + " failed, " + result.skipped() + " skipped"
-                + (result.detail().isEmpty() ? "" : ": " + result.detail()));
+        progress.onMessage(
+                "conformance tests of " + spec + ": " + result.verdict() + ", " + result.passed() + " passed, "
+                        + result.failed() + " failed, " + result.skipped() + " skipped"
+                        + (result.detail().isEmpty() ? "" : ": " + result.detail()));
         return result;
     }
 
     /** Returns the cached result of a transport, or a {@code NOT_RUN} result for {@code --skip-tck}. */
-    public TckEntry cached(final ConfiguredTransport transport) {
+    public TckEntry cachedResult(final ConfiguredTransport transport) {
         return cache.find(transport.spec().text()).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
     }
 
     /** Converts a TCK report to its manifest entry. */
-    public static TckEntry of(final TckReport report) {
-        return JSON.convertValue(BuildStatement.verdict(report), TckEntry.class);
+    public static TckEntry toEntry(final TckReport report) {
+        return JSON.convertValue(BuildQueryMain.tckFields(report), TckEntry.class);
     }
 
     private static TckEntry run(final String spec, final Consumer<String> onTest) {
         final ClassLoader loader = Thread.currentThread().getContextClassLoader();
         final Consumer<TckTestResult> progress = outcome -> onTest.accept(outcome.name());
-        return of(
+        return toEntry(
                 isBuiltIn(spec)
                         ? TckRunner.runEssential(spec, loader, progress)
                         : TckRunner.run(spec, loader, progress));
@@ -85,11 +86,11 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
      * them.
      */
     static boolean isBuiltIn(final String spec) {
-        return TckCache.parts(Transports.installed(), spec).stream()
+        return TckCache.components(Transports.installed(), spec).stream()
                 .allMatch(part -> part.getClass().getPackageName().startsWith(BUILT_IN_PACKAGE));
     }
 
-    /** A way to run the TCK. */
+    /** A strategy for running the TCK, either in this process or in another build. */
     public interface TckExecutor {
         /**
          * Runs the TCK for a transport.

@@ -31,9 +31,9 @@ final class TemporaryWorkspace implements AutoCloseable {
     }
 
     /**
-     * Starts a process with empty standard input, which is terminated on close.
+     * Starts a process with empty standard input. The process is terminated when this workspace is closed.
      *
-     * @throws IOException if it cannot be started.
+     * @throws IOException if the process cannot be started.
      */
     synchronized Process start(final ProcessBuilder builder) throws IOException {
         if (closed) {

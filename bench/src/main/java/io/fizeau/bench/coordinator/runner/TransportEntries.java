@@ -23,7 +23,7 @@ public final class TransportEntries {
                 .map(transport -> of(
                         Transports.installed(),
                         transport,
-                        BuildStatement.transport(transport),
+                        BuildQueryMain.transport(transport),
                         tckResults.apply(transport)))
                 .toList();
     }
@@ -43,7 +43,7 @@ public final class TransportEntries {
         final Map<String, Object> fields = new LinkedHashMap<>(metadata);
         fields.put("tck", tckResult);
         registry.baselineOf(transport)
-                .ifPresent(bare -> fields.put("baseSpec", bare.spec().text()));
+                .ifPresent(baseline -> fields.put("baseSpec", baseline.spec().text()));
         return JSON.convertValue(fields, MeasuredTransportEntry.class);
     }
 }

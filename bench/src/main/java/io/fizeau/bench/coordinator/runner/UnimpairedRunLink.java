@@ -7,15 +7,15 @@ import java.util.Map;
 /**
  * The real network, without emulation.
  *
- * @param flags the JVM options that every fork needs.
+ * @param jvmOptions the JVM options that every fork needs.
  */
-public record UnimpairedRunLink(List<String> flags) implements RunLink {
+public record UnimpairedRunLink(List<String> jvmOptions) implements RunLink {
     /** Plain loopback, which needs no JVM options. */
     public static final RunLink LOOPBACK = new UnimpairedRunLink(List.of());
 
     @Override
     public List<String> jvmArguments(final PlannedRow row) {
-        return flags;
+        return jvmOptions;
     }
 
     @Override

@@ -26,7 +26,7 @@ import org.agrona.MutableDirectBuffer;
  * therefore reduced by 1.5 times the cost of a clock read, which is measured on connect.
  */
 public final class BurnLayer implements TransformLayer {
-    static final Option<Integer> NS =
+    static final Option<Integer> SPIN_NS_OPTION =
             Option.integer("ns", 500, 0, 1_000_000, "the time for which each client-side send spins, in nanoseconds");
 
     private static final double OVERHEAD_CLOCK_READS = 1.5;
@@ -46,13 +46,13 @@ public final class BurnLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(NS);
+        return List.of(SPIN_NS_OPTION);
     }
 
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
-        final int ns = settings.get(NS);
-        return isConnecting -> new BurnTransform(ns);
+        final int spinTimeNs = settings.get(SPIN_NS_OPTION);
+        return isConnecting -> new BurnTransform(spinTimeNs);
     }
 
     @Override
@@ -70,9 +70,9 @@ public final class BurnLayer implements TransformLayer {
     private static final class BurnTransform implements Transform {
         private final long spinNs;
 
-        BurnTransform(final int ns) {
-            this.spinNs =
-                    ns - Math.round(OVERHEAD_CLOCK_READS * ClockProbe.run().costNs());
+        BurnTransform(final int spinTimeNs) {
+            this.spinNs = spinTimeNs
+                    - Math.round(OVERHEAD_CLOCK_READS * ClockProbe.run().costNs());
         }
 
         @Override
@@ -98,10 +98,10 @@ public final class BurnLayer implements TransformLayer {
     /**
      * A node that applies the layer to outgoing connections, but not to listeners.
      *
-     * @param delayed the node used to connect.
+     * @param layeredNode the node used to connect.
      * @param below the node used to listen.
      */
-    private record ClientOnlyNode(Node delayed, Node below) implements Node {
+    private record ClientOnlyNode(Node layeredNode, Node below) implements Node {
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
             return below.listen(address, handler);
@@ -109,7 +109,7 @@ public final class BurnLayer implements TransformLayer {
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
-            return delayed.connect(address, handler);
+            return layeredNode.connect(address, handler);
         }
 
         @Override
@@ -119,7 +119,7 @@ public final class BurnLayer implements TransformLayer {
 
         @Override
         public void close() {
-            delayed.close();
+            layeredNode.close();
         }
     }
 }

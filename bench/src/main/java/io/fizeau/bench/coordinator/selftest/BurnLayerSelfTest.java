@@ -23,21 +23,23 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A self-test that a layer which spins for 500 ns in each send raises the median round-trip time by that amount.
+ * A self-test that checks that a layer which spins for 500 ns in each send raises the median round-trip time by that
+ * amount.
  *
- * <p>It uses {@code inproc}, whose round trip is shorter than the effect. Two connections to one server, with and
- * without the layer, alternate in 10 ms slices in this JVM, and the median over the pairs decides. Separate forks
- * would not do: on a virtual machine, CPU placement moved the round trip from 0.2 to 0.7 us within seconds, which
- * exceeds the effect. Such drift cancels out within a pair.
+ * <p>The test uses {@code inproc}, whose round-trip time is shorter than the added delay. Two connections to one
+ * server, with and without the layer, are interleaved in 10 ms slices in this JVM. The result is the median difference
+ * over all pairs of slices. Separate forks would be too noisy: on a virtual machine, CPU placement changed the
+ * round-trip time from 0.2 to 0.7 us within seconds, which exceeds the added delay. Such drift cancels out within a
+ * pair.
  */
 final class BurnLayerSelfTest extends SelfTest {
-    private static final int BURNED_NS = 500;
+    private static final int SPIN_NS = 500;
     private static final int TOLERANCE_NS = 50;
     private static final String TRANSPORT = "inproc";
     private static final int MESSAGE_BYTES = 32;
     private static final int PAIRS = 150;
     /** The first pairs run code that is not yet compiled. */
-    private static final int WARMUP_PAIRS = 50;
+    private static final int WARM_UP_PAIRS = 50;
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -46,13 +48,13 @@ final class BurnLayerSelfTest extends SelfTest {
     private static final double P90 = 90;
 
     BurnLayerSelfTest() {
-        super("burn", "a layer that spins for " + BURNED_NS + " ns in each send, in this JVM", Duration.ofSeconds(5));
+        super("burn", "a layer that spins for " + SPIN_NS + " ns in each send, in this JVM", Duration.ofSeconds(5));
     }
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
         final double[] increasesNs = runner.runInProcess(BurnLayerSelfTest::measure);
-        return List.of(Expectation.within(BURNED_NS, TOLERANCE_NS, "ns")
+        return List.of(Expectation.within(SPIN_NS, TOLERANCE_NS, "ns")
                 .evaluate(
                         name(),
                         "increase of the closed-loop p50 over " + TRANSPORT,
@@ -65,39 +67,41 @@ final class BurnLayerSelfTest extends SelfTest {
     /** Returns, for each pair of slices, the median with the layer minus the median without it. */
     private static double[] measure() {
         final Transports transports = Transports.installed();
-        final ConfiguredTransport plain = transports.resolve(TRANSPORT);
-        final ConfiguredTransport delayed =
-                transports.resolve(TRANSPORT + "+burn?" + BurnLayer.NS.name() + '=' + BURNED_NS);
-        final CpuSet allowed = CpuAffinity.allowed();
-        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowed);
-        final ServerSettings settings = ServerSettings.forMeasurement(placement.server(), allowed, IdleMode.SPIN);
-        final LoadSettings load = new LoadSettings(MESSAGE_BYTES, plain.guarantees(), settings.idle(), TIMEOUT_NS);
-        try (BenchmarkServer server = ServerThread.start(plain, plain.loopbackAddress(), settings);
-                Node plainNode = plain.open(NodeContext.named("client", error -> {}));
-                Node burnNode = delayed.open(NodeContext.named("client-burning", error -> {}));
-                ClosedLoop plainLoop = new ClosedLoop(new ClientContext(
-                        plainNode, server.address(), ThreadingMode.CALLER, load, 1, PeerMonitor.NONE));
+        final ConfiguredTransport baselineTransport = transports.resolve(TRANSPORT);
+        final ConfiguredTransport burnTransport =
+                transports.resolve(TRANSPORT + "+burn?" + BurnLayer.SPIN_NS_OPTION.name() + '=' + SPIN_NS);
+        final CpuSet allowedCpus = CpuAffinity.allowed();
+        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowedCpus);
+        final ServerSettings settings = ServerSettings.forMeasurement(placement.server(), allowedCpus, IdleMode.SPIN);
+        final LoadSettings loadSettings =
+                new LoadSettings(MESSAGE_BYTES, baselineTransport.guarantees(), settings.idleMode(), TIMEOUT_NS);
+        try (BenchmarkServer server =
+                        ServerThread.start(baselineTransport, baselineTransport.loopbackAddress(), settings);
+                Node baselineNode = baselineTransport.open(NodeContext.named("client", error -> {}));
+                Node burnNode = burnTransport.open(NodeContext.named("client-burning", error -> {}));
+                ClosedLoop baselineLoop = new ClosedLoop(new ClientContext(
+                        baselineNode, server.address(), ThreadingMode.CALLER, loadSettings, 1, PeerMonitor.NONE));
                 ClosedLoop burnLoop = new ClosedLoop(new ClientContext(
-                        burnNode, server.address(), ThreadingMode.CALLER, load, 2, PeerMonitor.NONE))) {
+                        burnNode, server.address(), ThreadingMode.CALLER, loadSettings, 2, PeerMonitor.NONE))) {
             placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
-            return runPairs(plainLoop, burnLoop);
+            return runPairs(baselineLoop, burnLoop);
         } finally {
-            CpuAffinity.set(allowed);
+            CpuAffinity.set(allowedCpus);
         }
     }
 
-    private static double[] runPairs(final ClosedLoop plainLoop, final ClosedLoop burnLoop) {
+    private static double[] runPairs(final ClosedLoop baselineLoop, final ClosedLoop burnLoop) {
         final double[] increasesNs = new double[PAIRS];
-        plainLoop.begin(MessageCheck.SEQUENCE);
+        baselineLoop.begin(MessageCheck.SEQUENCE);
         burnLoop.begin(MessageCheck.SEQUENCE);
-        for (int pair = -WARMUP_PAIRS; pair < PAIRS; pair++) {
-            final double plainNs = sliceMedianNs(plainLoop);
-            final double burningNs = sliceMedianNs(burnLoop);
+        for (int pair = -WARM_UP_PAIRS; pair < PAIRS; pair++) {
+            final double baselineNs = sliceMedianNs(baselineLoop);
+            final double burnNs = sliceMedianNs(burnLoop);
             if (pair >= 0) {
-                increasesNs[pair] = burningNs - plainNs;
+                increasesNs[pair] = burnNs - baselineNs;
             }
         }
-        plainLoop.endPhase();
+        baselineLoop.endPhase();
         burnLoop.endPhase();
         return increasesNs;
     }
@@ -107,7 +111,7 @@ final class BurnLayerSelfTest extends SelfTest {
         do {
             loop.recordedRoundTrip();
         } while (System.nanoTime() - startNs < SLICE_NS);
-        return loop.takeServiceTimes().percentileNs(MEDIAN);
+        return loop.drainServiceTimes().percentileNs(MEDIAN);
     }
 
     static double percentile(final double[] values, final double percent) {

@@ -12,18 +12,18 @@ import java.util.List;
 /** Tight loops that measure the cost of a clock read, in Java and in C. Stateless. */
 final class ClockCostLoops {
     private static final int BATCHES = 200;
-    private static final int READS = 20_000;
-    private static final String SOURCE = "clock_cost.c";
+    private static final int READS_PER_BATCH = 20_000;
+    private static final String SOURCE_FILE = "clock_cost.c";
     private static final List<String> COMPILERS = List.of("cc", "gcc", "clang");
     private static final String RESULT_PREFIX = "cost=";
 
     private ClockCostLoops() {}
 
-    /** Returns the nanoseconds per {@link System#nanoTime()} call, as the min over all batches. Takes about 0.1 s. */
+    /** Returns the nanoseconds per {@link System#nanoTime()} call, as the minimum over all batches. Takes about 0.1 s. */
     static double measureJavaNs() {
         double minNs = Double.MAX_VALUE;
         for (int batch = 0; batch < BATCHES; batch++) {
-            minNs = Math.min(minNs, batchNs());
+            minNs = Math.min(minNs, measureBatchNs());
         }
         return minNs;
     }
@@ -32,11 +32,11 @@ final class ClockCostLoops {
     static NativeClockCost measureNative() {
         try {
             final Path directory = ScratchDirectory.create("fizeau-clock");
-            final Path source = directory.resolve(SOURCE);
+            final Path source = directory.resolve(SOURCE_FILE);
             final Path program = directory.resolve("clock_cost");
-            try (InputStream in = ClockCostLoops.class.getResourceAsStream(SOURCE)) {
+            try (InputStream in = ClockCostLoops.class.getResourceAsStream(SOURCE_FILE)) {
                 if (in == null) {
-                    return new NativeClockCost(Double.NaN, SOURCE + " is not in the jar");
+                    return new NativeClockCost(Double.NaN, SOURCE_FILE + " is not in the jar");
                 }
                 Files.copy(in, source);
                 return compileAndRun(source, program);
@@ -48,15 +48,15 @@ final class ClockCostLoops {
         }
     }
 
-    private static double batchNs() {
+    private static double measureBatchNs() {
         long sum = 0;
         final long startNs = System.nanoTime();
-        for (int i = 0; i < READS; i++) {
+        for (int i = 0; i < READS_PER_BATCH; i++) {
             sum += System.nanoTime();
         }
         final long endNs = System.nanoTime();
         // Consumes the sum to prevent dead code elimination.
-        return sum == 0 ? Double.NaN : (double) (endNs - startNs) / READS;
+        return sum == 0 ? Double.NaN : (double) (endNs - startNs) / READS_PER_BATCH;
     }
 
     private static NativeClockCost compileAndRun(final Path source, final Path program) {

@@ -6,14 +6,15 @@ import java.math.MathContext;
 /**
  * An expected value with a tolerance. Immutable.
  *
- * @param expected the value or range, as text.
+ * @param expectedText the value or range, as text.
  * @param value the value, or the midpoint of the range.
- * @param low the lower bound of the tolerance.
- * @param high the upper bound of the tolerance.
+ * @param lowerBound the lower bound of the tolerance.
+ * @param upperBound the upper bound of the tolerance.
  * @param unit the unit of all values; may be empty.
- * @param tolerance the tolerance, as text.
+ * @param toleranceText the tolerance, as text.
  */
-record Expectation(String expected, double value, double low, double high, String unit, String tolerance) {
+record Expectation(
+        String expectedText, double value, double lowerBound, double upperBound, String unit, String toleranceText) {
     private static final MathContext DISPLAY_PRECISION = new MathContext(4);
     private static final double HUNDRED = 100.0;
 
@@ -22,9 +23,14 @@ record Expectation(String expected, double value, double low, double high, Strin
      *
      * @param unit the unit of both values; may be empty.
      */
-    static Expectation within(final double value, final double plusMinus, final String unit) {
+    static Expectation within(final double value, final double absoluteTolerance, final String unit) {
         return new Expectation(
-                format(value, unit), value, value - plusMinus, value + plusMinus, unit, "+-" + format(plusMinus, unit));
+                format(value, unit),
+                value,
+                value - absoluteTolerance,
+                value + absoluteTolerance,
+                unit,
+                "+-" + format(absoluteTolerance, unit));
     }
 
     /**
@@ -34,9 +40,14 @@ record Expectation(String expected, double value, double low, double high, Strin
      * @param unit may be empty.
      */
     static Expectation withinPercent(final double value, final double percent, final String unit) {
-        final double amount = value * percent / HUNDRED;
+        final double absoluteTolerance = value * percent / HUNDRED;
         return new Expectation(
-                format(value, unit), value, value - amount, value + amount, unit, "+-" + format(percent, "%"));
+                format(value, unit),
+                value,
+                value - absoluteTolerance,
+                value + absoluteTolerance,
+                unit,
+                "+-" + format(percent, "%"));
     }
 
     /**
@@ -45,7 +56,8 @@ record Expectation(String expected, double value, double low, double high, Strin
      * @param min the positive lower bound.
      * @param unit may be empty.
      */
-    static Expectation betweenWithPercent(final double min, final double max, final double percent, final String unit) {
+    static Expectation betweenWithinPercent(
+            final double min, final double max, final double percent, final String unit) {
         return new Expectation(
                 format(min, "") + " to " + format(max, unit),
                 (min + max) / 2,
@@ -58,19 +70,20 @@ record Expectation(String expected, double value, double low, double high, Strin
     /**
      * Compares a measurement with this expectation. NaN is never within the tolerance.
      *
-     * @param experiment the name of the self-test.
-     * @param measured the measurement, in this expectation's unit.
+     * @param selfTestName the name of the self-test.
+     * @param measuredValue the measurement, in this expectation's unit.
      * @param note may be empty.
      */
-    SelfTestOutcome evaluate(final String experiment, final String metric, final double measured, final String note) {
-        final boolean isWithin = measured >= low && measured <= high;
+    SelfTestOutcome evaluate(
+            final String selfTestName, final String metric, final double measuredValue, final String note) {
+        final boolean isWithin = measuredValue >= lowerBound && measuredValue <= upperBound;
         return new SelfTestOutcome(
-                experiment,
+                selfTestName,
                 metric,
-                expected,
-                tolerance,
-                format(measured, unit),
-                new SelfTestOutcome.SelfTestValues(value, low, high, measured, unit),
+                expectedText,
+                toleranceText,
+                format(measuredValue, unit),
+                new SelfTestOutcome.SelfTestValues(value, lowerBound, upperBound, measuredValue, unit),
                 isWithin ? SelfTestVerdict.OK : SelfTestVerdict.FAILED,
                 note);
     }
@@ -82,12 +95,12 @@ record Expectation(String expected, double value, double low, double high, Strin
      */
     static String format(final double value, final String unit) {
         final String number = Double.isFinite(value)
-                ? plain(new BigDecimal(value).round(DISPLAY_PRECISION).stripTrailingZeros())
+                ? toPlainString(new BigDecimal(value).round(DISPLAY_PRECISION).stripTrailingZeros())
                 : "none";
         return unit.isEmpty() ? number : number + ' ' + unit;
     }
 
-    private static String plain(final BigDecimal number) {
+    private static String toPlainString(final BigDecimal number) {
         return number.signum() == 0 ? "0" : number.toPlainString();
     }
 }

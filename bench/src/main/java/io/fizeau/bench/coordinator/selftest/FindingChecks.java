@@ -15,19 +15,19 @@ final class FindingChecks {
      * @param note is added to the outcome; may be empty.
      */
     static SelfTestOutcome expectInvalid(
-            final String experiment,
+            final String selfTestName,
             final String checkName,
-            final SelfTestResults table,
+            final SelfTestResults results,
             final FindingKind expected,
             final String note) {
         // Self-tests skip the TCK, which invalidates every row.
-        final List<Finding> reasons = table.findings()
+        final List<Finding> reasons = results.findings()
                 .filter(finding -> finding.invalidates() && finding.kind() != FindingKind.TCK_NOT_RUN)
                 .toList();
         final boolean isFound = reasons.stream().anyMatch(reason -> reason.kind() == expected);
         final String expectedText = "INVALID, \"" + expected.label() + '"';
         return SelfTestOutcome.categorical(
-                experiment,
+                selfTestName,
                 checkName,
                 expectedText,
                 isFound ? expectedText : reasons.isEmpty() ? "no such reason" : "INVALID, other reasons",

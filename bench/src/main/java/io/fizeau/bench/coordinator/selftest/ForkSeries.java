@@ -10,12 +10,12 @@ import java.util.Map;
  * The forks of one self-test: each row runs once per round, in random order. Immutable.
  *
  * @param label becomes part of the run folder's name.
- * @param warmup the warm-up time of each fork.
+ * @param warmUpTime the warm-up time of each fork.
  * @param iterations the number of measurement iterations.
- * @param iteration the duration of each measurement iteration.
+ * @param iterationTime the duration of each measurement iteration.
  */
 public record ForkSeries(
-        String label, List<PlannedRow> rows, int rounds, Duration warmup, int iterations, Duration iteration) {
+        String label, List<PlannedRow> rows, int rounds, Duration warmUpTime, int iterations, Duration iterationTime) {
     private static final String SUITE_PACKAGE = "io.fizeau.bench.suite.";
     private static final String DEFAULT_MESSAGE_BYTES = "32";
 
@@ -30,8 +30,8 @@ public record ForkSeries(
      * @param label becomes part of the run folder's name.
      */
     public static ForkSeries singleFork(
-            final String label, final PlannedRow row, final Duration warmup, final Duration measurementTime) {
-        return new ForkSeries(label, List.of(row), 1, warmup, 1, measurementTime);
+            final String label, final PlannedRow row, final Duration warmUpTime, final Duration measurementTime) {
+        return new ForkSeries(label, List.of(row), 1, warmUpTime, 1, measurementTime);
     }
 
     /**
@@ -54,16 +54,16 @@ public record ForkSeries(
     }
 
     /** Returns a row of the load balancing benchmark. */
-    public static PlannedRow balanced(final String... params) {
+    public static PlannedRow balancing(final String... params) {
         return row("BalancingBenchmark.balanced", "balanced", SelfTestFixtures.TRANSPORT, 1, params);
     }
 
     /** Returns the row of the clock cost benchmark. */
-    public static PlannedRow clock() {
+    public static PlannedRow clockCost() {
         return new PlannedRow(SUITE_PACKAGE + "BaselineBenchmark.clockCost", Map.of(), "clock", 1);
     }
 
-    /** Returns the same row over the bare transport. */
+    /** Returns a copy of a row with all layers removed from its transport. */
     static PlannedRow withoutLayers(final PlannedRow row) {
         final Map<String, String> params = new LinkedHashMap<>(row.params());
         params.put("transport", row.transport().split("\\+", 2)[0]);
@@ -80,8 +80,8 @@ public record ForkSeries(
         rowParams.put("transport", transport);
         rowParams.put("messageBytes", DEFAULT_MESSAGE_BYTES);
         for (final String param : params) {
-            final int equals = param.indexOf('=');
-            rowParams.put(param.substring(0, equals), param.substring(equals + 1));
+            final int separatorIndex = param.indexOf('=');
+            rowParams.put(param.substring(0, separatorIndex), param.substring(separatorIndex + 1));
         }
         return new PlannedRow(SUITE_PACKAGE + benchmark, rowParams, scenarioLabel, rounds);
     }

@@ -18,12 +18,12 @@ public record ForkSeriesResults(Path folder, Map<PlannedRow, List<SelfTestForkRe
     }
 
     /** Returns the forks of a row, one per round. */
-    public List<SelfTestForkResult> of(final PlannedRow row) {
+    public List<SelfTestForkResult> forksOf(final PlannedRow row) {
         return forks.getOrDefault(row, List.of());
     }
 
     /** Returns the first fork of a row. */
-    public SelfTestForkResult first(final PlannedRow row) {
-        return of(row).get(0);
+    public SelfTestForkResult firstFork(final PlannedRow row) {
+        return forksOf(row).get(0);
     }
 }

@@ -20,18 +20,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A comparison of an open loop's stalled fraction with that of two plain spinning threads on the same CPUs. An excess
- * shows that the harness's own threads preempt the measurement. Needs an idle machine. Stateless.
+ * A self-test that compares the stalled fraction of an open loop with the stalled fraction of two plain spinning
+ * threads on the same CPUs. A higher fraction in the open loop shows that the harness's background threads preempt the
+ * measurement. Requires an idle host. Stateless.
  */
 final class IdleStallsSelfTest extends SelfTest {
-    /** The name prefix, which the transport follows. */
-    static final String NAME = "idle-stalls";
+    /** The prefix of the self-test's name. The transport's name is appended to it. */
+    static final String NAME_PREFIX = "idle-stalls";
 
     private static final int PAIRS = 5;
     private static final Duration DURATION = Duration.ofSeconds(2);
     private static final Duration SPINNER_WARM_UP = Duration.ofSeconds(1);
     private static final Duration PAIR_DURATION = Duration.ofSeconds(18);
-    private static final double TOLERANCE_POINTS = 1;
+    private static final double TOLERANCE_PERCENTAGE_POINTS = 1;
     private static final double PERCENT = 100;
     private static final String METRIC = "stalled fraction above that of two spinning threads";
 
@@ -39,7 +40,7 @@ final class IdleStallsSelfTest extends SelfTest {
 
     IdleStallsSelfTest(final String transport) {
         super(
-                NAME + '/' + transport,
+                NAME_PREFIX + '/' + transport,
                 "stalls at 10k msg/s compared with two spinning threads",
                 PAIR_DURATION.multipliedBy(PAIRS));
         this.transport = transport;
@@ -53,32 +54,33 @@ final class IdleStallsSelfTest extends SelfTest {
         }
         final PlannedRow row = ForkSeries.openLoop("transport=" + transport, "rate=10000");
         final JmhArguments jmh = JmhArguments.parse(List.of("-i", "1", "-r", DURATION.toMillis() + "ms"));
-        final double[] excessPoints = new double[PAIRS];
+        final double[] excessPercentagePoints = new double[PAIRS];
         final List<String> pairs = new ArrayList<>();
         for (int pair = 0; pair < PAIRS; pair++) {
-            final SelfTestForkResult fork =
-                    runner.run(NAME + '-' + transport, List.of(row), 1, jmh).first(row);
+            final SelfTestForkResult fork = runner.run(NAME_PREFIX + '-' + transport, List.of(row), 1, jmh)
+                    .firstFork(row);
             final double forkPercent = PERCENT * fork.stalledFraction();
             final double spinnersPercent = PERCENT * runner.runInProcess(() -> stalledFractionOfSpinners(placement));
             if (!fork.result().getSecondaryResults().containsKey(StallMetrics.FRACTION)
                     || Double.isNaN(spinnersPercent)) {
                 return List.of(SelfTestOutcome.skipped(name(), METRIC, "stalls are not detected for this setup"));
             }
-            excessPoints[pair] = forkPercent - spinnersPercent;
+            excessPercentagePoints[pair] = forkPercent - spinnersPercent;
             pairs.add(String.format(
                     Locale.ROOT, "%.1f/%.1f %% (%s)", forkPercent, spinnersPercent, NumberFormats.duration((double)
                             fork.latency(IterationMetrics.RESPONSE).percentileNs(99))));
         }
-        // The stalls are the result, so they must not excuse a failure.
+        // This test measures stalls, so a failure must not be attributed to host noise.
         runner.resetNoise();
-        return List.of(evaluate(excessPoints, "fork/spinners (raw p99): " + String.join(", ", pairs)));
+        return List.of(evaluate(excessPercentagePoints, "fork/spinners (raw p99): " + String.join(", ", pairs)));
     }
 
-    SelfTestOutcome evaluate(final double[] excessPoints, final String note) {
-        final double median = Arrays.stream(excessPoints).sorted().toArray()[excessPoints.length / 2];
+    SelfTestOutcome evaluate(final double[] excessPercentagePoints, final String note) {
+        final double median =
+                Arrays.stream(excessPercentagePoints).sorted().toArray()[excessPercentagePoints.length / 2];
         final SelfTestOutcome outcome =
-                Expectation.within(0, TOLERANCE_POINTS, "points").evaluate(name(), METRIC, median, note);
-        return median < -TOLERANCE_POINTS ? outcome.undetermined("the machine was not idle") : outcome;
+                Expectation.within(0, TOLERANCE_PERCENTAGE_POINTS, "points").evaluate(name(), METRIC, median, note);
+        return median < -TOLERANCE_PERCENTAGE_POINTS ? outcome.asUndetermined("the machine was not idle") : outcome;
     }
 
     /** Returns the fraction of the time in which either of two pinned threads was stalled, or NaN if it is unknown. */

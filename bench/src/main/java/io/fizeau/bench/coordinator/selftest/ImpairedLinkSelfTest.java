@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.bench.coordinator.doctor.LinkJvm;
+import io.fizeau.bench.coordinator.doctor.LinkProbeLauncher;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.Links;
@@ -13,19 +13,19 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * A self-test that sends plain socket traffic over an impaired link, with a known expected result. Each available link
- * is probed in its own network namespace; an unavailable one is skipped.
+ * A self-test that sends plain socket traffic over an impaired link, and compares the result with a known value. Each
+ * available link emulator is tested in its own network namespace. Unavailable emulators are skipped.
  */
 final class ImpairedLinkSelfTest extends SelfTest {
     /** The drops among 20,000 datagrams at 1% loss and seed 42. */
     static final int EXPECTED_DROPS = 212;
 
-    private static final int FIRST_DROP = 112;
+    private static final int FIRST_DROP_INDEX = 112;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String MS = "ms";
     private static final String MBIT = "Mbit/s";
 
-    private final List<String> links;
+    private final List<String> linkNames;
     private final String probeName;
     private final List<LinkExpectation> expectations;
 
@@ -46,18 +46,18 @@ final class ImpairedLinkSelfTest extends SelfTest {
             final String name,
             final String description,
             final int plannedSeconds,
-            final List<String> links,
+            final List<String> linkNames,
             final String probeName,
             final LinkExpectation... expectations) {
         super(name, description, Duration.ofSeconds(plannedSeconds));
-        this.links = links;
+        this.linkNames = linkNames;
         this.probeName = probeName;
         this.expectations = List.of(expectations);
     }
 
     static List<SelfTest> all() {
         return List.of(
-                // Independent loss drops the same packets on every link.
+                // With the same seed, independent loss drops the same packets on every link emulator.
                 new ImpairedLinkSelfTest(
                         "link-drops",
                         "20 000 datagrams at 1 % and seed 42",
@@ -65,7 +65,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         List.of("tun", "nft", "udp-proxy"),
                         LinkSelfTestProbe.DROPS,
                         new LinkExpectation("missing", Expectation.within(EXPECTED_DROPS, 0, "of 20000"), "missing"),
-                        new LinkExpectation("first missing", Expectation.within(FIRST_DROP, 0, ""), "first")),
+                        new LinkExpectation("first missing", Expectation.within(FIRST_DROP_INDEX, 0, ""), "first")),
                 // A one-way delay in each direction is added to a round trip twice.
                 new ImpairedLinkSelfTest(
                         "link-delay",
@@ -74,11 +74,12 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         List.of("tun"),
                         LinkSelfTestProbe.DELAY,
                         new LinkExpectation(
-                                "median round trip grows by", Expectation.withinPercent(20, 5, MS), "added.ms")),
-                // One lost segment costs one RTO (RFC 6298), whose minimum is pinned.
+                                "increase of the median RTT", Expectation.withinPercent(20, 5, MS), "added.ms")),
+                // One lost segment delays the response by one RTO (RFC 6298). The test sets the minimum RTO to a fixed
+                // value.
                 new ImpairedLinkSelfTest(
                         "link-rto",
-                        "one dropped segment of a TCP ping-pong, RTO floor 200 ms",
+                        "one dropped segment of a TCP ping-pong, minimum RTO 200 ms",
                         4,
                         List.of("tun"),
                         LinkSelfTestProbe.RTO,
@@ -87,7 +88,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                                 "slowest response",
                                 new Expectation("200 to 230 ms", 215, 200, 230, MS, ""),
                                 "slowest.ms"),
-                        new LinkExpectation("RetransSegs grows by", Expectation.within(1, 0, ""), "retransmitted")),
+                        new LinkExpectation("increase of RetransSegs", Expectation.within(1, 0, ""), "retransmitted")),
                 // The limit applies to frames. Of 1514 bytes, 66 are headers for TCP with timestamps, and 42 for UDP.
                 new ImpairedLinkSelfTest(
                         "link-rate",
@@ -113,7 +114,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        for (final String link : links) {
+        for (final String link : linkNames) {
             final LinkKind kind = Links.named(link);
             final Availability availability = runner.runInProcess(kind::availability);
             if (availability.isAvailable()) {
@@ -164,7 +165,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
      */
     private Map<String, Double> runProbe(final LinkKind kind) {
         final Map<String, Double> values = new LinkedHashMap<>();
-        for (final String line : LinkJvm.run(kind, LinkSelfTestProbe.class, probeName, TIMEOUT)) {
+        for (final String line : LinkProbeLauncher.run(kind, LinkSelfTestProbe.class, probeName, TIMEOUT)) {
             final String[] fields = line.split(" ", -1);
             if (fields.length == 2 && fields[1].matches("-?\\d+\\.\\d+")) {
                 values.put(fields[0], Double.valueOf(fields[1]));

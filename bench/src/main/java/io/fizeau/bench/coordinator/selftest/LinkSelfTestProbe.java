@@ -32,7 +32,7 @@ public final class LinkSelfTestProbe {
     /** The probe for the increase of the median round-trip time with a 10 ms delay in each direction. */
     public static final String DELAY = "delay";
 
-    /** The probe for the cost of one lost segment in a ping-pong, with a min RTO of 200 ms. */
+    /** The probe for the cost of one lost segment in a ping-pong, with a minimum RTO of 200 ms. */
     public static final String RTO = "rto";
 
     /** The probe for TCP and UDP goodput at a rate limit of 50 Mbit/s. */
@@ -46,8 +46,8 @@ public final class LinkSelfTestProbe {
 
     private static final int DATAGRAMS = 20_000;
     private static final int DATAGRAMS_PER_SECOND = 20_000;
-    private static final int SMALL_BYTES = 64;
-    private static final int FULL_BYTES = 1472;
+    private static final int SMALL_PAYLOAD_BYTES = 64;
+    private static final int MAX_PAYLOAD_BYTES = 1472;
     private static final double RATE_MBIT = 50;
     private static final int BITS_PER_BYTE = 8;
     private static final double MEGA = 1e6;
@@ -86,25 +86,25 @@ public final class LinkSelfTestProbe {
 
     private void run(final String probeName) {
         switch (probeName) {
-            case DROPS -> drops();
-            case DELAY -> delay();
-            case RTO -> lostSegment();
-            case RATE -> rate();
-            case RENO -> reno();
+            case DROPS -> probeDrops();
+            case DELAY -> probeDelay();
+            case RTO -> probeRto();
+            case RATE -> probeRate();
+            case RENO -> probeReno();
             default -> throw TransportException.badRequest("unknown probe: " + probeName);
         }
     }
 
-    private void drops() {
+    private void probeDrops() {
         link.apply(Impairment.parse("up.loss=1%:seed=42"));
-        final DatagramStream sent =
-                DatagramStream.send(bindAddress(), this::connectAddress, DATAGRAMS, SMALL_BYTES, DATAGRAMS_PER_SECOND);
-        print("missing", DATAGRAMS - sent.received.cardinality());
-        print("first", sent.received.nextClearBit(0));
-        print("duplicates", sent.duplicates);
+        final DatagramStream stream = DatagramStream.send(
+                bindAddress(), this::connectAddress, DATAGRAMS, SMALL_PAYLOAD_BYTES, DATAGRAMS_PER_SECOND);
+        print("missing", DATAGRAMS - stream.receivedSequences.cardinality());
+        print("first", stream.receivedSequences.nextClearBit(0));
+        print("duplicates", stream.duplicateCount);
     }
 
-    private void delay() {
+    private void probeDelay() {
         link.apply(Impairment.NONE);
         final double baselineNs = median(TcpTraffic.roundTripsNs(bindAddress(), this::connectAddress, ROUND_TRIPS));
         link.apply(Impairment.parse("delay=10ms"));
@@ -112,41 +112,49 @@ public final class LinkSelfTestProbe {
         print("added.ms", (delayedNs - baselineNs) / NS_PER_MS);
     }
 
-    private void lostSegment() {
+    private void probeRto() {
         // Disables delayed ACKs, so that no piggybacked ACK is lost with the segment. Otherwise the server would
         // retransmit its last response too.
         link.configureTcp(TcpRoute.of("cubic", Duration.ofMillis(200), true));
         // Client to server: two handshake packets, then alternating data segments and ACKs.
         link.apply(Impairment.parse("up.drops=20"));
-        final long before = retransmittedSegments();
+        final long initialRetransmissions = retransmittedSegments();
         final long[] timesNs = TcpTraffic.roundTripsNs(bindAddress(), this::connectAddress, ROUND_TRIPS);
         print("slow", (double) Arrays.stream(timesNs)
                 .filter(ns -> ns > TimeUnit.MILLISECONDS.toNanos(100))
                 .count());
         print("slowest.ms", Arrays.stream(timesNs).max().orElse(0) / NS_PER_MS);
-        print("retransmitted", (double) (retransmittedSegments() - before));
+        print("retransmitted", (double) (retransmittedSegments() - initialRetransmissions));
     }
 
-    private void rate() {
+    private void probeRate() {
         link.configureTcp(route("cubic"));
         link.apply(Impairment.parse("rate=50mbit:queue=256k"));
-        print("tcp.mbit", TcpTraffic.goodputMbit(bindAddress(), this::connectAddress, seconds(2), seconds(4)));
-        final int offeredPerSecond = (int) (1.1 * RATE_MBIT * MEGA / BITS_PER_BYTE / FULL_BYTES);
+        print("tcp.mbit", TcpTraffic.goodputMbit(bindAddress(), this::connectAddress, secondsToNs(2), secondsToNs(4)));
+        final int offeredPerSecond = (int) (1.1 * RATE_MBIT * MEGA / BITS_PER_BYTE / MAX_PAYLOAD_BYTES);
         print(
                 "udp.mbit",
                 DatagramStream.send(
-                                bindAddress(), this::connectAddress, 4 * offeredPerSecond, FULL_BYTES, offeredPerSecond)
-                        .payloadMbit());
+                                bindAddress(),
+                                this::connectAddress,
+                                4 * offeredPerSecond,
+                                MAX_PAYLOAD_BYTES,
+                                offeredPerSecond)
+                        .goodputMbit());
     }
 
-    private void reno() {
+    private void probeReno() {
         link.configureTcp(route("reno"));
         for (final RenoPoint point : RENO_POINTS) {
             link.apply(Impairment.parse("delay=10ms:up.loss=" + point.lossPercent() + "%:seed=7"));
             print(
                     LOSS_PREFIX + point.lossPercent(),
                     TcpTraffic.meanGoodputMbit(
-                            bindAddress(), this::connectAddress, seconds(3), seconds(point.seconds()), RENO_FLOWS));
+                            bindAddress(),
+                            this::connectAddress,
+                            secondsToNs(3),
+                            secondsToNs(point.seconds()),
+                            RENO_FLOWS));
         }
     }
 
@@ -159,8 +167,9 @@ public final class LinkSelfTestProbe {
         return HostPort.parse(link.serverBindAddress()).resolve();
     }
 
-    private InetSocketAddress connectAddress(final InetSocketAddress listening) {
-        return ((HostPort) link.routeTo(new HostPort(listening.getAddress().getHostAddress(), listening.getPort())))
+    private InetSocketAddress connectAddress(final InetSocketAddress boundAddress) {
+        return ((HostPort)
+                        link.routeTo(new HostPort(boundAddress.getAddress().getHostAddress(), boundAddress.getPort())))
                 .resolve();
     }
 
@@ -168,7 +177,7 @@ public final class LinkSelfTestProbe {
         return TcpRoute.of(congestion, Duration.ofMillis(200), false);
     }
 
-    private static long seconds(final int count) {
+    private static long secondsToNs(final int count) {
         return TimeUnit.SECONDS.toNanos(count);
     }
 
@@ -176,28 +185,28 @@ public final class LinkSelfTestProbe {
         return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 
-    /** Returns the counter of this network namespace, which has no other traffic. */
+    /** Returns the TCP retransmission counter of this network namespace, which has no other traffic. */
     private static long retransmittedSegments() {
-        return ProcNet.snmp("Tcp", "RetransSegs");
+        return ProcNet.snmpCounter("Tcp", "RetransSegs");
     }
 
     /** A one-way stream of datagrams with sequence numbers, which identify the lost ones. */
     private static final class DatagramStream {
         private static final int BUFFER_BYTES = 4 << 20;
         private static final long DRAIN_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
-        private static final long PAUSE_NS = 50_000;
+        private static final long PARK_NS = 50_000;
         private static final double NS_PER_SECOND = 1e9;
 
         private final DatagramChannel receiver;
         private final DatagramChannel sender;
         private final int count;
         private final int payloadBytes;
-        private final BitSet received;
-        private final ByteBuffer in;
-        private int duplicates;
+        private final BitSet receivedSequences;
+        private final ByteBuffer receiveBuffer;
+        private int duplicateCount;
         private long bytesAfterFirst;
-        private long firstNs;
-        private long lastNs;
+        private long firstReceivedNs;
+        private long lastActivityNs;
         private long lastReceivedNs;
 
         private DatagramStream(
@@ -206,8 +215,8 @@ public final class LinkSelfTestProbe {
             this.sender = sender;
             this.count = count;
             this.payloadBytes = payloadBytes;
-            this.received = new BitSet(count);
-            this.in = ByteBuffer.allocateDirect(payloadBytes);
+            this.receivedSequences = new BitSet(count);
+            this.receiveBuffer = ByteBuffer.allocateDirect(payloadBytes);
         }
 
         /**
@@ -242,54 +251,54 @@ public final class LinkSelfTestProbe {
         }
 
         private void run(final double ratePerSecond) throws IOException {
-            final ByteBuffer out = ByteBuffer.allocateDirect(payloadBytes);
+            final ByteBuffer sendBuffer = ByteBuffer.allocateDirect(payloadBytes);
             final long startNs = System.nanoTime();
             for (int sequence = 0; sequence < count; sequence++) {
                 final long intendedNs = startNs + (long) (sequence * NS_PER_SECOND / ratePerSecond);
                 while (System.nanoTime() - intendedNs < 0) {
                     drainOrPark();
                 }
-                out.clear().putInt(0, sequence);
-                sender.write(out);
+                sendBuffer.clear().putInt(0, sequence);
+                sender.write(sendBuffer);
                 drain();
             }
-            lastNs = Math.max(lastNs, System.nanoTime());
-            final long sentNs = lastNs;
-            while (System.nanoTime() - Math.max(lastNs, sentNs) < DRAIN_TIMEOUT_NS) {
+            lastActivityNs = Math.max(lastActivityNs, System.nanoTime());
+            final long sendEndNs = lastActivityNs;
+            while (System.nanoTime() - Math.max(lastActivityNs, sendEndNs) < DRAIN_TIMEOUT_NS) {
                 drainOrPark();
             }
         }
 
         /** Returns the goodput in Mbit/s between the first and the last arrival. */
-        double payloadMbit() {
-            final double seconds = (lastReceivedNs - firstNs) / NS_PER_SECOND;
+        double goodputMbit() {
+            final double seconds = (lastReceivedNs - firstReceivedNs) / NS_PER_SECOND;
             return seconds > 0 ? bytesAfterFirst * BITS_PER_BYTE / seconds / MEGA : Double.NaN;
         }
 
         private void drainOrPark() throws IOException {
             if (!drain()) {
-                LockSupport.parkNanos(PAUSE_NS);
+                LockSupport.parkNanos(PARK_NS);
             }
         }
 
         private boolean drain() throws IOException {
             boolean hasReceived = false;
-            in.clear();
-            while (receiver.receive(in) != null) {
+            receiveBuffer.clear();
+            while (receiver.receive(receiveBuffer) != null) {
                 hasReceived = true;
                 lastReceivedNs = System.nanoTime();
-                lastNs = lastReceivedNs;
-                if (firstNs == 0) {
-                    firstNs = lastReceivedNs;
+                lastActivityNs = lastReceivedNs;
+                if (firstReceivedNs == 0) {
+                    firstReceivedNs = lastReceivedNs;
                 } else {
-                    bytesAfterFirst += in.position();
+                    bytesAfterFirst += receiveBuffer.position();
                 }
-                final int sequence = in.getInt(0);
-                if (received.get(sequence)) {
-                    duplicates++;
+                final int sequence = receiveBuffer.getInt(0);
+                if (receivedSequences.get(sequence)) {
+                    duplicateCount++;
                 }
-                received.set(sequence);
-                in.clear();
+                receivedSequences.set(sequence);
+                receiveBuffer.clear();
             }
             return hasReceived;
         }

@@ -11,17 +11,17 @@ import java.util.List;
 
 /**
  * A self-test of Little's law: with a fixed number of messages in flight, throughput times mean latency equals that
- * number, for any distribution. Throughput comes from a counter and latency from a histogram, so they share only
- * the clock.
+ * number, for any distribution. Throughput comes from a counter and latency from a histogram, so the two measurements
+ * are independent except for the clock.
  *
- * <p>The mean service time of 100 us makes the client's time to send the next message negligible. The client runs
- * in this JVM.
+ * <p>With a mean service time of 100 us, the time that the client needs to send the next message is negligible. The
+ * client runs in this JVM.
  */
 final class LittlesLawSelfTest extends SelfTest {
-    private static final int[] WINDOWS = {1, 2, 4, 8, 16, 32, 64};
-    private static final String SERVICE = "exponential:100us";
+    private static final int[] WINDOW_SIZES = {1, 2, 4, 8, 16, 32, 64};
+    private static final String SERVICE_TIME = "exponential:100us";
     private static final double TOLERANCE_PERCENT = 2;
-    private static final long WARMUP_NS = Duration.ofMillis(500).toNanos();
+    private static final long WARM_UP_NS = Duration.ofMillis(500).toNanos();
     private static final long MEASUREMENT_NS = Duration.ofMillis(1_500).toNanos();
     private static final double NS_PER_SECOND = 1e9;
 
@@ -36,11 +36,11 @@ final class LittlesLawSelfTest extends SelfTest {
 
     private List<SelfTestOutcome> measure() {
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        final OpenLoopParams trial = OpenLoopParams.parse("10k", "constant", 1, "auto", "1s", 1);
-        try (BenchmarkFixture fixture = SelfTestFixtures.create(SERVICE);
-                OpenLoop loop = fixture.connectOpenLoop(trial)) {
-            run(loop, 1, WARMUP_NS);
-            for (final int window : WINDOWS) {
+        final OpenLoopParams params = OpenLoopParams.parse("10k", "constant", 1, "auto", "1s", 1);
+        try (BenchmarkFixture fixture = SelfTestFixtures.create(SERVICE_TIME);
+                OpenLoop loop = fixture.connectOpenLoop(params)) {
+            run(loop, 1, WARM_UP_NS);
+            for (final int window : WINDOW_SIZES) {
                 outcomes.add(evaluate(window, run(loop, window, MEASUREMENT_NS)));
             }
         }
@@ -49,7 +49,7 @@ final class LittlesLawSelfTest extends SelfTest {
 
     private SelfTestOutcome evaluate(final int window, final PhaseReport report) {
         final double ratePerSecond = report.counts().accepted() * NS_PER_SECOND / report.elapsedNs();
-        final double meanNs = report.response().meanNs();
+        final double meanNs = report.responseTime().meanNs();
         return Expectation.withinPercent(window, TOLERANCE_PERCENT, "")
                 .evaluate(
                         name(),

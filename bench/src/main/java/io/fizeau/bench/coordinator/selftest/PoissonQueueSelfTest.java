@@ -41,9 +41,9 @@ final class PoissonQueueSelfTest extends SelfTest {
     private static final double NS_PER_MS = 1e6;
     private static final String MS = "ms";
     /** The JIT needs a few thousand messages to compile the message path in client and server. */
-    private static final Duration WARMUP = Duration.ofSeconds(10);
+    private static final Duration WARM_UP_TIME = Duration.ofSeconds(10);
 
-    private static final Duration IDLE_TIME = Duration.ofSeconds(3);
+    private static final Duration OVERHEAD_MEASUREMENT_TIME = Duration.ofSeconds(3);
 
     private final String distribution;
     private final Duration duration;
@@ -57,12 +57,12 @@ final class PoissonQueueSelfTest extends SelfTest {
         this.duration = duration;
     }
 
-    /** M/D/1. */
+    /** Returns the self-test with constant service times, an M/D/1 queue. */
     static PoissonQueueSelfTest constant() {
         return new PoissonQueueSelfTest("constant", Duration.ofSeconds(10));
     }
 
-    /** M/M/1. */
+    /** Returns the self-test with exponential service times, an M/M/1 queue. */
     static PoissonQueueSelfTest exponential() {
         return new PoissonQueueSelfTest("exponential", Duration.ofSeconds(60));
     }
@@ -72,8 +72,8 @@ final class PoissonQueueSelfTest extends SelfTest {
         final String service = distribution + ":1ms";
         final long overheadNs = measureOverheadNs(runner);
         final PlannedRow row = row(service);
-        final SelfTestForkResult fork =
-                runner.run(ForkSeries.singleFork(name(), row, WARMUP, duration)).first(row);
+        final SelfTestForkResult fork = runner.run(ForkSeries.singleFork(name(), row, WARM_UP_TIME, duration))
+                .firstFork(row);
         final LindleyModel lindley = new LindleyModel(
                 Arrivals.parse("poisson", RATE_PER_SECOND, SEED), ServiceTime.parse(service), MEASURED_PHASE);
         return evaluate(fork.responseLowerBound(), lindley, fork.messageCount("scheduled"), overheadNs);
@@ -89,12 +89,14 @@ final class PoissonQueueSelfTest extends SelfTest {
     }
 
     /**
-     * Measures the median response time with the same schedule and no service time. At this low rate, caches are cold.
+     * Measures the transport's overhead: the median response time with the same schedule and no service time. The same
+     * schedule is needed because caches are cold at this low rate.
      */
     private long measureOverheadNs(final SelfTestRunner runner) {
-        final PlannedRow idle = row("none");
-        return runner.run(ForkSeries.singleFork(name() + "-idle", idle, IDLE_TIME, IDLE_TIME))
-                .first(idle)
+        final PlannedRow baselineRow = row("none");
+        return runner.run(ForkSeries.singleFork(
+                        name() + "-idle", baselineRow, OVERHEAD_MEASUREMENT_TIME, OVERHEAD_MEASUREMENT_TIME))
+                .firstFork(baselineRow)
                 .latency(IterationMetrics.RESPONSE)
                 .percentileNs(MEDIAN);
     }
@@ -108,16 +110,16 @@ final class PoissonQueueSelfTest extends SelfTest {
     }
 
     private List<SelfTestOutcome> evaluate(
-            final LatencyDistribution response,
+            final LatencyDistribution responseTimes,
             final LindleyModel lindley,
-            final long messages,
+            final long messageCount,
             final long overheadNs) {
-        final LatencyDistribution lowerBound = lindley.replay(messages, 0);
-        // The server is busy for at most the transport's whole overhead.
-        final LatencyDistribution upperBound = lindley.replay(messages, overheadNs);
-        final double meanMs = response.meanNs() / NS_PER_MS;
-        final double p99Ms = response.percentileNs(P99) / NS_PER_MS;
-        final String note = "stall-corrected (lower bound), over " + messages
+        final LatencyDistribution lowerBound = lindley.replay(messageCount, 0);
+        // The upper bound assumes that the transport's whole overhead occupies the server.
+        final LatencyDistribution upperBound = lindley.replay(messageCount, overheadNs);
+        final double meanMs = responseTimes.meanNs() / NS_PER_MS;
+        final double p99Ms = responseTimes.percentileNs(P99) / NS_PER_MS;
+        final String note = "stall-corrected (lower bound), over " + messageCount
                 + " messages; median without service time " + overheadNs
                 + " ns; the same messages by Lindley's recursion: mean "
                 + Expectation.format(lowerBound.meanNs() / NS_PER_MS, MS) + ", p99 "
@@ -130,10 +132,10 @@ final class PoissonQueueSelfTest extends SelfTest {
             outcomes.add(Expectation.withinPercent(expectedMeanMs() * Math.log(100), P99_TOLERANCE_PERCENT, MS)
                     .evaluate(name(), "p99 response time, by model", p99Ms, note));
         }
-        outcomes.add(Expectation.betweenWithPercent(
+        outcomes.add(Expectation.betweenWithinPercent(
                         lowerBound.meanNs() / NS_PER_MS, upperBound.meanNs() / NS_PER_MS, REPLAY_TOLERANCE_PERCENT, MS)
                 .evaluate(name(), "mean, by replay of each message", meanMs, note));
-        outcomes.add(Expectation.betweenWithPercent(
+        outcomes.add(Expectation.betweenWithinPercent(
                         lowerBound.percentileNs(P99) / NS_PER_MS,
                         upperBound.percentileNs(P99) / NS_PER_MS,
                         REPLAY_TOLERANCE_PERCENT,
@@ -157,17 +159,17 @@ final class PoissonQueueSelfTest extends SelfTest {
          * @param overheadNs the time for which each message occupies the server in addition to its service time, in
          *     nanoseconds.
          */
-        LatencyDistribution replay(final long messages, final long overheadNs) {
-            final LatencyRecorder response = LatencyRecorder.withEpisodes();
+        LatencyDistribution replay(final long messageCount, final long overheadNs) {
+            final LatencyRecorder responseTimes = LatencyRecorder.withEpisodes();
             final SendSchedule schedule = arrivals.newSchedule();
             schedule.restart(phase);
             long departureNs = 0;
-            for (long sequence = 0; sequence < messages; sequence++) {
+            for (long sequence = 0; sequence < messageCount; sequence++) {
                 final long intendedNs = schedule.nextOffsetNs();
                 departureNs = Math.max(intendedNs, departureNs) + service.serviceTimeNs(sequence) + overheadNs;
-                response.record(departureNs - intendedNs);
+                responseTimes.record(departureNs - intendedNs);
             }
-            return response.drain();
+            return responseTimes.drain();
         }
     }
 }

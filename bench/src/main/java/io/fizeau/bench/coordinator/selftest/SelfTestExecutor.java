@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs self-tests sequentially. An error in one becomes its outcome, and does not affect the others. Used by one
- * thread.
+ * Runs self-tests sequentially. If a self-test throws, the error is recorded as its outcome, and the remaining
+ * self-tests still run. Used by one thread.
  */
 public final class SelfTestExecutor {
     private final List<SelfTest> selfTests;
@@ -28,10 +28,10 @@ public final class SelfTestExecutor {
     /** Runs the self-tests until all are done or shutdown is requested, and returns their outcomes in order. */
     public List<SelfTestOutcome> run() {
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        progress.onSelfTests(selfTests.stream().map(SelfTest::plannedTime).toList());
+        progress.onPlan(selfTests.stream().map(SelfTest::plannedTime).toList());
         for (int i = 0; i < selfTests.size() && !runner.isInterrupted(); i++) {
             final SelfTest selfTest = selfTests.get(i);
-            progress.onSelfTest(i, selfTest.name(), selfTest.description());
+            progress.onSelfTestStart(i, selfTest.name(), selfTest.description());
             runner.resetNoise();
             try {
                 outcomes.addAll(attributeToNoise(selfTest.run(runner)));
@@ -49,10 +49,10 @@ public final class SelfTestExecutor {
         if (outcomes.stream().noneMatch(outcome -> outcome.verdict() == SelfTestVerdict.FAILED)) {
             return outcomes;
         }
-        final String noise = String.join("; ", runner.noiseWarnings());
+        final String noiseWarnings = String.join("; ", runner.noiseWarnings());
         return outcomes.stream()
-                .map(outcome -> outcome.verdict() == SelfTestVerdict.FAILED && !noise.isEmpty()
-                        ? outcome.undetermined(noise)
+                .map(outcome -> outcome.verdict() == SelfTestVerdict.FAILED && !noiseWarnings.isEmpty()
+                        ? outcome.asUndetermined(noiseWarnings)
                         : outcome)
                 .toList();
     }

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.metric.StallMetrics;
 import java.util.List;
@@ -25,10 +25,10 @@ public record SelfTestForkResult(RunResult result) {
      * @throws TransportException if the fork has no such distribution.
      */
     public LatencyDistribution latency(final String label) {
-        if (secondary().get(label) instanceof LatencyResult latency) {
+        if (secondaryResults().get(label) instanceof LatencyResult latency) {
             return latency.distribution();
         }
-        throw missing(label);
+        throw missingResultError(label);
     }
 
     /** Returns the measurement iterations in order. */
@@ -38,21 +38,24 @@ public record SelfTestForkResult(RunResult result) {
 
     /** Returns the fraction of the time in which client or server was stalled, or 0 if it was not measured. */
     public double stalledFraction() {
-        return secondary().containsKey(StallMetrics.FRACTION) ? metric(StallMetrics.FRACTION) : 0;
+        return secondaryResults().containsKey(StallMetrics.FRACTION) ? metric(StallMetrics.FRACTION) : 0;
     }
 
-    /** Returns the response times less all stall-induced delay, or the raw ones where stalls are not detected. */
+    /**
+     * Returns the stall-corrected response times (lower bound), or the raw response times if stall detection is not
+     * available.
+     */
     public LatencyDistribution responseLowerBound() {
         return latency(
-                secondary().containsKey(StallMetrics.CORRECTED_LOW)
+                secondaryResults().containsKey(StallMetrics.CORRECTED_LOW)
                         ? StallMetrics.CORRECTED_LOW
                         : IterationMetrics.RESPONSE);
     }
 
     /**
-     * Returns the number of messages with an outcome.
+     * Returns the value of a message counter.
      *
-     * @param outcome such as {@code due} or {@code accepted}.
+     * @param outcome the counter's name, such as {@code scheduled} or {@code accepted}.
      * @throws TransportException if the fork has no message counters.
      */
     public long messageCount(final String outcome) {
@@ -66,15 +69,15 @@ public record SelfTestForkResult(RunResult result) {
      * @throws TransportException if the fork has no such result.
      */
     public double metric(final String label) {
-        final Result<?> secondaryResult = secondary().get(label);
+        final Result<?> secondaryResult = secondaryResults().get(label);
         if (secondaryResult == null) {
-            throw missing(label);
+            throw missingResultError(label);
         }
         return secondaryResult.getScore();
     }
 
     /**
-     * Returns the min score over the iterations, in the benchmark's unit. It is the best estimate of a time
+     * Returns the minimum score over the iterations, in the benchmark's unit. It is the best estimate of a time
      * that noise can only increase.
      */
     public double minScore() {
@@ -82,12 +85,13 @@ public record SelfTestForkResult(RunResult result) {
     }
 
     @SuppressWarnings("rawtypes") // inherited from JMH
-    private Map<String, Result> secondary() {
+    private Map<String, Result> secondaryResults() {
         return result.getSecondaryResults();
     }
 
-    private static TransportException missing(final String label) {
+    private static TransportException missingResultError(final String label) {
         return new TransportException(
-                NextStep.FAIL_RUN, "the fork reported no " + label + ": check that the jar is from this build");
+                RecoveryAction.FAIL_BENCHMARK,
+                "the fork reported no " + label + ": check that the jar is from this build");
     }
 }

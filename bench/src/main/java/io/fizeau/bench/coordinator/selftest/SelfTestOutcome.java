@@ -35,9 +35,10 @@ public record SelfTestOutcome(
     public record SelfTestValues(double expected, double low, double high, double measured, String unit) {}
 
     /**
-     * Returns a copy marked as undetermined: host noise may explain the result, so it says nothing about the harness.
+     * Returns a copy marked as undetermined: host noise may explain the result, so it allows no conclusion about the
+     * harness.
      */
-    SelfTestOutcome undetermined(final String reason) {
+    SelfTestOutcome asUndetermined(final String reason) {
         return new SelfTestOutcome(
                 experiment,
                 metric,

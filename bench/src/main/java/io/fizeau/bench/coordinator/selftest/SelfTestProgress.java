@@ -20,9 +20,9 @@ public final class SelfTestProgress implements ProgressListener {
     private final LongSupplier clockNs;
     private List<Duration> plannedTimes = List.of();
     private String title = "";
-    private int current;
+    private int currentIndex;
     private long currentStartNs;
-    private int forks;
+    private int forkCount;
 
     private @Nullable String lastFailure;
 
@@ -37,20 +37,20 @@ public final class SelfTestProgress implements ProgressListener {
     }
 
     /** Sets the planned time of each self-test, in execution order. */
-    void onSelfTests(final List<Duration> all) {
-        plannedTimes = List.copyOf(all);
+    void onPlan(final List<Duration> times) {
+        plannedTimes = List.copyOf(times);
     }
 
-    void onSelfTest(final int index, final String name, final String description) {
+    void onSelfTestStart(final int index, final String name, final String description) {
         title = name + ": " + description;
-        current = index;
+        currentIndex = index;
         currentStartNs = clockNs.getAsLong();
-        forks = 0;
+        forkCount = 0;
         show("", true);
     }
 
-    void onForks(final int count) {
-        forks = count;
+    void onSeriesStart(final int count) {
+        forkCount = count;
         lastFailure = null;
     }
 
@@ -63,11 +63,11 @@ public final class SelfTestProgress implements ProgressListener {
     /** Returns the estimated time of the unfinished self-tests. */
     Duration remainingTime() {
         Duration remaining = Duration.ZERO;
-        for (int i = current; i < plannedTimes.size(); i++) {
+        for (int i = currentIndex; i < plannedTimes.size(); i++) {
             remaining = remaining.plus(plannedTimes.get(i));
         }
         final Duration elapsed = Duration.ofNanos(clockNs.getAsLong() - currentStartNs);
-        final Duration planned = plannedTimes.isEmpty() ? Duration.ZERO : plannedTimes.get(current);
+        final Duration planned = plannedTimes.isEmpty() ? Duration.ZERO : plannedTimes.get(currentIndex);
         return remaining.minus(elapsed.compareTo(planned) < 0 ? elapsed : planned);
     }
 
@@ -82,29 +82,29 @@ public final class SelfTestProgress implements ProgressListener {
     }
 
     @Override
-    public void onNote(final String line) {
+    public void onMessage(final String line) {
         erase();
         terminal.out().println(line);
         terminal.out().flush();
     }
 
     @Override
-    public void onFork(final int index, final int round, final PlannedRow fork) {
-        show("fork " + (index + 1) + '/' + forks + ' ' + fork, false);
+    public void onForkStart(final int index, final int round, final PlannedRow row) {
+        show("fork " + (index + 1) + '/' + forkCount + ' ' + row, false);
     }
 
     @Override
-    public void onResult(final PlannedRow fork, final String metric, final double value, final String unit) {
+    public void onResult(final PlannedRow row, final String metric, final double value, final String unit) {
         // The self-test reports its own outcome.
     }
 
     @Override
-    public void onFailure(final PlannedRow fork, final String reason) {
-        lastFailure = fork + ": " + reason;
+    public void onFailure(final PlannedRow row, final String reason) {
+        lastFailure = row + ": " + reason;
     }
 
     @Override
-    public void onRound(final int round) {
+    public void onRoundEnd(final int round) {
         // Nothing to show.
     }
 
@@ -121,7 +121,7 @@ public final class SelfTestProgress implements ProgressListener {
         final String line = String.format(
                 Locale.ROOT,
                 "[%d/%d, %s left] %s%s",
-                current + 1,
+                currentIndex + 1,
                 plannedTimes.size(),
                 format(remainingTime()),
                 title,

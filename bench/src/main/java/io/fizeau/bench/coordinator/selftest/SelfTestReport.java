@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 /**
  * The printable outcomes of the self-tests. Immutable.
  *
- * @param machine the host metadata by name.
+ * @param hostMetadata the host metadata by name.
  * @param outcomes the outcomes in execution order.
  */
-public record SelfTestReport(Map<String, String> machine, List<SelfTestOutcome> outcomes) {
+public record SelfTestReport(Map<String, String> hostMetadata, List<SelfTestOutcome> outcomes) {
     /** The version of the JSON format. */
-    static final String SCHEMA = "fizeau.instrument/1";
+    static final String SCHEMA = "fizeau.selftest/1";
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -41,11 +41,11 @@ public record SelfTestReport(Map<String, String> machine, List<SelfTestOutcome> 
 
     /** Returns a table of the outcomes, followed by the notes of those that are not OK. Ends with a line break. */
     public String text() {
-        final List<List<String>> cells = new ArrayList<>();
-        cells.add(List.of("experiment", "", "expected", "tolerance", "measured", "verdict"));
+        final List<List<String>> tableRows = new ArrayList<>();
+        tableRows.add(List.of("experiment", "", "expected", "tolerance", "measured", "verdict"));
         String previousExperiment = "";
         for (final SelfTestOutcome outcome : outcomes) {
-            cells.add(List.of(
+            tableRows.add(List.of(
                     outcome.experiment().equals(previousExperiment) ? "" : outcome.experiment(),
                     outcome.metric(),
                     outcome.expected(),
@@ -55,10 +55,10 @@ public record SelfTestReport(Map<String, String> machine, List<SelfTestOutcome> 
             previousExperiment = outcome.experiment();
         }
         final StringBuilder text = new StringBuilder();
-        cells.forEach(row -> appendRow(text, row, cells));
+        tableRows.forEach(row -> appendRow(text, row, tableRows));
         text.append('\n');
         notes().forEach(text::append);
-        machine.forEach(
+        hostMetadata.forEach(
                 (name, value) -> text.append(name).append(": ").append(value).append('\n'));
         return text.append(summary()).append('\n').toString();
     }
@@ -68,10 +68,10 @@ public record SelfTestReport(Map<String, String> machine, List<SelfTestOutcome> 
         final ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("schema", SCHEMA);
         final ObjectNode host = root.putObject("machine");
-        machine.forEach(host::put);
+        hostMetadata.forEach(host::put);
         root.put("ok", isOk());
-        final ArrayNode all = root.putArray("outcomes");
-        outcomes.forEach(outcome -> all.add(json(outcome)));
+        final ArrayNode outcomeNodes = root.putArray("outcomes");
+        outcomes.forEach(outcome -> outcomeNodes.add(json(outcome)));
         try {
             return JSON.writeValueAsString(root) + '\n';
         } catch (final JsonProcessingException e) {
@@ -109,12 +109,13 @@ public record SelfTestReport(Map<String, String> machine, List<SelfTestOutcome> 
         return outcomes.stream().filter(outcome -> outcome.verdict() == verdict).count();
     }
 
-    private static void appendRow(final StringBuilder text, final List<String> row, final List<List<String>> cells) {
+    private static void appendRow(
+            final StringBuilder text, final List<String> row, final List<List<String>> tableRows) {
         final StringBuilder line = new StringBuilder();
         for (int column = 0; column < row.size(); column++) {
             final int index = column;
-            final int width = cells.stream()
-                    .mapToInt(other -> other.get(index).length())
+            final int width = tableRows.stream()
+                    .mapToInt(otherRow -> otherRow.get(index).length())
                     .max()
                     .orElse(0);
             line.append(String.format(Locale.ROOT, "%-" + Math.max(1, width) + "s  ", row.get(column)));

@@ -16,7 +16,7 @@ import io.fizeau.bench.coordinator.runner.RoundRunner;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -44,7 +44,7 @@ public final class SelfTestRunner {
     /** Below this stalled fraction, stalls change no result by more than the tolerances. */
     private static final double MAX_STALLED_FRACTION = 0.01;
 
-    private final Path runs;
+    private final Path runsDirectory;
     private final BiFunction<String, List<ConfiguredTransport>, RunMetadata> metadataFactory;
     private final SelfTestProgress progress;
     private final GracefulShutdown shutdown;
@@ -54,16 +54,16 @@ public final class SelfTestRunner {
     /**
      * Creates a runner.
      *
-     * @param runs the parent directory of run folders.
+     * @param runsDirectory the parent directory of run folders.
      * @param metadataFactory creates the metadata of a run from its label and transports.
      * @param shutdown signals when to stop early.
      */
     public SelfTestRunner(
-            final Path runs,
+            final Path runsDirectory,
             final BiFunction<String, List<ConfiguredTransport>, RunMetadata> metadataFactory,
             final SelfTestProgress progress,
             final GracefulShutdown shutdown) {
-        this.runs = runs;
+        this.runsDirectory = runsDirectory;
         this.metadataFactory = metadataFactory;
         this.progress = progress;
         this.shutdown = shutdown;
@@ -77,22 +77,28 @@ public final class SelfTestRunner {
     public ForkSeriesResults run(final ForkSeries series) {
         final JmhArguments jmh = JmhArguments.parse(List.of(
                 "-wi", "1",
-                "-w", milliseconds(series.warmup()),
+                "-w", milliseconds(series.warmUpTime()),
                 "-i", Integer.toString(series.iterations()),
-                "-r", milliseconds(series.iteration())));
+                "-r", milliseconds(series.iterationTime())));
         return run(series.label(), series.rows(), series.rounds(), jmh);
     }
 
-    /** Runs forks with any JMH arguments. The warm-up is adaptive unless they contain {@code -wi} or {@code -w}. */
+    /**
+     * Runs forks with the given JMH arguments. The warm-up is adaptive unless the arguments contain {@code -wi} or
+     * {@code -w}.
+     */
     ForkSeriesResults run(final String label, final List<PlannedRow> rows, final int rounds, final JmhArguments jmh) {
         return run(label, rows, rounds, jmh, SlicePlan.NONE);
     }
 
-    /** Runs one round in which the rows alternate in time slices, unless the harness finds that a row cannot. */
+    /**
+     * Runs one round in which the rows are interleaved in time slices. A row that turns out to be unsuitable for
+     * slicing runs unsliced.
+     */
     ForkSeriesResults runSliced(final String label, final List<PlannedRow> rows, final JmhArguments jmh) {
-        final Map<PlannedRow, Slicing> sliced = new HashMap<>();
-        rows.forEach(row -> sliced.put(row, Slicing.of(row, Profile.QUICK, jmh)));
-        return run(label, rows, 1, jmh, new SlicePlan(sliced, Map.of(), "time-sliced"));
+        final Map<PlannedRow, Slicing> slicingByRow = new HashMap<>();
+        rows.forEach(row -> slicingByRow.put(row, Slicing.of(row, Profile.QUICK, jmh)));
+        return run(label, rows, 1, jmh, new SlicePlan(slicingByRow, Map.of(), "time-sliced"));
     }
 
     private ForkSeriesResults run(
@@ -106,11 +112,11 @@ public final class SelfTestRunner {
                 .map(row -> Transports.installed().resolve(row.transport()))
                 .toList();
         final Duration forkTime = jmh.forkTime(Profile.QUICK).plus(RunPlanner.FORK_OVERHEAD);
-        final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime).with(slices, forkTime);
+        final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime).withSlices(slices, forkTime);
         final Map<PlannedRow, List<SelfTestForkResult>> forks = new HashMap<>();
-        final RunFolder folder = RunFolder.create(runs, Instant.now(), label);
+        final RunFolder folder = RunFolder.create(runsDirectory, Instant.now(), label);
         folders.add(folder.path());
-        progress.onForks(plan.forkCount());
+        progress.onSeriesStart(plan.forkCount());
         final RunOutcome outcome = new RoundRunner(
                         plan, Profile.QUICK, jmh, UnimpairedRunLink.LOOPBACK, progress, shutdown)
                 .run(
@@ -125,12 +131,12 @@ public final class SelfTestRunner {
                         });
         requireNotInterrupted();
         if (!outcome.writeError().isEmpty()) {
-            throw new TransportException(NextStep.FAIL_RUN, outcome.writeError());
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, outcome.writeError());
         }
         for (final PlannedRow row : rows) {
             if (forks.getOrDefault(row, List.of()).size() < row.rounds()) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN,
+                        RecoveryAction.FAIL_BENCHMARK,
                         "a fork failed: " + Objects.requireNonNullElse(progress.lastFailure(), "its result is missing")
                                 + "; JMH's output is in " + folder.jmhLog());
             }
@@ -143,15 +149,15 @@ public final class SelfTestRunner {
      * detected.
      */
     List<String> noiseWarnings() {
-        final Stream<String> stalls = maxStalledFraction > MAX_STALLED_FRACTION
+        final Stream<String> stallWarnings = maxStalledFraction > MAX_STALLED_FRACTION
                 ? Stream.of(String.format(
                         Locale.ROOT,
                         "the host stalled client or server for %.0f %% of the time",
                         100 * maxStalledFraction))
                 : Stream.empty();
         return Stream.concat(
-                        stalls,
-                        folders.stream().map(SelfTestResults::of).flatMap(table -> table.noiseWarnings().stream()))
+                        stallWarnings,
+                        folders.stream().map(SelfTestResults::of).flatMap(results -> results.noiseWarnings().stream()))
                 .distinct()
                 .toList();
     }
@@ -164,7 +170,7 @@ public final class SelfTestRunner {
 
     /** Runs work in this JVM and records its stalls. On shutdown, the process exits without waiting for it. */
     public <T> T runInProcess(final Supplier<T> work) {
-        final T value = shutdown.interruptibly(() -> {
+        final T value = shutdown.runInterruptibly(() -> {
             try (StallDetector detector = StallDetector.open()) {
                 final long startNs = System.nanoTime();
                 final T result = work.get();
@@ -185,14 +191,14 @@ public final class SelfTestRunner {
         return shutdown.isRequested();
     }
 
-    /** Prints details that do not fit into an {@link SelfTestOutcome}. */
+    /** Prints details that do not fit into a {@link SelfTestOutcome}. */
     void print(final String text) {
-        progress.onNote(text);
+        progress.onMessage(text);
     }
 
     /** Writes or replaces a file next to the run folders, and prints its path. */
     void save(final String fileName, final String text) throws IOException {
-        final Path file = runs.resolve(fileName);
+        final Path file = runsDirectory.resolve(fileName);
         OutputFile.writeNoFollow(file, text);
         print("Wrote " + file);
     }

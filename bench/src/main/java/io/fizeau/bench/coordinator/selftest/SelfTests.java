@@ -40,7 +40,8 @@ public final class SelfTests {
     private SelfTests() {}
 
     /**
-     * Returns the validation of stall correction for the cases whose name contains a match of any pattern.
+     * Returns the self-tests that validate stall correction, restricted to the cases whose name contains a match of one
+     * of the patterns.
      *
      * @throws TransportException if a pattern matches no case.
      */
@@ -72,7 +73,10 @@ public final class SelfTests {
                 .toList();
     }
 
-    /** Returns the names of all self-tests, without the transport that follows a slash. */
+    /**
+     * Returns the names of the self-test groups. A group name is a self-test's name without its {@code /transport}
+     * suffix.
+     */
     public static List<String> groups() {
         return all().stream().map(SelfTests::group).distinct().toList();
     }
@@ -96,12 +100,12 @@ public final class SelfTests {
     }
 
     /**
-     * A comparison of real requests to ten simulated servers, which use no CPU, with a queueing model that has the same
-     * arrivals, choices and service times.
+     * A self-test that sends real requests to ten simulated servers, which use no CPU. It compares the mean response
+     * time with a queueing model that has the same arrivals, server choices and service times.
      */
     private static final class BalancingSelfTest extends SelfTest {
-        private static final Duration WARMUP = Duration.ofSeconds(3);
-        private static final Duration DURATION = Duration.ofSeconds(10);
+        private static final Duration WARM_UP_TIME = Duration.ofSeconds(3);
+        private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(10);
         private static final double TOLERANCE_PERCENT = 5;
         private static final double NS_PER_MS = 1e6;
 
@@ -111,9 +115,9 @@ public final class SelfTests {
 
         @Override
         public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-            final PlannedRow row = ForkSeries.balanced("policy=two-choices", "load=0.9");
-            final var fork = runner.run(ForkSeries.singleFork(name(), row, WARMUP, DURATION))
-                    .first(row);
+            final PlannedRow row = ForkSeries.balancing("policy=two-choices", "load=0.9");
+            final var fork = runner.run(ForkSeries.singleFork(name(), row, WARM_UP_TIME, MEASUREMENT_TIME))
+                    .firstFork(row);
             return List.of(
                     Expectation.withinPercent(fork.metric("balancing:expected") / NS_PER_MS, TOLERANCE_PERCENT, "ms")
                             .evaluate(
@@ -125,8 +129,9 @@ public final class SelfTests {
     }
 
     /**
-     * A comparison of the cost of a clock read in the JMH benchmark, a tight Java loop and a C loop. Each is the min of
-     * many short batches, which fit between the interruptions on a busy host.
+     * A self-test that compares the cost of a clock read in the JMH benchmark, a tight Java loop and a C loop. Each
+     * cost is the minimum over many batches, which are short enough that some run without interruption even on a busy
+     * host.
      */
     private static final class ClockCostSelfTest extends SelfTest {
         /**
@@ -146,10 +151,10 @@ public final class SelfTests {
 
         @Override
         public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-            final PlannedRow row = ForkSeries.clock();
+            final PlannedRow row = ForkSeries.clockCost();
             final double benchmarkNs = runner.run(
                             new ForkSeries(name(), List.of(row), 1, Duration.ofMillis(500), 300, Duration.ofMillis(2)))
-                    .first(row)
+                    .firstFork(row)
                     .minScore();
             final double loopNs = runner.runInProcess(ClockCostLoops::measureJavaNs);
             return List.of(
@@ -189,27 +194,31 @@ public final class SelfTests {
 
         @Override
         public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-            final int independent =
+            final int independentLossCount =
                     Impairment.parse("loss=1%:seed=42").lostIndices(LinkDirection.TO_SERVER, DATAGRAMS).length;
-            final int[] lost =
+            final int[] lostIndices =
                     Impairment.parse("gilbert=0.0025/0.25:seed=42").lostIndices(LinkDirection.TO_SERVER, MILLION);
-            int bursts = 0;
-            for (int i = 0; i < lost.length; i++) {
-                if (i == 0 || lost[i] != lost[i - 1] + 1) {
-                    bursts++;
+            int burstCount = 0;
+            for (int i = 0; i < lostIndices.length; i++) {
+                if (i == 0 || lostIndices[i] != lostIndices[i - 1] + 1) {
+                    burstCount++;
                 }
             }
             return List.of(
                     Expectation.within(ImpairedLinkSelfTest.EXPECTED_DROPS, 0, "of 20000")
-                            .evaluate(name(), "lost at 1 %, seed 42", independent, ""),
+                            .evaluate(name(), "lost at 1 %, seed 42", independentLossCount, ""),
                     Expectation.withinPercent(LOSS_RATE, LOSS_TOLERANCE_PERCENT, "")
                             .evaluate(
                                     name(),
                                     "Gilbert .0025/.25: loss rate of a million",
-                                    (double) lost.length / MILLION,
+                                    (double) lostIndices.length / MILLION,
                                     ""),
                     Expectation.within(MEAN_BURST_LENGTH, BURST_TOLERANCE, "packets")
-                            .evaluate(name(), "Gilbert .0025/.25: mean burst", (double) lost.length / bursts, ""));
+                            .evaluate(
+                                    name(),
+                                    "Gilbert .0025/.25: mean burst",
+                                    (double) lostIndices.length / burstCount,
+                                    ""));
         }
     }
 
@@ -229,18 +238,18 @@ public final class SelfTests {
                     ForkSeries.openLoop("messageBytes=16384", "rate=2000", "service=constant:1ms", "deadline=200ms");
             final ForkSeriesResults results =
                     runner.run(ForkSeries.singleFork(name(), row, Duration.ofSeconds(1), Duration.ofSeconds(4)));
-            final SelfTestResults table = SelfTestResults.of(results.folder());
-            final String counts = results.first(row).messageCount("accepted") + " of "
-                    + results.first(row).messageCount("scheduled") + " accepted";
+            final SelfTestResults evaluatedResults = SelfTestResults.of(results.folder());
+            final String counts = results.firstFork(row).messageCount("accepted") + " of "
+                    + results.firstFork(row).messageCount("scheduled") + " accepted";
             return List.of(
                     FindingChecks.expectInvalid(
-                            name(), "validity of the row", table, FindingKind.RATE_NOT_REACHED, counts),
+                            name(), "validity of the row", evaluatedResults, FindingKind.RATE_NOT_REACHED, counts),
                     SelfTestOutcome.categorical(
                             name(),
                             "latency reported",
                             "none",
-                            table.reportsLatency() ? "some" : "none",
-                            !table.reportsLatency(),
+                            evaluatedResults.reportsLatency() ? "some" : "none",
+                            !evaluatedResults.reportsLatency(),
                             counts));
         }
     }
@@ -279,9 +288,9 @@ public final class SelfTests {
         }
 
         private SelfTestOutcome withTooFewCpus(final SelfTestRunner runner) {
-            final CpuSet allowed = CpuAffinity.allowed();
+            final CpuSet allowedCpus = CpuAffinity.allowed();
             // Child processes inherit the CPU affinity of the thread that starts them.
-            final String error = CpuAffinity.set(CpuSet.of(allowed.get(0)));
+            final String error = CpuAffinity.set(CpuSet.of(allowedCpus.get(0)));
             if (!error.isEmpty()) {
                 return SelfTestOutcome.skipped(name(), "only one CPU allowed", error);
             }
@@ -292,7 +301,7 @@ public final class SelfTests {
                         ForkSeries.closedLoop(SPINNING_TRANSPORT, 1),
                         FindingKind.CPUS_OVERSUBSCRIBED);
             } finally {
-                CpuAffinity.set(allowed);
+                CpuAffinity.set(allowedCpus);
             }
         }
 

@@ -5,21 +5,25 @@ import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.selftest.correction.FaultPlugin;
 import io.fizeau.bench.coordinator.selftest.fault.FaultControl;
 import io.fizeau.bench.jmh.IterationMetrics;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Checks that time slices do not hide overload. A black-box plug-in needs 600 us for each send, and is offered one every
- * 500 us. Its queue grows for the whole measurement, but every slice would start with an empty one.
+ * Checks that time slicing does not hide overload. A black-box plug-in needs 600 us for each send, and is offered a
+ * message every 500 us. Without slicing, its queue grows during the whole measurement. With slicing, every slice would
+ * start with an empty queue.
  */
 final class SlicedOverloadSelfTest extends SelfTest {
     private static final String TRANSPORT = "tcp-nio+fault?action=spin&in=client&us=600&every=1";
 
-    /** Message n of 2000 waits n times 100 us. Each 10 us of the transport's own cost or of host stalls per message adds 10 ms. */
-    private static final Expectation MEDIAN = Expectation.within(175, 75, "ms");
+    /**
+     * The expected median response time. Of the 2,000 messages, message n waits n times 100 us. Every additional 10 us
+     * per message, from the transport's own cost or from host stalls, adds 10 ms to the median.
+     */
+    private static final Expectation EXPECTED_MEDIAN = Expectation.within(175, 75, "ms");
 
     SlicedOverloadSelfTest() {
         super(
@@ -38,10 +42,11 @@ final class SlicedOverloadSelfTest extends SelfTest {
                     List.of(row, ForkSeries.withoutLayers(row)),
                     JmhArguments.parse(List.of("-wi", "2", "-w", "500ms", "-r", "1s")));
             final double medianMs =
-                    results.first(row).latency(IterationMetrics.RESPONSE).percentileNs(50) / 1e6;
-            return List.of(MEDIAN.evaluate(name(), "median response time", medianMs, "a slice alone would show 20 ms"));
+                    results.firstFork(row).latency(IterationMetrics.RESPONSE).percentileNs(50) / 1e6;
+            return List.of(EXPECTED_MEDIAN.evaluate(
+                    name(), "median response time", medianMs, "a slice alone would show 20 ms"));
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot write a file: " + e.getMessage(), e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "cannot write a file: " + e.getMessage(), e);
         }
     }
 }

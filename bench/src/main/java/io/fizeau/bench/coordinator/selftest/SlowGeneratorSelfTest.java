@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 final class SlowGeneratorSelfTest extends SelfTest {
     private static final String RATE = "2000";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long WARMUP_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long MEASUREMENT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final double EXPECTED_MS = 500;
+    private static final double EXPECTED_LAG_MS = 500;
     /** Allows for the send itself, which adds tens of microseconds per message, and for delays by other processes. */
     private static final double LAG_TOLERANCE_PERCENT = 5;
 
@@ -37,24 +37,24 @@ final class SlowGeneratorSelfTest extends SelfTest {
 
     private List<SelfTestOutcome> measure() {
         final PhaseReport report;
-        final OpenLoopParams trial = OpenLoopParams.parse(RATE, "constant", 1, "auto", "10s", 1);
+        final OpenLoopParams params = OpenLoopParams.parse(RATE, "constant", 1, "auto", "10s", 1);
         try (BenchmarkFixture fixture = SelfTestFixtures.create("none");
-                OpenLoop loop = fixture.connectOpenLoop(trial)) {
-            run(loop, WARMUP_NS, 0);
+                OpenLoop loop = fixture.connectOpenLoop(params)) {
+            run(loop, WARM_UP_NS, 0);
             report = run(loop, MEASUREMENT_NS, PAUSE_NS);
         }
         final double scheduleLagNs = report.scheduleLag().meanNs();
-        final String note =
-                "mean send lag " + Expectation.format(report.sendLag().meanNs() / NS_PER_MS, "ms") + ", mean flight "
-                        + Expectation.format(report.flight().meanNs() / NS_PER_MS, "ms");
+        final String note = "mean send lag "
+                + Expectation.format(report.sendLag().meanNs() / NS_PER_MS, "ms") + ", mean flight time "
+                + Expectation.format(report.flightTime().meanNs() / NS_PER_MS, "ms");
         return List.of(
-                Expectation.withinPercent(EXPECTED_MS, LAG_TOLERANCE_PERCENT, "ms")
+                Expectation.withinPercent(EXPECTED_LAG_MS, LAG_TOLERANCE_PERCENT, "ms")
                         .evaluate(name(), "mean schedule lag", scheduleLagNs / NS_PER_MS, note),
                 Expectation.withinPercent(1, FRACTION_TOLERANCE_PERCENT, "")
                         .evaluate(
                                 name(),
-                                "its fraction of the response time",
-                                scheduleLagNs / report.response().meanNs(),
+                                "schedule lag / response time",
+                                scheduleLagNs / report.responseTime().meanNs(),
                                 note));
     }
 

@@ -4,7 +4,7 @@ import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.coordinator.runner.ChildProcesses;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
@@ -28,15 +28,15 @@ import java.util.regex.Pattern;
  * A runner for sockperf's ping-pong test on loopback, with client and server spinning on non-blocking sockets.
  * Immutable.
  *
- * @param program the executable.
+ * @param executable the executable.
  * @param placement the CPUs of client and server.
  */
-record Sockperf(Path program, CpuPlacement placement) {
+record Sockperf(Path executable, CpuPlacement placement) {
     private static final String LOOPBACK = "127.0.0.1";
-    private static final Pattern MEDIAN = Pattern.compile("percentile 50\\.0+ =\\s*(\\d+\\.\\d+)");
+    private static final Pattern MEDIAN_PATTERN = Pattern.compile("percentile 50\\.0+ =\\s*(\\d+\\.\\d+)");
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** Ends the spinning server even if this JVM is killed. */
+    /** The time limit of the server process. It terminates the spinning server even if this JVM is killed. */
     private static final String SERVER_LIFETIME = "30s";
 
     /**
@@ -45,41 +45,44 @@ record Sockperf(Path program, CpuPlacement placement) {
      * @throws TransportException if sockperf fails or reports no median.
      */
     double medianRttUs(final SockperfProtocol protocol, final int messageBytes, final Duration duration) {
-        final CpuSet allowed = CpuAffinity.allowed();
+        final CpuSet allowedCpus = CpuAffinity.allowed();
         try {
             final int port = freePort(protocol);
             final List<String> serverCommand = new ArrayList<>(List.of("timeout", SERVER_LIFETIME));
             serverCommand.addAll(command("server", protocol, port));
             final List<String> clientCommand = command("ping-pong", protocol, port);
-            // Without --full-rtt, sockperf reports half the RTT. With --no-rdtsc, it uses the JVM's clock.
+            // Without --full-rtt, sockperf reports half the RTT. With --no-rdtsc, it uses the same clock as the JVM.
             clientCommand.addAll(List.of(
                     "--full-rtt", "--no-rdtsc", "--msg-size=" + messageBytes, "--time=" + duration.toSeconds()));
 
-            pin(CpuSet.of(placement.server(), allowed));
+            pin(CpuSet.of(placement.server(), allowedCpus));
             final Process server = new ProcessBuilder(serverCommand)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                pin(CpuSet.of(placement.client(), allowed));
+                pin(CpuSet.of(placement.client(), allowedCpus));
                 awaitBound(server, protocol, port);
                 return parseMedianUs(SystemCommand.runChecked(clientCommand));
             } finally {
                 ChildProcesses.terminate(server);
             }
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot run sockperf: " + e.getMessage(), e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "cannot run sockperf: " + e.getMessage(), e);
         } finally {
-            CpuAffinity.set(allowed);
+            CpuAffinity.set(allowedCpus);
         }
     }
 
-    /** Extracts the median from a client's report. The exit status is 0 even if there is none. */
+    /**
+     * Extracts the median from a client's report. The report must be checked, because sockperf exits with status 0 even
+     * if it measured nothing.
+     */
     static double parseMedianUs(final String report) {
-        final Matcher median = MEDIAN.matcher(report);
+        final Matcher median = MEDIAN_PATTERN.matcher(report);
         if (!median.find()) {
             throw new TransportException(
-                    NextStep.FAIL_RUN,
+                    RecoveryAction.FAIL_BENCHMARK,
                     "sockperf reported no median: " + report.strip().lines().reduce("", (previous, last) -> last));
         }
         return Double.parseDouble(median.group(1));
@@ -87,7 +90,7 @@ record Sockperf(Path program, CpuPlacement placement) {
 
     private List<String> command(final String mode, final SockperfProtocol protocol, final int port) {
         final List<String> command = new ArrayList<>(
-                List.of(program.toString(), mode, "--ip=" + LOOPBACK, "--port=" + port, "--nonblocked"));
+                List.of(executable.toString(), mode, "--ip=" + LOOPBACK, "--port=" + port, "--nonblocked"));
         if (protocol == SockperfProtocol.TCP) {
             command.add("--tcp");
         }
@@ -113,10 +116,10 @@ record Sockperf(Path program, CpuPlacement placement) {
 
     private static void awaitBound(final Process server, final SockperfProtocol protocol, final int port)
             throws IOException {
-        final Path sockets = Path.of("/proc/net", protocol.name().toLowerCase(Locale.ROOT));
+        final Path socketTable = Path.of("/proc/net", protocol.name().toLowerCase(Locale.ROOT));
         final String unconnectedSocket = String.format(Locale.ROOT, ":%04X 00000000:0000", port);
         final long startNs = System.nanoTime();
-        while (!Files.readString(sockets).contains(unconnectedSocket)) {
+        while (!Files.readString(socketTable).contains(unconnectedSocket)) {
             if (!server.isAlive() || System.nanoTime() - startNs > START_TIMEOUT.toNanos()) {
                 throw new IOException("its server did not bind " + protocol + " port " + port);
             }

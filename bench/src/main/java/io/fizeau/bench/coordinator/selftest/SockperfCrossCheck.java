@@ -23,7 +23,10 @@ final class SockperfCrossCheck extends SelfTest {
     private static final int MESSAGE_BYTES = 32;
     private static final Duration DURATION = Duration.ofSeconds(2);
     private static final Duration PAIR_DURATION = Duration.ofSeconds(10);
-    /** Covers the JDK's socket layer, framing, and the checksum of {@code udp}. */
+    /**
+     * The tolerance allows for the overhead of the JDK's socket layer, of framing, and of the {@code udp} transport's
+     * checksum.
+     */
     private static final double TOLERANCE_PERCENT = 25;
 
     private static final double NS_PER_US = 1e3;
@@ -86,7 +89,7 @@ final class SockperfCrossCheck extends SelfTest {
     private double medianRttUs(final SelfTestRunner runner) {
         final PlannedRow row = ForkSeries.closedLoop(transport, 1, "messageBytes=" + MESSAGE_BYTES);
         return runner.run(ForkSeries.singleFork(name(), row, DURATION, DURATION))
-                        .first(row)
+                        .firstFork(row)
                         .latency(IterationMetrics.SERVICE)
                         .percentileNs(50)
                 / NS_PER_US;

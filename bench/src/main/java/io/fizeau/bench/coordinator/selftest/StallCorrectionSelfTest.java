@@ -11,7 +11,7 @@ import io.fizeau.bench.coordinator.selftest.correction.ValidationCase;
 import io.fizeau.bench.coordinator.selftest.correction.ValidationOutcome;
 import io.fizeau.bench.coordinator.selftest.correction.ValidationTable;
 import io.fizeau.bench.jmh.IterationMetrics;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Slices;
@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.results.IterationResult;
 
 /**
- * Validates stall correction with a black-box plug-in. Each workload has one fork: the adaptive warm-up, then one
- * iteration per case, with a baseline iteration without busy processes before and after each. When sliced, the fork
- * alternates with one that has no fault.
+ * Validates stall correction with a black-box plug-in. Each workload runs in one fork: first the adaptive warm-up, then
+ * one iteration per case. A baseline iteration without busy processes runs before and after each case. In the sliced
+ * mode, the fork is interleaved with a second fork that has no injected fault.
  */
 final class StallCorrectionSelfTest extends SelfTest {
-    private static final Duration ITERATION = Duration.ofMillis(1_500);
-    private static final Duration START_AND_WARM_UP = Duration.ofSeconds(9);
+    private static final Duration ITERATION_TIME = Duration.ofMillis(1_500);
+    private static final Duration START_AND_WARM_UP_TIME = Duration.ofSeconds(9);
 
     private final List<ValidationCase> cases;
     private final boolean isSliced;
@@ -41,11 +41,11 @@ final class StallCorrectionSelfTest extends SelfTest {
     StallCorrectionSelfTest(final List<ValidationCase> cases, final boolean isSliced) {
         super(
                 isSliced ? "stall-correction-sliced" : "stall-correction",
-                "injected faults with a known p99, next to busy processes" + (isSliced ? ", in time slices" : ""),
-                START_AND_WARM_UP
-                        .plus(ITERATION)
-                        .multipliedBy(byFork(cases, isSliced).size())
-                        .plus(ITERATION.multipliedBy(2L * cases.size()))
+                "injected faults with a known p99, under CPU contention" + (isSliced ? ", in time slices" : ""),
+                START_AND_WARM_UP_TIME
+                        .plus(ITERATION_TIME)
+                        .multipliedBy(groupByFork(cases, isSliced).size())
+                        .plus(ITERATION_TIME.multipliedBy(2L * cases.size()))
                         .multipliedBy(isSliced ? 3 : 1));
         this.cases = List.copyOf(cases);
         this.isSliced = isSliced;
@@ -59,11 +59,11 @@ final class StallCorrectionSelfTest extends SelfTest {
         }
         final List<CaseResult> results = new ArrayList<>();
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        final List<String> unsliced = new ArrayList<>();
+        final List<String> unslicedCaseNames = new ArrayList<>();
         try (FaultPlugin plugin = new FaultPlugin()) {
-            for (final List<ValidationCase> group : byFork(cases, isSliced)) {
+            for (final List<ValidationCase> group : groupByFork(cases, isSliced)) {
                 try {
-                    results.addAll(measure(runner, plugin, group, unsliced));
+                    results.addAll(measure(runner, plugin, group, unslicedCaseNames));
                 } catch (final TransportException e) {
                     if (runner.isInterrupted()) {
                         break;
@@ -71,28 +71,32 @@ final class StallCorrectionSelfTest extends SelfTest {
                     outcomes.add(SelfTestOutcome.failed(name(), String.valueOf(e.getMessage())));
                 }
             }
-            // The stalls are intended, so they must not excuse a failure.
+            // The stalls are intentional, so a failure must not be attributed to host noise.
             runner.resetNoise();
             final ValidationTable table = new ValidationTable(results);
             runner.print(table.text());
-            if (!unsliced.isEmpty()) {
-                runner.print("Repeated without time slices: " + String.join(", ", unsliced) + ".");
+            if (!unslicedCaseNames.isEmpty()) {
+                runner.print("Repeated without time slices: " + String.join(", ", unslicedCaseNames) + ".");
             }
             runner.save(name() + ".md", table.markdown());
             runner.save(name() + ".csv", table.csv());
             outcomes.addAll(outcomes(table));
             return outcomes;
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot write a file: " + e.getMessage(), e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "cannot write a file: " + e.getMessage(), e);
         }
     }
 
-    /** Busy processes can overload an open loop, whose fork then runs unsliced. That must not include the other cases. */
-    private static Collection<List<ValidationCase>> byFork(final List<ValidationCase> cases, final boolean isSliced) {
+    /**
+     * Groups the cases that run in the same fork. Busy processes can overload an open loop, whose fork is then repeated
+     * without slicing. Cases without busy processes therefore get a separate fork, which stays sliced.
+     */
+    private static Collection<List<ValidationCase>> groupByFork(
+            final List<ValidationCase> cases, final boolean isSliced) {
         return cases.stream()
                 .collect(Collectors.groupingBy(
                         validationCase ->
-                                List.of(validationCase.workload(), isSliced && validationCase.busyProcesses() > 0),
+                                List.of(validationCase.workload(), isSliced && validationCase.busyProcessCount() > 0),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values();
@@ -102,32 +106,32 @@ final class StallCorrectionSelfTest extends SelfTest {
             final SelfTestRunner runner,
             final FaultPlugin plugin,
             final List<ValidationCase> group,
-            final List<String> unsliced) {
+            final List<String> unslicedCaseNames) {
         final FaultWorkload workload = group.get(0).workload();
         final PlannedRow row = workload.isOpenLoop()
                 ? ForkSeries.openLoop(workload.openLoopParams())
-                : ForkSeries.closedLoop(workload.transport(), 1);
+                : ForkSeries.closedLoop(workload.transportSpec(), 1);
         final List<Integer> processCounts = Stream.concat(
                         Stream.of(0),
-                        group.stream().flatMap(validationCase -> Stream.of(validationCase.busyProcesses(), 0)))
+                        group.stream().flatMap(validationCase -> Stream.of(validationCase.busyProcessCount(), 0)))
                 .toList();
         final JmhArguments jmh = JmhArguments.parse(List.of(
                 "-i",
                 Integer.toString(processCounts.size()),
                 "-r",
-                ITERATION.toMillis() + "ms",
+                ITERATION_TIME.toMillis() + "ms",
                 "-prof",
-                ContentionProfiler.argument(processCounts, plugin)));
+                ContentionProfiler.profilerArgument(processCounts, plugin)));
         final String label = workload.name().replace('/', '-');
         final ForkSeriesResults results = isSliced
                 ? runner.runSliced(label + "-sliced", List.of(row, ForkSeries.withoutLayers(row)), jmh)
                 : runner.run(label, List.of(row), 1, jmh);
-        // Of the slices of an interval, only the last one has its results.
-        final List<IterationResult> iterations = results.first(row).iterations().stream()
+        // Only the last slice of each reporting interval carries the interval's results.
+        final List<IterationResult> iterations = results.firstFork(row).iterations().stream()
                 .filter(iteration -> iteration.getSecondaryResults().containsKey(IterationMetrics.CLIENT_CPU))
                 .toList();
         if (isSliced && !iterations.get(0).getSecondaryResults().containsKey(Slices.DURATION)) {
-            group.forEach(validationCase -> unsliced.add(validationCase.name()));
+            group.forEach(validationCase -> unslicedCaseNames.add(validationCase.name()));
         }
         final List<IterationResult> baselines = IntStream.rangeClosed(0, group.size())
                 .mapToObj(i -> iterations.get(2 * i))
@@ -138,25 +142,31 @@ final class StallCorrectionSelfTest extends SelfTest {
     }
 
     private List<SelfTestOutcome> outcomes(final ValidationTable table) {
-        final long uncorrected = table.count(ValidationOutcome.UNCORRECTED);
-        final long undetermined = table.count(ValidationOutcome.UNDETERMINED);
-        final long evaluated = table.results().size() - uncorrected - undetermined;
+        final long uncorrectedCount = table.count(ValidationOutcome.UNCORRECTED);
+        final long undeterminedCount = table.count(ValidationOutcome.UNDETERMINED);
+        final long evaluatedCount = table.results().size() - uncorrectedCount - undeterminedCount;
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        if (evaluated > 0) {
-            final List<String> failed = table.results().stream()
+        if (evaluatedCount > 0) {
+            final List<String> failedCaseNames = table.results().stream()
                     .filter(result -> result.outcome() == ValidationOutcome.FAILED)
                     .map(result -> result.validationCase().name())
                     .toList();
-            outcomes.add(Expectation.within(0, 0, "of " + evaluated)
-                    .evaluate(name(), "cases that miss the known p99", failed.size(), String.join(", ", failed)));
+            outcomes.add(Expectation.within(0, 0, "of " + evaluatedCount)
+                    .evaluate(
+                            name(),
+                            "cases that miss the known p99",
+                            failedCaseNames.size(),
+                            String.join(", ", failedCaseNames)));
         }
-        if (undetermined > 0) {
-            outcomes.add(SelfTestOutcome.skipped(name(), NumberFormats.pluralize(undetermined, "case"), "")
-                    .undetermined("host stalls may have inflated the raw baseline"));
+        if (undeterminedCount > 0) {
+            outcomes.add(SelfTestOutcome.skipped(name(), NumberFormats.pluralize(undeterminedCount, "case"), "")
+                    .asUndetermined("host stalls may have inflated the raw baseline"));
         }
-        if (uncorrected > 0) {
+        if (uncorrectedCount > 0) {
             outcomes.add(SelfTestOutcome.skipped(
-                    name(), NumberFormats.pluralize(uncorrected, "case"), "no correction was offered"));
+                    name(),
+                    NumberFormats.pluralize(uncorrectedCount, "case"),
+                    "the fork reported no stall-corrected latency"));
         }
         return outcomes;
     }

@@ -37,26 +37,26 @@ final class StallingServerSelfTest extends SelfTest {
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
         final PlannedRow openLoopRow = ForkSeries.openLoop("rate=2000", "arrivals=constant", "service=" + SERVICE);
-        final LatencyDistribution response = runner.run(
+        final LatencyDistribution responseTimes = runner.run(
                         ForkSeries.singleFork(name() + "-open", openLoopRow, PERIOD, OPEN_LOOP_DURATION))
-                .first(openLoopRow)
+                .firstFork(openLoopRow)
                 .latency(IterationMetrics.RESPONSE);
-        final PlannedRow stalled = ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "service=" + SERVICE);
-        final PlannedRow plain = ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "service=none");
-        final ForkSeriesResults closed = runner.run(
-                new ForkSeries(name() + "-closed", List.of(stalled, plain), 1, PERIOD, 1, CLOSED_LOOP_DURATION));
-        final double stalledUs = closedP99Us(closed, stalled);
-        final double plainUs = closedP99Us(closed, plain);
+        final PlannedRow stallingRow = ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "service=" + SERVICE);
+        final PlannedRow baselineRow = ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "service=none");
+        final ForkSeriesResults closedLoopResults = runner.run(new ForkSeries(
+                name() + "-closed", List.of(stallingRow, baselineRow), 1, PERIOD, 1, CLOSED_LOOP_DURATION));
+        final double stalledUs = closedLoopP99Us(closedLoopResults, stallingRow);
+        final double baselineUs = closedLoopP99Us(closedLoopResults, baselineRow);
         return List.of(
-                evaluateOpenLoop(response, PERCENTILES[0]),
-                evaluateOpenLoop(response, PERCENTILES[1]),
-                evaluateOpenLoop(response, PERCENTILES[2]),
+                evaluateOpenLoop(responseTimes, PERCENTILES[0]),
+                evaluateOpenLoop(responseTimes, PERCENTILES[1]),
+                evaluateOpenLoop(responseTimes, PERCENTILES[2]),
                 Expectation.within(0, CLOSED_LOOP_TOLERANCE_US, "us")
                         .evaluate(
                                 name(),
-                                "change of closed p99",
-                                stalledUs - plainUs,
-                                "p99 with stalls " + stalledUs + " us, without " + plainUs + " us"));
+                                "change of closed-loop p99",
+                                stalledUs - baselineUs,
+                                "p99 with stalls " + stalledUs + " us, without " + baselineUs + " us"));
     }
 
     /** Returns the expected response time at a percentile, if the stalls are the only delay. */
@@ -66,16 +66,16 @@ final class StallingServerSelfTest extends SelfTest {
         return Math.max(0, STALL_MS * (1 - tailFraction / stalledFraction));
     }
 
-    private SelfTestOutcome evaluateOpenLoop(final LatencyDistribution response, final double percentile) {
+    private SelfTestOutcome evaluateOpenLoop(final LatencyDistribution responseTimes, final double percentile) {
         return Expectation.within(expectedMs(percentile), TOLERANCE_MS, "ms")
                 .evaluate(
                         name(),
                         "open p" + Expectation.format(percentile, ""),
-                        response.percentileNs(percentile) / NS_PER_MS,
+                        responseTimes.percentileNs(percentile) / NS_PER_MS,
                         "");
     }
 
-    private static double closedP99Us(final ForkSeriesResults results, final PlannedRow row) {
-        return results.first(row).latency(IterationMetrics.SERVICE).percentileNs(PERCENTILES[1]) / NS_PER_US;
+    private static double closedLoopP99Us(final ForkSeriesResults results, final PlannedRow row) {
+        return results.firstFork(row).latency(IterationMetrics.SERVICE).percentileNs(PERCENTILES[1]) / NS_PER_US;
     }
 }

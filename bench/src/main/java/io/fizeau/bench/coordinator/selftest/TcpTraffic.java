@@ -27,63 +27,67 @@ public final class TcpTraffic {
     private TcpTraffic() {}
 
     /**
-     * Sends at the max rate, and returns the goodput at the receiver in Mbit/s.
+     * Sends at the maximum rate, and returns the goodput at the receiver in Mbit/s.
      *
-     * @param bind the address to listen on.
+     * @param bindAddress the address to listen on.
      * @param toConnectAddress maps the bound address to the address to connect to.
      */
     public static double goodputMbit(
-            final InetSocketAddress bind,
+            final InetSocketAddress bindAddress,
             final UnaryOperator<InetSocketAddress> toConnectAddress,
-            final long warmupNs,
+            final long warmUpNs,
             final long measurementNs) {
-        return withConnection(bind, toConnectAddress, (client, server) -> {
-            final CompletableFuture<Void> sending =
+        return withConnection(bindAddress, toConnectAddress, (client, server) -> {
+            final CompletableFuture<Void> senderTask =
                     CompletableFuture.runAsync(() -> sendUntilClosed(client), TcpTraffic::startThread);
             final InputStream in = server.getInputStream();
             final byte[] chunk = new byte[CHUNK_BYTES];
-            read(in, chunk, warmupNs);
+            read(in, chunk, warmUpNs);
             final long startNs = System.nanoTime();
             final long bytes = read(in, chunk, measurementNs);
             final double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND;
             server.close();
             client.close();
-            sending.join();
+            senderTask.join();
             return bytes * BITS_PER_BYTE / seconds / MEGA;
         });
     }
 
     /**
-     * Like {@link #goodputMbit}, but returns the mean over concurrent connections. Each has its own losses, so that
-     * enough of them occur within the measurement time.
+     * Like {@link #goodputMbit}, but returns the mean over concurrent connections. Each connection has independent
+     * losses, so that enough losses occur within the measurement time.
      *
      * @param flows the number of connections.
      */
     public static double meanGoodputMbit(
-            final InetSocketAddress bind,
+            final InetSocketAddress bindAddress,
             final UnaryOperator<InetSocketAddress> toConnectAddress,
-            final long warmupNs,
+            final long warmUpNs,
             final long measurementNs,
             final int flows) {
-        final List<CompletableFuture<Double>> running = Stream.generate(() -> CompletableFuture.supplyAsync(
-                        () -> goodputMbit(bind, toConnectAddress, warmupNs, measurementNs), TcpTraffic::startThread))
+        final List<CompletableFuture<Double>> flowResults = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> goodputMbit(bindAddress, toConnectAddress, warmUpNs, measurementNs),
+                        TcpTraffic::startThread))
                 .limit(flows)
                 .toList();
-        return running.stream().mapToDouble(CompletableFuture::join).average().orElse(Double.NaN);
+        return flowResults.stream()
+                .mapToDouble(CompletableFuture::join)
+                .average()
+                .orElse(Double.NaN);
     }
 
     /**
      * Runs a one-byte ping-pong, and returns each round-trip time in nanoseconds.
      *
-     * @param bind the address to listen on.
+     * @param bindAddress the address to listen on.
      * @param toConnectAddress maps the bound address to the address to connect to.
      */
     public static long[] roundTripsNs(
-            final InetSocketAddress bind,
+            final InetSocketAddress bindAddress,
             final UnaryOperator<InetSocketAddress> toConnectAddress,
             final int roundTrips) {
-        return withConnection(bind, toConnectAddress, (client, server) -> {
-            final CompletableFuture<Void> echo =
+        return withConnection(bindAddress, toConnectAddress, (client, server) -> {
+            final CompletableFuture<Void> echoTask =
                     CompletableFuture.runAsync(() -> echoUntilClosed(server), TcpTraffic::startThread);
             final long[] timesNs = new long[roundTrips];
             final InputStream in = client.getInputStream();
@@ -97,7 +101,7 @@ public final class TcpTraffic {
                 timesNs[i] = System.nanoTime() - startNs;
             }
             client.close();
-            echo.join();
+            echoTask.join();
             return timesNs;
         });
     }
@@ -108,12 +112,12 @@ public final class TcpTraffic {
     }
 
     private static <T> T withConnection(
-            final InetSocketAddress bind,
+            final InetSocketAddress bindAddress,
             final UnaryOperator<InetSocketAddress> toConnectAddress,
             final SocketPairFunction<T> function) {
         try (ServerSocket listener = new ServerSocket();
                 Socket client = new Socket()) {
-            listener.bind(bind);
+            listener.bind(bindAddress);
             listener.setSoTimeout(TIMEOUT_MS);
             final CompletableFuture<Socket> accepted =
                     CompletableFuture.supplyAsync(() -> accept(listener), TcpTraffic::startThread);
@@ -126,10 +130,10 @@ public final class TcpTraffic {
                 return function.apply(client, server);
             }
         } catch (final IOException | ExecutionException | TimeoutException e) {
-            throw failure(bind, e);
+            throw failure(bindAddress, e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw failure(bind, e);
+            throw failure(bindAddress, e);
         }
     }
 
@@ -183,7 +187,8 @@ public final class TcpTraffic {
         }
     }
 
-    private static TransportException failure(final InetSocketAddress bind, final Exception cause) {
-        return TransportException.badRequest("a connection to " + bind + " failed: " + cause.getMessage(), cause);
+    private static TransportException failure(final InetSocketAddress bindAddress, final Exception cause) {
+        return TransportException.badRequest(
+                "a connection to " + bindAddress + " failed: " + cause.getMessage(), cause);
     }
 }

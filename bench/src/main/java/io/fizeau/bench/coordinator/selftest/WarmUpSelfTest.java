@@ -14,15 +14,16 @@ import java.util.List;
 import org.openjdk.jmh.results.IterationResult;
 
 /**
- * A comparison of the quick profile's round-trip p50 with that of the same fork 30 s later. The reference is the range
- * of ten iterations, because the host's speed changes within a fork. Stateless.
+ * A self-test that compares the round-trip p50 after the quick profile's warm-up with the p50 of the same fork 30 s
+ * later. The expected value is the range over ten iterations, because the host's speed changes within a fork.
+ * Stateless.
  */
 final class WarmUpSelfTest extends SelfTest {
-    /** The name prefix, which the transport follows. */
-    static final String NAME = "warm-up";
+    /** The prefix of the self-test's name. The transport's name is appended to it. */
+    static final String NAME_PREFIX = "warm-up";
 
-    private static final int WARM_SECONDS = 30;
-    private static final int REFERENCE_SECONDS = 10;
+    private static final int LONG_WARM_UP_SECONDS = 30;
+    private static final int BASELINE_SECONDS = 10;
     private static final Duration PLANNED_TIME = Duration.ofSeconds(48);
     private static final double TOLERANCE_PERCENT = 10;
     private static final double NS_PER_US = 1e3;
@@ -31,7 +32,7 @@ final class WarmUpSelfTest extends SelfTest {
     private final String transport;
 
     WarmUpSelfTest(final String transport) {
-        super(NAME + '/' + transport, "p50 of the quick profile compared with 30 s of warm-up", PLANNED_TIME);
+        super(NAME_PREFIX + '/' + transport, "p50 of the quick profile compared with 30 s of warm-up", PLANNED_TIME);
         this.transport = transport;
     }
 
@@ -46,25 +47,26 @@ final class WarmUpSelfTest extends SelfTest {
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-        final ConfiguredTransport configured = Transports.installed().resolve(transport);
-        if (!configured.availability().isAvailable()) {
+        final ConfiguredTransport configuredTransport = Transports.installed().resolve(transport);
+        if (!configuredTransport.availability().isAvailable()) {
             return List.of(SelfTestOutcome.skipped(
-                    name(), METRIC, configured.availability().reason()));
+                    name(), METRIC, configuredTransport.availability().reason()));
         }
         final PlannedRow row = ForkSeries.closedLoop(transport, 1);
-        final JmhArguments jmh =
-                JmhArguments.parse(List.of("-i", Integer.toString(WARM_SECONDS + REFERENCE_SECONDS), "-r", "1s"));
-        final List<IterationResult> iterations = runner.run(NAME + '-' + transport, List.of(row), 1, jmh)
-                .first(row)
+        final JmhArguments jmh = JmhArguments.parse(
+                List.of("-i", Integer.toString(LONG_WARM_UP_SECONDS + BASELINE_SECONDS), "-r", "1s"));
+        final List<IterationResult> iterations = runner.run(NAME_PREFIX + '-' + transport, List.of(row), 1, jmh)
+                .firstFork(row)
                 .iterations();
-        // Stalls hardly move a median, so they must not excuse a failure.
+        // Stalls hardly affect a median, so a failure must not be attributed to host noise.
         runner.resetNoise();
-        final IterationResult quick = iterations.get(0);
+        final IterationResult firstIteration = iterations.get(0);
         return List.of(evaluate(
-                p50Us(quick),
-                WarmUpMetrics.isUnsettled(score(quick, WarmUpMetrics.TIMED_OUT), score(quick, WarmUpMetrics.JIT)),
+                p50Us(firstIteration),
+                WarmUpMetrics.isUnsettled(
+                        score(firstIteration, WarmUpMetrics.TIMED_OUT), score(firstIteration, WarmUpMetrics.JIT)),
                 iterations.stream()
-                        .skip(WARM_SECONDS)
+                        .skip(LONG_WARM_UP_SECONDS)
                         .mapToDouble(WarmUpSelfTest::p50Us)
                         .toArray()));
     }
@@ -72,16 +74,16 @@ final class WarmUpSelfTest extends SelfTest {
     SelfTestOutcome evaluate(final double quickUs, final boolean isUnsettled, final double[] warmUs) {
         final double[] sortedUs = Arrays.stream(warmUs).sorted().toArray();
         final String ratio = Expectation.format(quickUs / sortedUs[sortedUs.length / 2], "") + " times the warm median";
-        final SelfTestOutcome outcome = Expectation.betweenWithPercent(
+        final SelfTestOutcome outcome = Expectation.betweenWithinPercent(
                         sortedUs[0], sortedUs[sortedUs.length - 1], TOLERANCE_PERCENT, "us")
                 .evaluate(name(), METRIC, quickUs, isUnsettled ? ratio + ", marked as unsettled" : ratio);
         if (outcome.verdict() == SelfTestVerdict.OK) {
             return outcome;
         }
         if (isUnsettled) {
-            return outcome.undetermined("the harness reports this as an unsettled warm-up");
+            return outcome.asUndetermined("the harness reports this as an unsettled warm-up");
         }
-        return quickUs < sortedUs[0] ? outcome.undetermined("the host or the JVM became slower") : outcome;
+        return quickUs < sortedUs[0] ? outcome.asUndetermined("the host or the JVM became slower") : outcome;
     }
 
     private static double p50Us(final IterationResult iteration) {

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.sweep;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
@@ -50,12 +50,12 @@ record ProbeMetrics(
             return latency.distribution();
         }
         throw new TransportException(
-                NextStep.FAIL_RUN,
+                RecoveryAction.FAIL_BENCHMARK,
                 "the fork recorded no latencies because no message was scheduled; use a longer --time");
     }
 
-    private static double count(final RunResult result, final String kind) {
-        final Result<?> found = result.getSecondaryResults().get("messages:" + kind);
-        return found == null ? 0 : found.getScore();
+    private static double count(final RunResult result, final String counterName) {
+        final Result<?> counter = result.getSecondaryResults().get("messages:" + counterName);
+        return counter == null ? 0 : counter.getScore();
     }
 }

@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.sweep;
 
 /**
- * The bounds of the max sustainable rate.
+ * The bracket of a rate search: the lower and upper bound of the maximum sustainable rate.
  *
  * @param sustainedPerSecond the highest rate that passed all its probes; 0 if none did.
- * @param failedPerSecond the lowest rate that failed all its probes and above which none passed; NaN if there is
+ * @param failedPerSecond the lowest rate that failed all its probes and above which no rate passed; NaN if there is
  *     none.
  * @param state the state of the search.
  */
@@ -17,7 +17,7 @@ record RateBracket(double sustainedPerSecond, double failedPerSecond, SearchStat
         INCONSISTENT,
         /** No rate passed all its probes. */
         NONE_SUSTAINED,
-        /** The max rate that can be offered was sustained. */
+        /** The maximum rate that can be offered was sustained. */
         NO_LIMIT,
         /** The search was stopped. */
         UNFINISHED

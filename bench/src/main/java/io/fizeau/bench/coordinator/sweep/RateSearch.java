@@ -7,21 +7,22 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * A state machine that searches for the max sustainable rate. It consumes probe outcomes and returns the next rate to
- * probe. Not thread-safe.
+ * A state machine that searches for the maximum sustainable rate. It consumes the outcomes of probes (forks at one
+ * offered rate), and returns the next rate to probe. Not thread-safe.
  *
- * <ol> <li>Ramp-up: the rate doubles after each passed probe. A failed probe is repeated; the ramp-up ends at a rate
- * that failed in all repeats.
- *   <li>Bisection: the bracket is bisected on a log scale. Each rate is repeated until it has all its repeats or two of
- *       them disagree. The lower bound is the highest rate that passed all its probes and has no lower rate that failed
- *       at least as often as it passed. The upper bound is the lowest rate that failed all its probes and lies above
- *       every rate that ever passed. A rate with mixed outcomes stays inside the bracket, and the bounds are searched
- *       on either side of it.
- *   <li>Termination: no gap next to a bound is wider than the precision, and the lower bound has all its repeats. </ol>
+ * <ol> <li>Ramp-up: the rate doubles after each passed probe. A failed probe is repeated. The ramp-up ends at a rate
+ * that failed in all of its {@code probesPerRate} probes.
+ *   <li>Bisection: the bracket between the lower and the upper bound is bisected on a log scale. Each rate is probed
+ *       {@code probesPerRate} times, or until two outcomes disagree. The lower bound is the highest rate that passed
+ *       all its probes, provided that no lower rate failed at least as often as it passed. The upper bound is the
+ *       lowest rate that failed all its probes and lies above every rate that ever passed. A rate with mixed outcomes
+ *       stays inside the bracket, and the search continues on both sides of that rate.
+ *   <li>Termination: the distance from each bound to the nearest probed rate is within the precision, and the lower
+ *       bound has been probed {@code probesPerRate} times. </ol>
  *
- * <p>Both bounds require unanimous repeats so that the bracket contains the true saturation point. In simulations with
- * a 3% spread between forks, a majority vote put the upper bound below the true value in 18% of searches; unanimity
- * does so in 2 to 3%.
+ * <p>Both bounds require unanimous outcomes so that the bracket contains the true saturation point. In simulations with
+ * a 3% spread between forks, a majority vote put the upper bound below the true value in 18% of searches, compared with
+ * 2 to 3% for unanimous outcomes.
  */
 final class RateSearch {
     /** The probe budget. A search that exhausts it, as on a noisy host, ends with the current bracket. */
@@ -36,35 +37,35 @@ final class RateSearch {
     private final double initialRatePerSecond;
     private final double maxRatePerSecond;
     private final double precision;
-    private final int repeats;
+    private final int probesPerRate;
     private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
     private int probeCount; // written by onOutcome
-    private double currentRate = Double.NaN; // written by next: the bisection rate that still needs repeats
+    private double currentRate = Double.NaN; // The bisection rate that needs more probes. Written by nextRate.
 
     /**
      * Creates a search.
      *
      * @param initialRatePerSecond the initial rate.
-     * @param maxRatePerSecond the max rate that can be offered.
+     * @param maxRatePerSecond the maximum rate that can be offered.
      * @param precision the target relative width of the bracket; 0.05 is 5%.
-     * @param repeats the number of independent probes per rate.
+     * @param probesPerRate the number of independent probes per rate.
      */
     RateSearch(
             final double initialRatePerSecond,
             final double maxRatePerSecond,
             final double precision,
-            final int repeats) {
+            final int probesPerRate) {
         this.initialRatePerSecond = initialRatePerSecond;
         this.maxRatePerSecond = maxRatePerSecond;
         this.precision = precision;
-        this.repeats = repeats;
+        this.probesPerRate = probesPerRate;
     }
 
     /**
      * Returns the next rate to probe, or empty if the search has finished. The result changes only after
      * {@link #onOutcome}.
      */
-    OptionalDouble next() {
+    OptionalDouble nextRate() {
         if (probeCount >= MAX_PROBES) {
             return OptionalDouble.empty();
         }
@@ -80,90 +81,95 @@ final class RateSearch {
         probeCount++;
     }
 
-    /** Returns the current bounds of the max sustainable rate. */
+    /** Returns the current bounds of the maximum sustainable rate. */
     RateBracket bracket() {
-        final double passed = lowerBound();
-        final double failed = isRampingUp() ? Double.NaN : upperBound();
-        if (next().isPresent()) {
-            return new RateBracket(passed, failed, RateBracket.SearchState.UNFINISHED);
+        final double sustainedRate = lowerBound();
+        final double failedRate = isRampingUp() ? Double.NaN : upperBound();
+        if (nextRate().isPresent()) {
+            return new RateBracket(sustainedRate, failedRate, RateBracket.SearchState.UNFINISHED);
         }
-        if (passed == 0) {
-            return new RateBracket(passed, failed, RateBracket.SearchState.NONE_SUSTAINED);
+        if (sustainedRate == 0) {
+            return new RateBracket(sustainedRate, failedRate, RateBracket.SearchState.NONE_SUSTAINED);
         }
-        if (Double.isNaN(failed)) {
-            return new RateBracket(passed, failed, RateBracket.SearchState.NO_LIMIT);
+        if (Double.isNaN(failedRate)) {
+            return new RateBracket(sustainedRate, failedRate, RateBracket.SearchState.NO_LIMIT);
         }
         return new RateBracket(
-                passed,
-                failed,
-                exceedsPrecision(passed, failed)
+                sustainedRate,
+                failedRate,
+                exceedsPrecision(sustainedRate, failedRate)
                         ? RateBracket.SearchState.INCONSISTENT
                         : RateBracket.SearchState.FOUND);
     }
 
     /** Estimates the number of remaining probes. */
     int remainingProbes() {
-        if (next().isEmpty()) {
+        if (nextRate().isEmpty()) {
             return 0;
         }
-        final int rampUpProbes = isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + repeats : 0;
+        final int rampUpProbes =
+                isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + probesPerRate : 0;
         final double boundRatio =
                 isRampingUp() ? RAMP_UP_FACTOR : upperBound() / Math.max(lowerBound(), upperBound() / RAMP_UP_FACTOR);
-        final double bisections = Math.ceil(Math.log(Math.log(boundRatio) / Math.log1p(precision)) / Math.log(2));
-        return rampUpProbes + repeats * (int) Math.max(1, bisections);
+        final double bisectionCount = Math.ceil(Math.log(Math.log(boundRatio) / Math.log1p(precision)) / Math.log(2));
+        return rampUpProbes + probesPerRate * (int) Math.max(1, bisectionCount);
     }
 
     private boolean isRampingUp() {
-        return countsByRate.values().stream().noneMatch(counts -> counts.allFailed() && counts.total() >= repeats);
+        return countsByRate.values().stream()
+                .noneMatch(counts -> counts.allFailed() && counts.total() >= probesPerRate);
     }
 
     private OptionalDouble nextRampUpRate() {
-        final Map.Entry<Double, OutcomeCounts> highest = countsByRate.lastEntry();
-        if (highest.getValue().hasFailed() && highest.getValue().total() < repeats) {
-            return OptionalDouble.of(highest.getKey());
+        final Map.Entry<Double, OutcomeCounts> highestEntry = countsByRate.lastEntry();
+        if (highestEntry.getValue().hasFailed() && highestEntry.getValue().total() < probesPerRate) {
+            return OptionalDouble.of(highestEntry.getKey());
         }
-        final double higher = highest.getKey() * RAMP_UP_FACTOR;
-        return higher <= maxRatePerSecond ? OptionalDouble.of(higher) : repeatLowerBound();
+        final double doubledRate = highestEntry.getKey() * RAMP_UP_FACTOR;
+        return doubledRate <= maxRatePerSecond ? OptionalDouble.of(doubledRate) : repeatLowerBound();
     }
 
     private OptionalDouble nextBisectionRate() {
         if (needsRepeat()) {
             return OptionalDouble.of(currentRate);
         }
-        final double low = lowerBound();
-        if (low == 0) {
+        final double lowRate = lowerBound();
+        if (lowRate == 0) {
             return OptionalDouble.empty();
         }
-        final double lowestNotPassed = lowestNotAllPassed(low);
-        if (exceedsPrecision(low, lowestNotPassed)) {
-            return bisect(low, lowestNotPassed);
+        final double lowestNotAllPassedRate = lowestNotAllPassed(lowRate);
+        if (exceedsPrecision(lowRate, lowestNotAllPassedRate)) {
+            return bisect(lowRate, lowestNotAllPassedRate);
         }
-        final double high = upperBound();
-        final double highestNotFailed = countsByRate.headMap(high).lastKey();
-        if (exceedsPrecision(highestNotFailed, high)) {
-            return bisect(highestNotFailed, high);
+        final double highRate = upperBound();
+        final double highestNotAllFailedRate = countsByRate.headMap(highRate).lastKey();
+        if (exceedsPrecision(highestNotAllFailedRate, highRate)) {
+            return bisect(highestNotAllFailedRate, highRate);
         }
         return repeatLowerBound();
     }
 
     /**
-     * Returns whether the current rate needs more repeats. A rate with mixed outcomes cannot be a bound, so it needs
-     * none.
+     * Returns whether the current rate needs more probes. A rate with mixed outcomes cannot become a bound, so it is
+     * not probed again.
      */
     private boolean needsRepeat() {
         final OutcomeCounts counts = countsByRate.get(currentRate);
-        return !Double.isNaN(currentRate) && (counts == null || (counts.total() < repeats && !counts.isMixed()));
+        return !Double.isNaN(currentRate) && (counts == null || (counts.total() < probesPerRate && !counts.isMixed()));
     }
 
-    /** Repeats the lower bound, which the ramp-up may have probed only once. */
+    /** Returns the lower bound if it needs more probes. The ramp-up may have probed it only once. */
     private OptionalDouble repeatLowerBound() {
-        final double low = lowerBound();
-        return low > 0 && total(low) < repeats ? OptionalDouble.of(low) : OptionalDouble.empty();
+        final double lowRate = lowerBound();
+        return lowRate > 0 && probeCountAt(lowRate) < probesPerRate
+                ? OptionalDouble.of(lowRate)
+                : OptionalDouble.empty();
     }
 
-    private OptionalDouble bisect(final double low, final double high) {
-        currentRate =
-                BigDecimal.valueOf(Math.sqrt(low * high)).round(RATE_ROUNDING).doubleValue();
+    private OptionalDouble bisect(final double lowRate, final double highRate) {
+        currentRate = BigDecimal.valueOf(Math.sqrt(lowRate * highRate))
+                .round(RATE_ROUNDING)
+                .doubleValue();
         return OptionalDouble.of(currentRate);
     }
 
@@ -191,21 +197,21 @@ final class RateSearch {
         return bound;
     }
 
-    private double lowestNotAllPassed(final double above) {
-        return countsByRate.tailMap(above, false).entrySet().stream()
+    private double lowestNotAllPassed(final double exclusiveMinRate) {
+        return countsByRate.tailMap(exclusiveMinRate, false).entrySet().stream()
                 .filter(entry -> !entry.getValue().allPassed())
                 .mapToDouble(Map.Entry::getKey)
                 .findFirst()
                 .orElse(Double.NaN);
     }
 
-    private int total(final double ratePerSecond) {
+    private int probeCountAt(final double ratePerSecond) {
         final OutcomeCounts counts = countsByRate.get(ratePerSecond);
         return counts == null ? 0 : counts.total();
     }
 
-    private boolean exceedsPrecision(final double low, final double high) {
-        return high > low * (1 + precision);
+    private boolean exceedsPrecision(final double lowRate, final double highRate) {
+        return highRate > lowRate * (1 + precision);
     }
 
     /** The outcome counts of one rate. Not thread-safe. */

@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An SLO: an upper limit on a response time percentile. Immutable.
+ * A service-level objective (SLO): an upper limit on a response time percentile. Immutable.
  *
- * @param name such as {@code p99}.
- * @param percent such as 99; 100 for the max.
+ * @param name the percentile's name, such as {@code p99}.
+ * @param percentile the percentile, such as 99; 100 for the maximum.
  * @param limitNs the limit in nanoseconds.
- * @param text the original text.
+ * @param text the limit as the user wrote it.
  */
-public record SloLimit(String name, double percent, long limitNs, String text) {
+public record SloLimit(String name, double percentile, long limitNs, String text) {
     /** A lost message is recorded with the deadline as its latency, so a higher limit would not detect loss. */
     private static final long MAX_LIMIT_NS = 1_000_000_000;
 
@@ -43,9 +43,9 @@ public record SloLimit(String name, double percent, long limitNs, String text) {
         return List.copyOf(limits);
     }
 
-    /** Returns whether the limit applies to the max response time. */
+    /** Returns whether the limit applies to the maximum response time. */
     boolean isMax() {
-        return percent == 100;
+        return percentile == 100;
     }
 
     private static SloLimit parse(final String text) {
@@ -57,13 +57,13 @@ public record SloLimit(String name, double percent, long limitNs, String text) {
         if (!PERCENTILE_NAMES.contains(name)) {
             throw invalidSlo(text, "the known percentiles are " + String.join(", ", PERCENTILE_NAMES));
         }
-        final double percent = name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
-        final BigDecimal ns = new BigDecimal(matcher.group(2))
+        final double percentile = name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
+        final BigDecimal parsedLimitNs = new BigDecimal(matcher.group(2))
                 .multiply(BigDecimal.valueOf(UNIT_NS.getOrDefault(matcher.group(3), 1L)));
-        if (ns.signum() <= 0 || ns.compareTo(BigDecimal.valueOf(MAX_LIMIT_NS)) > 0) {
+        if (parsedLimitNs.signum() <= 0 || parsedLimitNs.compareTo(BigDecimal.valueOf(MAX_LIMIT_NS)) > 0) {
             throw invalidSlo(text, "the time must be more than 0 and at most 1s, the message deadline");
         }
-        return new SloLimit(name, percent, ns.longValue(), text);
+        return new SloLimit(name, percentile, parsedLimitNs.longValue(), text);
     }
 
     private static TransportException invalidSlo(final String text, final String reason) {

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param isOrdered whether the transport guarantees ordering.
  */
 record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean isOrdered) {
-    /** The min fraction of the scheduled messages that the transport must accept. */
+    /** The minimum fraction of the scheduled messages that the transport must accept. */
     static final double MIN_ACCEPTED_FRACTION = 0.995;
-    /** The max relative shortfall of the achieved rate against the offered rate. */
+    /** The maximum relative shortfall of the achieved rate against the offered rate. */
     static final double MAX_RATE_SHORTFALL = 0.005;
-    /** The max p99 schedule lag, as a fraction of the response time. */
+    /** The maximum p99 schedule lag, as a fraction of the response time. */
     static final double MAX_SCHEDULE_LAG_FRACTION = 0.10;
     /** Schedule lag below this is ignored, because one poll for a response can take as long. */
     static final long NEGLIGIBLE_SCHEDULE_LAG_NS = 10_000;
@@ -34,49 +34,53 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
     private static final double P99 = 99;
 
-    ProbeEvaluation evaluate(final ProbeMetrics metrics, final Arrivals arrivals, final double measuredSeconds) {
+    ProbeEvaluation evaluate(final ProbeMetrics metrics, final Arrivals arrivals, final double measurementSeconds) {
         final String violation = guaranteeViolation(metrics);
         if (violation != null) {
             return new ProbeEvaluation(ProbeOutcome.FAIL, violation, true);
         }
-        final double accepted = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
-        if (accepted < MIN_ACCEPTED_FRACTION) {
+        final double acceptedFraction = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
+        if (acceptedFraction < MIN_ACCEPTED_FRACTION) {
             return new ProbeEvaluation(
-                    ProbeOutcome.FAIL, "accepted " + percent(accepted) + " of the scheduled messages", false);
+                    ProbeOutcome.FAIL,
+                    "accepted " + formatPercent(acceptedFraction) + " of the scheduled messages",
+                    false);
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
-        if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measuredSeconds)) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, "sent " + percent(achievedFraction) + " of the rate", false);
+        if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)) {
+            return new ProbeEvaluation(
+                    ProbeOutcome.FAIL, "sent " + formatPercent(achievedFraction) + " of the rate", false);
         }
-        final ProbeEvaluation response = checkLimits(metrics.response());
-        if (response.outcome() == ProbeOutcome.PASS) {
+        final ProbeEvaluation sloEvaluation = checkLimits(metrics.response());
+        if (sloEvaluation.outcome() == ProbeOutcome.PASS) {
             // Schedule lag is included in the response times, so it cannot invalidate a pass.
-            return response;
+            return sloEvaluation;
         }
-        final ProbeEvaluation generator = checkScheduleLag(metrics);
-        return generator.outcome() == ProbeOutcome.PASS ? response : generator;
+        final ProbeEvaluation lagEvaluation = checkScheduleLag(metrics);
+        return lagEvaluation.outcome() == ProbeOutcome.PASS ? sloEvaluation : lagEvaluation;
     }
 
     private @Nullable String guaranteeViolation(final ProbeMetrics metrics) {
         if (metrics.corrupt() > 0) {
-            return messages(metrics.corrupt()) + " corrupt";
+            return formatMessageCount(metrics.corrupt()) + " corrupt";
         }
         if (isReliable && metrics.lost() > 0) {
-            return messages(metrics.lost()) + " lost by a reliable transport";
+            return formatMessageCount(metrics.lost()) + " lost by a reliable transport";
         }
         if (isReliable && metrics.duplicated() > 0) {
-            return messages(metrics.duplicated()) + " delivered twice by a reliable transport";
+            return formatMessageCount(metrics.duplicated()) + " delivered twice by a reliable transport";
         }
         return isOrdered && metrics.reordered() > 0
-                ? messages(metrics.reordered()) + " out of order on an ordered transport"
+                ? formatMessageCount(metrics.reordered()) + " out of order on an ordered transport"
                 : null;
     }
 
     /** Returns the relative tolerance for the number of messages in the measurement interval. */
-    private static double countTolerance(final Arrivals arrivals, final double measuredSeconds) {
-        final double messages = arrivals.ratePerSecond() * measuredSeconds;
-        final double random = arrivals.pattern() == ArrivalPattern.POISSON ? POISSON_SIGMAS * Math.sqrt(messages) : 0;
-        return (random + BOUNDARY_BURSTS * arrivals.burst()) / messages;
+    private static double countTolerance(final Arrivals arrivals, final double measurementSeconds) {
+        final double expectedCount = arrivals.ratePerSecond() * measurementSeconds;
+        final double poissonTolerance =
+                arrivals.pattern() == ArrivalPattern.POISSON ? POISSON_SIGMAS * Math.sqrt(expectedCount) : 0;
+        return (poissonTolerance + BOUNDARY_BURSTS * arrivals.burstSize()) / expectedCount;
     }
 
     /** Checks the schedule lag, by the same rule that invalidates a row in {@code results}. */
@@ -105,52 +109,52 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
 
     private ProbeEvaluation checkLimits(final LatencyDistribution response) {
         ProbeEvaluation evaluation = new ProbeEvaluation(ProbeOutcome.PASS, "", true);
-        for (final SloLimit limit : limits) {
-            final ProbeEvaluation current = limit(response, limit);
-            if (current.outcome() == ProbeOutcome.FAIL) {
-                return current;
+        for (final SloLimit checkLimit : limits) {
+            final ProbeEvaluation limitEvaluation = checkLimit(response, checkLimit);
+            if (limitEvaluation.outcome() == ProbeOutcome.FAIL) {
+                return limitEvaluation;
             }
-            evaluation = current.outcome() == ProbeOutcome.INCONCLUSIVE ? current : evaluation;
+            evaluation = limitEvaluation.outcome() == ProbeOutcome.INCONCLUSIVE ? limitEvaluation : evaluation;
         }
         return evaluation;
     }
 
-    private static ProbeEvaluation limit(final LatencyDistribution response, final SloLimit limit) {
-        // No percentile exceeds the max, regardless of the sample count.
-        if (response.maxNs() <= limit.limitNs()) {
+    private static ProbeEvaluation checkLimit(final LatencyDistribution response, final SloLimit checkLimit) {
+        // No percentile exceeds the maximum, regardless of the sample count.
+        if (response.maxNs() <= checkLimit.limitNs()) {
             return new ProbeEvaluation(ProbeOutcome.PASS, "", true);
         }
-        if (limit.isMax()) {
-            return sloViolation("max", response.maxNs(), limit);
+        if (checkLimit.isMax()) {
+            return sloViolation("max", response.maxNs(), checkLimit);
         }
-        if (response.isSupported(limit.percent())) {
-            final long valueNs = response.percentileNs(limit.percent());
-            return valueNs > limit.limitNs()
-                    ? sloViolation(limit.name(), valueNs, limit)
+        if (response.isSupported(checkLimit.percentile())) {
+            final long valueNs = response.percentileNs(checkLimit.percentile());
+            return valueNs > checkLimit.limitNs()
+                    ? sloViolation(checkLimit.name(), valueNs, checkLimit)
                     : new ProbeEvaluation(ProbeOutcome.PASS, "", true);
         }
         for (final double percent : PERCENTILES) {
             final long valueNs = response.percentileNs(percent);
-            if (percent < limit.percent() && response.isSupported(percent) && valueNs > limit.limitNs()) {
-                return sloViolation("p" + SweepFormat.plain(percent), valueNs, limit);
+            if (percent < checkLimit.percentile() && response.isSupported(percent) && valueNs > checkLimit.limitNs()) {
+                return sloViolation("p" + SweepFormat.plain(percent), valueNs, checkLimit);
             }
         }
         return new ProbeEvaluation(
                 ProbeOutcome.INCONCLUSIVE,
-                limit.name() + " is inconclusive: too few samples or independent episodes in the tail",
+                checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail",
                 true);
     }
 
-    private static ProbeEvaluation sloViolation(final String name, final long valueNs, final SloLimit limit) {
+    private static ProbeEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {
         return new ProbeEvaluation(
-                ProbeOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + limit.text(), true);
+                ProbeOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + checkLimit.text(), true);
     }
 
-    private static String messages(final double count) {
+    private static String formatMessageCount(final double count) {
         return count == 1 ? "1 message" : SweepFormat.plain(count) + " messages";
     }
 
-    private static String percent(final double fraction) {
+    private static String formatPercent(final double fraction) {
         return String.format(Locale.ROOT, "%.1f %%", fraction * 100);
     }
 }

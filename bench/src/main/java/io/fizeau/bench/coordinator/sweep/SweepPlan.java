@@ -9,45 +9,46 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The configuration of a rate sweep. Immutable.
+ * The configuration of a rate sweep. A sweep searches for the maximum sustainable rate of each row by running probes. A
+ * <i>probe</i> is one open-loop fork at one offered rate. Immutable.
  *
- * @param rows one row per transport and message size, at the initial rate; its round count is ignored.
+ * @param runPlan the plan with one row per transport and message size, at the initial rate; its round count is ignored.
  * @param limits the response time SLOs; may be empty.
  * @param initialRatePerSecond the initial rate.
  * @param arrivals the arrival pattern.
- * @param precision the target relative width of the brackets.
- * @param repeats the number of forks per rate.
+ * @param precision the target relative width of the search interval.
+ * @param rounds the number of forks per rate.
  * @param probeTime the measurement time of a fork, unless a percentile needs more samples.
  * @param jmhArguments the JMH arguments other than iteration count and time.
  */
 public record SweepPlan(
-        RunPlan rows,
+        RunPlan runPlan,
         List<SloLimit> limits,
         double initialRatePerSecond,
         String arrivals,
         double precision,
-        int repeats,
+        int rounds,
         Duration probeTime,
         List<String> jmhArguments) {
     /** The typical duration of a probe's adaptive warm-up, for estimates. */
-    private static final Duration WARMUP = Duration.ofSeconds(7);
+    private static final Duration WARM_UP_TIME = Duration.ofSeconds(7);
 
-    /** The max probe duration. A probe that needs more samples stays inconclusive. */
+    /** The maximum probe duration. A probe that needs more samples stays inconclusive. */
     static final Duration MAX_PROBE_TIME = Duration.ofSeconds(12);
 
-    /** The max number of forks per rate. */
-    public static final int MAX_REPEATS = 20;
+    /** The maximum number of forks per rate. */
+    public static final int MAX_ROUNDS = 20;
 
     /** Validates the arguments. */
     public SweepPlan {
         checkInitialRate(initialRatePerSecond);
         Arrivals.parse(arrivals, initialRatePerSecond, 0);
-        if (repeats < 1 || repeats > MAX_REPEATS) {
+        if (rounds < 1 || rounds > MAX_ROUNDS) {
             throw TransportException.badRequest(
-                    "--rounds " + repeats + " is out of range: it must be 1 to " + MAX_REPEATS + " forks per rate");
+                    "--rounds " + rounds + " is out of range: it must be 1 to " + MAX_ROUNDS + " forks per rate");
         }
         if (probeTime.compareTo(MAX_PROBE_TIME) > 0) {
-            throw TransportException.badRequest("--time " + probeTime.toSeconds() + "s is out of range: the max is "
+            throw TransportException.badRequest("--time " + probeTime.toSeconds() + "s is out of range: the maximum is "
                     + MAX_PROBE_TIME.toSeconds() + "s");
         }
         limits = List.copyOf(limits);
@@ -57,7 +58,7 @@ public record SweepPlan(
     /**
      * Validates the initial rate in messages per second, and returns it.
      *
-     * @throws TransportException if it is not positive or exceeds the max rate.
+     * @throws TransportException if it is not positive or exceeds the maximum rate.
      */
     public static double checkInitialRate(final double ratePerSecond) {
         if (!(ratePerSecond > 0) || ratePerSecond > maxRatePerSecond(Duration.ofSeconds(1))) {
@@ -71,24 +72,25 @@ public record SweepPlan(
         return ratePerSecond;
     }
 
-    /** Returns the max rate of an iteration, limited by the response tracker's capacity and the clock resolution. */
-    static double maxRatePerSecond(final Duration time) {
-        final long seconds = Math.max(1, (time.toMillis() + 999) / 1_000);
+    /** Returns the maximum rate of an iteration, limited by the response tracker's capacity and the clock resolution. */
+    static double maxRatePerSecond(final Duration iterationTime) {
+        final long seconds = Math.max(1, (iterationTime.toMillis() + 999) / 1_000);
         return Math.min(Arrivals.MAX_RATE_PER_SECOND, Math.floor((double) ResponseTracker.MAX_MESSAGES / seconds));
     }
 
     /** Creates the rate search for one row. */
     RateSearch newSearch() {
-        return new RateSearch(initialRatePerSecond, maxRatePerSecond(probeTime), precision, repeats);
+        return new RateSearch(initialRatePerSecond, maxRatePerSecond(probeTime), precision, rounds);
     }
 
     /** Returns an a-priori estimate of the sweep's duration. */
-    public Duration estimate() {
-        return probeCost(probeTime)
-                .multipliedBy((long) newSearch().remainingProbes() * rows.rows().size());
+    public Duration estimatedDuration() {
+        return probeDuration(probeTime)
+                .multipliedBy(
+                        (long) newSearch().remainingProbes() * runPlan.rows().size());
     }
 
-    static Duration probeCost(final Duration measured) {
-        return WARMUP.plus(measured).plus(RunPlanner.FORK_OVERHEAD);
+    static Duration probeDuration(final Duration measurementTime) {
+        return WARM_UP_TIME.plus(measurementTime).plus(RunPlanner.FORK_OVERHEAD);
     }
 }

@@ -43,7 +43,7 @@ public final class SweepRunner {
     private final RunLink link;
     private final Map<String, ForkLaunch> launches;
     private final SweepProgress progress;
-    private final GracefulShutdown interruption;
+    private final GracefulShutdown shutdown;
     private final Map<PlannedRow, RowSweep> rowSweeps = new LinkedHashMap<>();
     private long elapsedNs; // written by probe
     private int probeCount; // written by probe
@@ -54,7 +54,7 @@ public final class SweepRunner {
      * @param metadata the run metadata for the manifest.
      * @param link the link that the forks use.
      * @param launches the launch configuration by variant name.
-     * @param interruption signals an early stop.
+     * @param shutdown signals an early stop.
      */
     public SweepRunner(
             final SweepPlan plan,
@@ -62,14 +62,14 @@ public final class SweepRunner {
             final RunLink link,
             final Map<String, ForkLaunch> launches,
             final SweepProgress progress,
-            final GracefulShutdown interruption) {
+            final GracefulShutdown shutdown) {
         this.link = link;
         this.launches = launches;
         this.plan = plan;
         this.metadata = metadata;
         this.progress = progress;
-        this.interruption = interruption;
-        plan.rows().rows().forEach(row -> rowSweeps.put(row, new RowSweep(row, plan, criterion(row))));
+        this.shutdown = shutdown;
+        plan.runPlan().rows().forEach(row -> rowSweeps.put(row, new RowSweep(row, plan, criterion(row))));
     }
 
     /**
@@ -79,40 +79,40 @@ public final class SweepRunner {
      * @return the outcome; a transport that sustained no rate counts as failed.
      */
     public RunOutcome run(final RunFolder folder) {
-        final RunRecorder record = new RunRecorder(folder, plan.rows(), metadata);
-        record.onSweep(toManifest());
+        final RunRecorder recorder = new RunRecorder(folder, plan.runPlan(), metadata);
+        recorder.onSweep(toManifestEntry());
         int step = 0;
         for (List<PlannedRow> unfinished = unfinishedRows();
-                !unfinished.isEmpty() && !isStopped(record);
+                !unfinished.isEmpty() && !isStopped(recorder);
                 unfinished = unfinishedRows()) {
-            final List<PlannedRow> order = plan.rows().with(unfinished, 1).order(step).stream()
+            final List<PlannedRow> order = plan.runPlan().withRows(unfinished, 1).executionOrder(step).stream()
                     .flatMap(List::stream)
                     .toList();
-            for (int position = 0; position < order.size() && !isStopped(record); position++) {
-                probe(folder, record, order.get(position), step, position);
+            for (int position = 0; position < order.size() && !isStopped(recorder); position++) {
+                runProbe(folder, recorder, order.get(position), step, position);
             }
-            if (!isStopped(record)) {
-                record.onRoundEnd();
+            if (!isStopped(recorder)) {
+                recorder.onRoundEnd();
             }
             step++;
         }
-        final boolean isComplete = !isStopped(record);
+        final boolean isComplete = !isStopped(recorder);
         if (isComplete) {
             progress.onStep("probing the host again");
-            metadata.probes().runAfter();
+            metadata.probes().probeAfterRun();
         }
-        record.onSweep(toManifest());
-        record.finish(
+        recorder.onSweep(toManifestEntry());
+        recorder.finish(
                 isComplete,
-                isComplete ? "" : RunRecorder.stopReason(record.forkCount() + " forks", record.writeError()));
+                isComplete ? "" : RunRecorder.stopReason(recorder.forkCount() + " forks", recorder.writeError()));
         final long failedRowCount = rowSweeps.values().stream()
                 .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
                 .count();
-        return new RunOutcome(!isStopped(record), record.writeError(), failedRowCount);
+        return new RunOutcome(!isStopped(recorder), recorder.writeError(), failedRowCount);
     }
 
-    private boolean isStopped(final RunRecorder record) {
-        return interruption.isRequested() || !record.writeError().isEmpty();
+    private boolean isStopped(final RunRecorder recorder) {
+        return shutdown.isRequested() || !recorder.writeError().isEmpty();
     }
 
     private List<PlannedRow> unfinishedRows() {
@@ -122,18 +122,18 @@ public final class SweepRunner {
                 .toList();
     }
 
-    private void probe(
+    private void runProbe(
             final RunFolder folder,
-            final RunRecorder record,
-            final PlannedRow base,
+            final RunRecorder recorder,
+            final PlannedRow baseRow,
             final int step,
             final int position) {
-        final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(base));
+        final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(baseRow));
         final double rate = rowSweep.nextRate().orElseThrow();
         final Duration duration = rowSweep.durationAt(rate);
         final PlannedRow row = rowSweep.rowAt(rate);
         progress.onRemainingTime(estimateRemainingTime());
-        progress.onFork(record.forkCount(), step, row);
+        progress.onForkStart(recorder.forkCount(), step, row);
         final long startNs = System.nanoTime();
         final ForkOutcome outcome;
         try (ForkRunner runner = new ForkRunner(
@@ -142,12 +142,12 @@ public final class SweepRunner {
                 folder,
                 link,
                 Objects.requireNonNull(launches.get(row.variant())))) {
-            outcome = runner.run(row, record.forkCount(), step);
+            outcome = runner.run(row, recorder.forkCount(), step);
         }
         elapsedNs += System.nanoTime() - startNs;
         probeCount++;
-        if (interruption.isRequested() && !outcome.isOk()) {
-            record.add(row, step, position, outcome.interrupted());
+        if (shutdown.isRequested() && !outcome.isOk()) {
+            recorder.add(row, step, position, outcome.asInterrupted());
             return;
         }
         final ProbeEvaluation evaluation = evaluate(rowSweep, outcome, rate, duration);
@@ -157,8 +157,8 @@ public final class SweepRunner {
             rowSweep.onOutcome(rate, evaluation);
         }
         final String verdict = isExtended ? "extended" : evaluation.outcome().label();
-        record.onSweep(toManifest());
-        record.add(
+        recorder.onSweep(toManifestEntry());
+        recorder.add(
                 row,
                 step,
                 position,
@@ -217,22 +217,22 @@ public final class SweepRunner {
     private Duration estimateRemainingTime() {
         final int remainingProbes =
                 rowSweeps.values().stream().mapToInt(RowSweep::remainingProbes).sum();
-        final long plannedNs = SweepPlan.probeCost(plan.probeTime()).toNanos();
+        final long plannedNs = SweepPlan.probeDuration(plan.probeTime()).toNanos();
         return Duration.ofNanos((elapsedNs + plannedNs) / (probeCount + 1) * remainingProbes);
     }
 
-    private SweepEntry toManifest() {
+    private SweepEntry toManifestEntry() {
         return new SweepEntry(
                 plan.limits().stream().map(SloLimit::text).toList(),
                 plan.initialRatePerSecond(),
                 plan.precision(),
-                plan.repeats(),
+                plan.rounds(),
                 rowSweeps.values().stream().map(RowSweep::result).toList());
     }
 
     private SustainedRateCriterion criterion(final PlannedRow row) {
-        final ConfiguredTransport transport = plan.rows().transports().stream()
-                .filter(each -> each.spec().text().equals(row.transport()))
+        final ConfiguredTransport transport = plan.runPlan().transports().stream()
+                .filter(candidate -> candidate.spec().text().equals(row.transport()))
                 .findFirst()
                 .orElseThrow();
         return new SustainedRateCriterion(
@@ -245,7 +245,10 @@ public final class SweepRunner {
     private static final class RowSweep {
         private static final String RATE = "rate";
 
-        /** Ten samples beyond a percentile, plus 10% because a Poisson process may fall short of its mean. */
+        /**
+         * The required number of samples above a percentile: ten, plus 10% because a Poisson process may produce fewer
+         * messages than its mean.
+         */
         private static final double MIN_TAIL_SAMPLES = 11;
 
         /** The schedule lag is checked at p99, regardless of the SLOs. */
@@ -254,15 +257,15 @@ public final class SweepRunner {
         private static final int EXTENSION_FACTOR = 4;
         private static final double NS_PER_SECOND = 1e9;
 
-        private final PlannedRow base;
+        private final PlannedRow baseRow;
         private final SweepPlan plan;
         private final SustainedRateCriterion criterion;
         private final RateSearch search;
         private final Map<Double, Duration> extendedDurations = new HashMap<>();
         private final Map<Double, ProbeEvaluation> failuresByRate = new HashMap<>();
 
-        RowSweep(final PlannedRow base, final SweepPlan plan, final SustainedRateCriterion criterion) {
-            this.base = base;
+        RowSweep(final PlannedRow baseRow, final SweepPlan plan, final SustainedRateCriterion criterion) {
+            this.baseRow = baseRow;
             this.plan = plan;
             this.criterion = criterion;
             this.search = plan.newSearch();
@@ -270,7 +273,7 @@ public final class SweepRunner {
 
         /** Returns the next rate to offer, or empty if the search has finished. */
         OptionalDouble nextRate() {
-            return search.next();
+            return search.nextRate();
         }
 
         int remainingProbes() {
@@ -278,10 +281,10 @@ public final class SweepRunner {
         }
 
         PlannedRow rowAt(final double ratePerSecond) {
-            final Map<String, String> params = new LinkedHashMap<>(base.params());
+            final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.put(RATE, SweepFormat.plain(ratePerSecond));
             return new PlannedRow(
-                    base.benchmark(),
+                    baseRow.benchmark(),
                     params,
                     params.getOrDefault("messageBytes", "") + " B at " + SweepFormat.plain(ratePerSecond) + "/s"
                             + (params.containsKey("impair") ? ' ' + params.get("impair") : ""),
@@ -290,12 +293,13 @@ public final class SweepRunner {
 
         /** Returns the probe duration that gives the percentiles enough tail samples. */
         Duration durationAt(final double ratePerSecond) {
-            final Duration extended = extendedDurations.get(ratePerSecond);
-            if (extended != null) {
-                return extended;
+            final Duration extendedTime = extendedDurations.get(ratePerSecond);
+            if (extendedTime != null) {
+                return extendedTime;
             }
             final double requiredSeconds = requiredMessages() / ratePerSecond;
-            // If even the max duration is too short, use the default: the max or a lower percentile may still decide.
+            // Uses the default duration if even the maximum duration is too short. The maximum response time or a lower
+            // percentile may still decide the outcome.
             return requiredSeconds > SweepPlan.MAX_PROBE_TIME.toSeconds()
                             || requiredSeconds * NS_PER_SECOND
                                     <= plan.probeTime().toNanos()
@@ -309,8 +313,8 @@ public final class SweepRunner {
         }
 
         /**
-         * Extends the next probe of a rate after an inconclusive one, if that can help. Returns true if so; the
-         * inconclusive probe is then not counted.
+         * Lengthens the next probe of a rate after an inconclusive probe, if a longer probe can collect enough samples.
+         * Returns true in that case, and the inconclusive probe is then not counted.
          */
         boolean tryExtend(final double ratePerSecond, final Duration duration) {
             final boolean canExtend = duration.compareTo(SweepPlan.MAX_PROBE_TIME) < 0
@@ -336,25 +340,25 @@ public final class SweepRunner {
         /** Returns the current result for the manifest. */
         BracketEntry result() {
             final RateBracket bracket = search.bracket();
-            final Map<String, String> params = new LinkedHashMap<>(base.params());
+            final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.remove(RATE);
-            final double failed = bracket.failedPerSecond();
-            final ProbeEvaluation failure = failuresByRate.get(failed);
+            final double failedRate = bracket.failedPerSecond();
+            final ProbeEvaluation failure = failuresByRate.get(failedRate);
             return new BracketEntry(
                     params,
                     bracket.sustainedPerSecond(),
-                    Double.isNaN(failed) ? null : (Double) failed,
+                    Double.isNaN(failedRate) ? null : (Double) failedRate,
                     bracket.state().name(),
                     failure == null ? "" : failure.reason(),
                     failure != null && failure.isGeneratorLimited());
         }
 
         private double requiredMessages() {
-            double percent = MIN_PERCENTILE;
+            double percentile = MIN_PERCENTILE;
             for (final SloLimit limit : plan.limits()) {
-                percent = limit.isMax() ? percent : Math.max(percent, limit.percent());
+                percentile = limit.isMax() ? percentile : Math.max(percentile, limit.percentile());
             }
-            return MIN_TAIL_SAMPLES * 100 / (100 - percent);
+            return MIN_TAIL_SAMPLES * 100 / (100 - percentile);
         }
     }
 }

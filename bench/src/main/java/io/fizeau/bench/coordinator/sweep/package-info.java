@@ -1,4 +1,4 @@
-/** The rate sweep, which searches for the max sustainable rate of a transport. */
+/** The rate sweep, which searches for the maximum sustainable rate of a transport. */
 @NullMarked
 package io.fizeau.bench.coordinator.sweep;
 

@@ -62,15 +62,15 @@ public final class AeronDriverCounters {
     }
 
     private static Map<String, Long> read(final Path file) throws IOException {
-        final MappedByteBuffer mapped;
+        final MappedByteBuffer mappedCncFile;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, Files.size(file));
+            mappedCncFile = channel.map(FileChannel.MapMode.READ_ONLY, 0, Files.size(file));
         }
-        final UnsafeBuffer metadata = CncFileDescriptor.createMetaDataBuffer(mapped);
+        final UnsafeBuffer metadata = CncFileDescriptor.createMetaDataBuffer(mappedCncFile);
         CncFileDescriptor.checkVersion(metadata.getInt(CncFileDescriptor.cncVersionOffset(0)));
         final CountersReader counters = new CountersReader(
-                CncFileDescriptor.createCountersMetaDataBuffer(mapped, metadata),
-                CncFileDescriptor.createCountersValuesBuffer(mapped, metadata));
+                CncFileDescriptor.createCountersMetaDataBuffer(mappedCncFile, metadata),
+                CncFileDescriptor.createCountersValuesBuffer(mappedCncFile, metadata));
         return selectCounters(counters);
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * @param clientPid the client's PID.
  * @param serverPid the server's PID, or empty for an external server.
  * @param hasLink whether both run alone in a link's network namespace.
- * @param serverDatagrams fetches the server's datagram counters; they are empty unless the server runs in its own
+ * @param serverDatagramCounters fetches the server's datagram counters; they are empty unless the server runs in its own
  *     process.
  */
 public record CounterEndpoints(
@@ -23,4 +23,4 @@ public record CounterEndpoints(
         long clientPid,
         OptionalLong serverPid,
         boolean hasLink,
-        Supplier<Map<String, Long>> serverDatagrams) {}
+        Supplier<Map<String, Long>> serverDatagramCounters) {}

@@ -22,7 +22,7 @@ public record CounterSet(Map<String, Long> values, String reason) {
     }
 
     static CounterSet unavailable(final String reason) {
-        return new CounterSet(Map.of(), HostFiles.isKnown(reason) ? HostFiles.UNAVAILABLE + reason : reason);
+        return new CounterSet(Map.of(), HostFiles.isAvailable(reason) ? HostFiles.UNAVAILABLE + reason : reason);
     }
 
     /** Returns whether the counters could be read. */
@@ -34,15 +34,15 @@ public record CounterSet(Map<String, Long> values, String reason) {
      * Returns the deltas since an earlier snapshot, or the unavailable snapshot if either is unavailable. Omits
      * counters that are new or have decreased, because their device or driver was replaced.
      */
-    public CounterSet since(final CounterSet earlier) {
-        if (!isAvailable() || !earlier.isAvailable()) {
-            return isAvailable() ? earlier : this;
+    public CounterSet since(final CounterSet earlierSnapshot) {
+        if (!isAvailable() || !earlierSnapshot.isAvailable()) {
+            return isAvailable() ? earlierSnapshot : this;
         }
         final Map<String, Long> deltas = new LinkedHashMap<>();
         values.forEach((name, value) -> {
-            final Long before = earlier.values.get(name);
-            if (before != null && value >= before) {
-                deltas.put(name, value - before);
+            final Long earlierValue = earlierSnapshot.values.get(name);
+            if (earlierValue != null && value >= earlierValue) {
+                deltas.put(name, value - earlierValue);
             }
         });
         return of(deltas);

@@ -8,8 +8,9 @@ import java.util.Map;
 
 /**
  * Reads the kernel's TCP counters for this process's network namespace: {@code Tcp} in {@code /proc/net/snmp} (RFC
- * 4022) and {@code TcpExt} in {@code /proc/net/netstat}. They cover all connections in the namespace: with a link, only
- * both sides of the measured connection; without one, all traffic of the host.
+ * 4022) and {@code TcpExt} in {@code /proc/net/netstat}. The counters cover all connections in the namespace. With an
+ * emulated link, the namespace contains only the two sides of the measured connection. Without a link, the counters
+ * include all traffic of the host.
  */
 public final class KernelTcpCounters {
     /** The reported counters, in display order. */
@@ -34,24 +35,28 @@ public final class KernelTcpCounters {
             "TCPTSReorder");
 
     /** The counter of spurious retransmissions: D-SACKs received (RFC 2883, RFC 3708). */
-    public static final String SPURIOUS = "TCPDSACKRecv";
+    public static final String SPURIOUS_RETRANSMISSIONS = "TCPDSACKRecv";
 
-    static final String SNMP = "/proc/net/snmp";
-    static final String NETSTAT = "/proc/net/netstat";
+    static final String SNMP_FILE = "/proc/net/snmp";
+    static final String NETSTAT_FILE = "/proc/net/netstat";
 
     private KernelTcpCounters() {}
 
     /** Returns those of {@link #COUNTER_NAMES} that this kernel provides, or the reason why they are unavailable. */
     public static CounterSet read(final HostFiles files) {
-        final String snmp = files.text(SNMP);
-        if (!HostFiles.isKnown(snmp)) {
+        final String snmp = files.readText(SNMP_FILE);
+        if (!HostFiles.isAvailable(snmp)) {
             return CounterSet.unavailable(snmp);
         }
-        final Map<String, Long> all = new LinkedHashMap<>(ProtocolCounters.parse(snmp, "Tcp"));
+        final Map<String, Long> allCounters = new LinkedHashMap<>(ProtocolCounters.parse(snmp, "Tcp"));
         // A kernel without TcpExt still counts retransmissions.
-        all.putAll(ProtocolCounters.parse(files.text(NETSTAT), "TcpExt"));
-        final Map<String, Long> selected = new LinkedHashMap<>();
-        COUNTER_NAMES.stream().filter(all::containsKey).forEach(name -> selected.put(name, all.get(name)));
-        return selected.isEmpty() ? CounterSet.unavailable(SNMP + " has no counters of Tcp") : CounterSet.of(selected);
+        allCounters.putAll(ProtocolCounters.parse(files.readText(NETSTAT_FILE), "TcpExt"));
+        final Map<String, Long> selectedCounters = new LinkedHashMap<>();
+        COUNTER_NAMES.stream()
+                .filter(allCounters::containsKey)
+                .forEach(name -> selectedCounters.put(name, allCounters.get(name)));
+        return selectedCounters.isEmpty()
+                ? CounterSet.unavailable(SNMP_FILE + " has no counters of Tcp")
+                : CounterSet.of(selectedCounters);
     }
 }

@@ -9,27 +9,29 @@ import java.util.Map;
  * a single-device link, the count covers both directions, including IP and transport headers and ACKs.
  */
 final class NetworkDeviceCounters {
-    static final String DEVICES = "/proc/net/dev";
+    static final String DEVICES_FILE = "/proc/net/dev";
     private static final int TX_BYTES_FIELD = 8;
 
     private NetworkDeviceCounters() {}
 
     /** Returns the transmitted bytes by device name, or the reason why they are unavailable. */
     static CounterSet sentBytes(final HostFiles files) {
-        final String text = files.text(DEVICES);
-        if (!HostFiles.isKnown(text)) {
+        final String text = files.readText(DEVICES_FILE);
+        if (!HostFiles.isAvailable(text)) {
             return CounterSet.unavailable(text);
         }
-        final Map<String, Long> sent = new LinkedHashMap<>();
+        final Map<String, Long> sentBytesByDevice = new LinkedHashMap<>();
         text.lines().forEach(line -> {
             final int colon = line.indexOf(':');
             final String[] fields = line.substring(colon + 1).strip().split("\\s+", -1);
             if (colon > 0
                     && fields.length > TX_BYTES_FIELD
                     && fields[TX_BYTES_FIELD].chars().allMatch(Character::isDigit)) {
-                sent.put(line.substring(0, colon).strip(), Long.parseLong(fields[TX_BYTES_FIELD]));
+                sentBytesByDevice.put(line.substring(0, colon).strip(), Long.parseLong(fields[TX_BYTES_FIELD]));
             }
         });
-        return sent.isEmpty() ? CounterSet.unavailable(DEVICES + " lists no device") : CounterSet.of(sent);
+        return sentBytesByDevice.isEmpty()
+                ? CounterSet.unavailable(DEVICES_FILE + " lists no device")
+                : CounterSet.of(sentBytesByDevice);
     }
 }

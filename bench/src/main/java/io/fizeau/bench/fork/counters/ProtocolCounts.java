@@ -8,12 +8,16 @@ import java.util.List;
  *
  * @param metrics all counters as metrics.
  * @param retransmissions the TCP segments or Aeron frames that client and server retransmitted.
- * @param spurious the spurious retransmissions, as reported by the receiver (D-SACK for TCP).
+ * @param spuriousRetransmissions the spurious retransmissions, as reported by the receiver (D-SACK for TCP).
  * @param wireBytes the bytes transmitted by the network device in both directions.
  * @param mssBytes the MSS of the client's connection.
  */
 public record ProtocolCounts(
-        List<SecondaryMetric> metrics, double retransmissions, double spurious, double wireBytes, double mssBytes) {
+        List<SecondaryMetric> metrics,
+        double retransmissions,
+        double spuriousRetransmissions,
+        double wireBytes,
+        double mssBytes) {
     /** Copies the list. */
     public ProtocolCounts {
         metrics = List.copyOf(metrics);

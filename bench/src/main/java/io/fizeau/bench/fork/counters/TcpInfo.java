@@ -12,15 +12,16 @@ import java.util.regex.Pattern;
 /**
  * The TCP_INFO of one connection, as printed by {@code ss -tin}. Immutable.
  *
- * @param local the local address and port.
- * @param remote the remote address and port.
- * @param congestion the congestion control algorithm, such as {@code cubic}; empty if not printed.
+ * @param localAddress the local address and port.
+ * @param remoteAddress the remote address and port.
+ * @param congestionControl the congestion control algorithm, such as {@code cubic}; empty if not printed.
  * @param fields the {@code name:value} fields.
  */
-public record TcpInfo(String local, String remote, String congestion, Map<String, String> fields) {
-    private static final Pattern SOCKET = Pattern.compile("^[A-Z][A-Z0-9-]*\\s+\\d+\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s*$");
+public record TcpInfo(String localAddress, String remoteAddress, String congestionControl, Map<String, String> fields) {
+    private static final Pattern SOCKET_PATTERN =
+            Pattern.compile("^[A-Z][A-Z0-9-]*\\s+\\d+\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s*$");
     /** Connection flags, which must not be mistaken for the congestion control algorithm. */
-    private static final Pattern FLAG =
+    private static final Pattern FLAG_PATTERN =
             Pattern.compile("ts|sack|ecn|ecnseen|fastopen|app_limited|fallback|[a-z_]+limited");
 
     /** Makes the map unmodifiable. */
@@ -31,23 +32,23 @@ public record TcpInfo(String local, String remote, String congestion, Map<String
     /** Parses the output of {@code ss -tinH}, which has two lines per connection. Skips unrecognised lines. */
     static List<TcpInfo> parse(final String output) {
         final List<TcpInfo> connections = new ArrayList<>();
-        String local = "";
-        String remote = "";
+        String localAddress = "";
+        String remoteAddress = "";
         for (final String line : output.lines().toList()) {
-            final Matcher socket = SOCKET.matcher(line);
+            final Matcher socket = SOCKET_PATTERN.matcher(line);
             if (socket.matches()) {
-                local = socket.group(1);
-                remote = socket.group(2);
-            } else if (!local.isEmpty() && line.startsWith("\t")) {
-                connections.add(parseDetails(local, remote, line.strip()));
-                local = "";
+                localAddress = socket.group(1);
+                remoteAddress = socket.group(2);
+            } else if (!localAddress.isEmpty() && line.startsWith("\t")) {
+                connections.add(parseDetails(localAddress, remoteAddress, line.strip()));
+                localAddress = "";
             }
         }
         return connections;
     }
 
-    private static TcpInfo parseDetails(final String local, final String remote, final String line) {
-        String congestion = "";
+    private static TcpInfo parseDetails(final String localAddress, final String remoteAddress, final String line) {
+        String congestionControl = "";
         final Map<String, String> fields = new LinkedHashMap<>();
         final String[] tokens = line.split("\\s+", -1);
         for (int i = 0; i < tokens.length; i++) {
@@ -56,26 +57,26 @@ public record TcpInfo(String local, String remote, String congestion, Map<String
                 fields.put(tokens[i].substring(0, colon), tokens[i].substring(colon + 1));
             } else if (tokens[i].endsWith("_rate") && i + 1 < tokens.length) {
                 fields.put(tokens[i], tokens[++i]);
-            } else if (congestion.isEmpty()
+            } else if (congestionControl.isEmpty()
                     && fields.isEmpty()
-                    && !FLAG.matcher(tokens[i]).matches()) {
-                congestion = tokens[i];
+                    && !FLAG_PATTERN.matcher(tokens[i]).matches()) {
+                congestionControl = tokens[i];
             }
         }
-        return new TcpInfo(local, remote, congestion, fields);
+        return new TcpInfo(localAddress, remoteAddress, congestionControl, fields);
     }
 
     /** Returns the first connection with the given remote address and port. */
     static Optional<TcpInfo> findByRemote(final List<TcpInfo> connections, final String host, final int port) {
         return connections.stream()
-                .filter(connection -> matchesAddress(connection.remote, host, port))
+                .filter(connection -> matchesAddress(connection.remoteAddress, host, port))
                 .findFirst();
     }
 
     /** Returns the first connection with the given local address and port. */
     static Optional<TcpInfo> findByLocal(final List<TcpInfo> connections, final String host, final int port) {
         return connections.stream()
-                .filter(connection -> matchesAddress(connection.local, host, port))
+                .filter(connection -> matchesAddress(connection.localAddress, host, port))
                 .findFirst();
     }
 
@@ -96,17 +97,17 @@ public record TcpInfo(String local, String remote, String congestion, Map<String
      * @param name {@code rtt} (smoothed RTT in ms, RFC 6298), {@code rto} (in ms), {@code cwnd} (in segments) or
      *     {@code mss} (in bytes).
      */
-    public double number(final String name) {
-        return number(fields.getOrDefault(name, "").split("/", 2)[0], Double.NaN);
+    public double numericField(final String name) {
+        return parseDouble(fields.getOrDefault(name, "").split("/", 2)[0], Double.NaN);
     }
 
     /** Returns the total number of retransmitted segments. An absent field means 0, because ss omits zeros. */
     public double retransmissions() {
         final String text = fields.getOrDefault("retrans", "0/0");
-        return number(text.substring(text.indexOf('/') + 1), 0);
+        return parseDouble(text.substring(text.indexOf('/') + 1), 0);
     }
 
-    private static double number(final String text, final double defaultValue) {
+    private static double parseDouble(final String text, final double defaultValue) {
         try {
             return Double.parseDouble(text);
         } catch (final NumberFormatException e) {

@@ -27,12 +27,12 @@ public final class TransportCounters {
 
     private final HostFiles files = HostFiles.ofThisHost();
     private final CounterEndpoints endpoints;
-    private CounterSet tcp = CounterSet.unavailable("counting has not started");
-    private CounterSet devices = tcp;
-    private CounterSet client = tcp;
-    private CounterSet server = tcp;
-    private double clientRetransmissions;
-    private double serverRetransmissions;
+    private CounterSet tcpAtStart = CounterSet.unavailable("counting has not started");
+    private CounterSet devicesAtStart = tcpAtStart;
+    private CounterSet clientAtStart = tcpAtStart;
+    private CounterSet serverAtStart = tcpAtStart;
+    private double clientRetransmissionsAtStart;
+    private double serverRetransmissionsAtStart;
 
     /** Creates a collector for the given endpoints. */
     public TransportCounters(final CounterEndpoints endpoints) {
@@ -48,41 +48,43 @@ public final class TransportCounters {
     public void begin() {
         if (endpoints.protocol() == WireProtocol.TCP) {
             final SocketTable table = SocketTable.read();
-            clientRetransmissions =
+            clientRetransmissionsAtStart =
                     clientSocket(table).map(TcpInfo::retransmissions).orElse(0.0);
-            serverRetransmissions =
+            serverRetransmissionsAtStart =
                     serverSocket(table).map(TcpInfo::retransmissions).orElse(0.0);
         }
-        client = readClientCounters();
-        server = readServerCounters();
-        devices = NetworkDeviceCounters.sentBytes(files);
-        tcp = KernelTcpCounters.read(files);
+        clientAtStart = readClientCounters();
+        serverAtStart = readServerCounters();
+        devicesAtStart = NetworkDeviceCounters.sentBytes(files);
+        tcpAtStart = KernelTcpCounters.read(files);
     }
 
     /** Returns the deltas since {@link #begin()}. Blocks for a few milliseconds. */
     public ProtocolCounts end() {
-        final CounterSet tcpDelta = KernelTcpCounters.read(files).since(tcp);
-        final CounterSet sent = NetworkDeviceCounters.sentBytes(files).since(devices);
+        final CounterSet tcpDelta = KernelTcpCounters.read(files).since(tcpAtStart);
+        final CounterSet sentBytes = NetworkDeviceCounters.sentBytes(files).since(devicesAtStart);
         final List<SecondaryMetric> metrics = new ArrayList<>();
         double retransmissions = Double.NaN;
-        double spurious = Double.NaN;
+        double spuriousRetransmissions = Double.NaN;
         double mssBytes = Double.NaN;
         if (endpoints.protocol() == WireProtocol.TCP) {
             tcpDelta.values()
                     .forEach((name, value) -> metrics.add(SecondaryMetric.count("tcp:" + name, (double) value)));
             final SocketTable table = SocketTable.read();
             clientSocket(table)
-                    .ifPresent(connection -> add(metrics, "tcpinfo.client:", connection, clientRetransmissions));
+                    .ifPresent(connection ->
+                            addTcpInfoMetrics(metrics, "tcpinfo.client:", connection, clientRetransmissionsAtStart));
             serverSocket(table)
-                    .ifPresent(connection -> add(metrics, "tcpinfo.server:", connection, serverRetransmissions));
+                    .ifPresent(connection ->
+                            addTcpInfoMetrics(metrics, "tcpinfo.server:", connection, serverRetransmissionsAtStart));
             retransmissions = tcpDelta.values().getOrDefault("RetransSegs", -1L);
-            spurious = tcpDelta.values().getOrDefault(KernelTcpCounters.SPURIOUS, -1L);
+            spuriousRetransmissions = tcpDelta.values().getOrDefault(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS, -1L);
             mssBytes = clientSocket(table)
-                    .map(connection -> connection.number("mss"))
+                    .map(connection -> connection.numericField("mss"))
                     .orElse(Double.NaN);
         } else {
-            final CounterSet clientCounters = readClientCounters().since(client);
-            final CounterSet serverCounters = readServerCounters().since(server);
+            final CounterSet clientCounters = readClientCounters().since(clientAtStart);
+            final CounterSet serverCounters = readServerCounters().since(serverAtStart);
             final String label = endpoints.protocol().name().toLowerCase(Locale.ROOT);
             clientCounters
                     .values()
@@ -98,13 +100,13 @@ public final class TransportCounters {
                     && clientCounters.isAvailable()
                     && serverCounters.isAvailable()) {
                 retransmissions = sum(clientCounters, serverCounters, "retransmitted");
-                spurious = sum(clientCounters, serverCounters, "spurious");
+                spuriousRetransmissions = sum(clientCounters, serverCounters, "spurious");
             }
         }
-        final double wireBytes = wireBytes(sent);
+        final double wireBytes = wireBytes(sentBytes);
         metrics.add(SecondaryMetric.count("wire:bytes", wireBytes));
         return new ProtocolCounts(
-                metrics, nanIfNegative(retransmissions), nanIfNegative(spurious), wireBytes, mssBytes);
+                metrics, nanIfNegative(retransmissions), nanIfNegative(spuriousRetransmissions), wireBytes, mssBytes);
     }
 
     /**
@@ -117,31 +119,34 @@ public final class TransportCounters {
         switch (endpoints.protocol()) {
             case TCP -> {
                 notes.put(
-                        "protocolCounters", tcpCounters.isAvailable() ? KernelTcpCounters.SNMP : tcpCounters.reason());
+                        "protocolCounters",
+                        tcpCounters.isAvailable() ? KernelTcpCounters.SNMP_FILE : tcpCounters.reason());
                 final SocketTable table = SocketTable.read();
                 final Optional<TcpInfo> clientSocket = clientSocket(table);
-                final String fallback = table.reason().isEmpty()
+                final String unavailableReason = table.reason().isEmpty()
                         ? HostFiles.UNAVAILABLE + "ss shows no connection to " + endpoints.connectAddress()
                         : table.reason();
-                notes.put("tcpCongestion", clientSocket.map(TcpInfo::congestion).orElse(fallback));
+                notes.put(
+                        "tcpCongestion",
+                        clientSocket.map(TcpInfo::congestionControl).orElse(unavailableReason));
                 notes.put(
                         "tcpCongestionServer",
-                        serverSocket(table).map(TcpInfo::congestion).orElse(fallback));
+                        serverSocket(table).map(TcpInfo::congestionControl).orElse(unavailableReason));
                 notes.put(
                         "tcpMss",
                         clientSocket
-                                .map(c -> c.fields().getOrDefault("mss", ""))
-                                .orElse(fallback));
+                                .map(socket -> socket.fields().getOrDefault("mss", ""))
+                                .orElse(unavailableReason));
                 notes.put(
                         "tcpRto",
                         clientSocket
-                                .map(c -> c.fields().getOrDefault("rto", ""))
-                                .orElse(fallback));
+                                .map(socket -> socket.fields().getOrDefault("rto", ""))
+                                .orElse(unavailableReason));
             }
             case AERON, DATAGRAMS -> {
                 final String source = endpoints.protocol() == WireProtocol.AERON ? "driver" : "nodes";
-                notes.put("protocolCounters", reason(readClientCounters(), "the client's " + source));
-                notes.put("protocolCountersServer", reason(readServerCounters(), "the server's " + source));
+                notes.put("protocolCounters", sourceOrReason(readClientCounters(), "the client's " + source));
+                notes.put("protocolCountersServer", sourceOrReason(readServerCounters(), "the server's " + source));
             }
             case OTHER ->
                 notes.put(
@@ -172,17 +177,18 @@ public final class TransportCounters {
                         ? AeronDriverCounters.read(endpoints.serverPid().getAsLong())
                         : CounterSet.unavailable("the server is external");
             case DATAGRAMS ->
-                ofNonEmpty(endpoints.serverDatagrams().get(), "the server does not run in a local child process");
+                ofNonEmpty(
+                        endpoints.serverDatagramCounters().get(), "the server does not run in a local child process");
             case TCP, OTHER -> NO_COUNTERS;
         };
     }
 
-    private static CounterSet ofNonEmpty(final Map<String, Long> counters, final String fallback) {
-        return counters.isEmpty() ? CounterSet.unavailable(fallback) : CounterSet.of(counters);
+    private static CounterSet ofNonEmpty(final Map<String, Long> counters, final String unavailableReason) {
+        return counters.isEmpty() ? CounterSet.unavailable(unavailableReason) : CounterSet.of(counters);
     }
 
-    private static String reason(final CounterSet counters, final String fallback) {
-        return counters.isAvailable() ? fallback : counters.reason();
+    private static String sourceOrReason(final CounterSet counters, final String source) {
+        return counters.isAvailable() ? source : counters.reason();
     }
 
     private static double nanIfNegative(final double value) {
@@ -190,34 +196,38 @@ public final class TransportCounters {
     }
 
     /**
-     * Returns the bytes transmitted on the loopback device or the link's device, or NaN. The link's namespace carries
-     * no other traffic, because the harness controls its children through pipes. A proxy would double the loopback
-     * count, so that case is NaN.
+     * Returns the bytes transmitted on the loopback device or the link's device, or NaN if they are unknown. The link's
+     * namespace carries no other traffic, because the harness controls its child processes through pipes. Returns NaN
+     * if the client connects through a proxy, because the proxy would double the loopback count.
      */
-    private double wireBytes(final CounterSet sent) {
-        if (!sent.isAvailable()) {
+    private double wireBytes(final CounterSet sentBytes) {
+        if (!sentBytes.isAvailable()) {
             return Double.NaN;
         }
         if (endpoints.connectAddress().startsWith("127.")) {
             return endpoints.connectAddress().equals(endpoints.listenAddress())
-                    ? sent.values().getOrDefault(LOOPBACK, 0L)
+                    ? sentBytes.values().getOrDefault(LOOPBACK, 0L)
                     : Double.NaN;
         }
         if (!endpoints.hasLink()) {
             return Double.NaN;
         }
-        return sent.values().entrySet().stream()
+        return sentBytes.values().entrySet().stream()
                 .filter(entry -> !entry.getKey().equals(LOOPBACK))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
     }
 
-    private static void add(
-            final List<SecondaryMetric> metrics, final String prefix, final TcpInfo connection, final double before) {
-        metrics.add(SecondaryMetric.mean(prefix + "rtt", connection.number("rtt"), "ms"));
-        metrics.add(SecondaryMetric.mean(prefix + "rto", connection.number("rto"), "ms"));
-        metrics.add(SecondaryMetric.mean(prefix + "cwnd", connection.number("cwnd"), "segments"));
-        metrics.add(SecondaryMetric.count(prefix + "retrans", Math.max(0, connection.retransmissions() - before)));
+    private static void addTcpInfoMetrics(
+            final List<SecondaryMetric> metrics,
+            final String prefix,
+            final TcpInfo connection,
+            final double retransmissionsAtStart) {
+        metrics.add(SecondaryMetric.mean(prefix + "rtt", connection.numericField("rtt"), "ms"));
+        metrics.add(SecondaryMetric.mean(prefix + "rto", connection.numericField("rto"), "ms"));
+        metrics.add(SecondaryMetric.mean(prefix + "cwnd", connection.numericField("cwnd"), "segments"));
+        metrics.add(SecondaryMetric.count(
+                prefix + "retrans", Math.max(0, connection.retransmissions() - retransmissionsAtStart)));
     }
 
     private Optional<TcpInfo> clientSocket(final SocketTable table) {
@@ -258,11 +268,11 @@ public final class TransportCounters {
         /** Runs ss. Blocks for a few milliseconds, so it must not be called during a measurement. */
         static SocketTable read() {
             try {
-                final Path output = Files.createTempFile("fizeau-ss", ".txt");
+                final Path outputFile = Files.createTempFile("fizeau-ss", ".txt");
                 try {
-                    return run(output);
+                    return run(outputFile);
                 } finally {
-                    Files.deleteIfExists(output);
+                    Files.deleteIfExists(outputFile);
                 }
             } catch (final IOException e) {
                 return unavailable("cannot run ss (iproute2): " + e.getMessage());
@@ -272,9 +282,9 @@ public final class TransportCounters {
             }
         }
 
-        private static SocketTable run(final Path output) throws IOException, InterruptedException {
+        private static SocketTable run(final Path outputFile) throws IOException, InterruptedException {
             final Process process = new ProcessBuilder(COMMAND)
-                    .redirectOutput(output.toFile())
+                    .redirectOutput(outputFile.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
@@ -282,7 +292,7 @@ public final class TransportCounters {
                 return unavailable("ss took longer than " + TIMEOUT_S + " s");
             }
             return process.exitValue() == 0
-                    ? new SocketTable(TcpInfo.parse(Files.readString(output, StandardCharsets.UTF_8)), "")
+                    ? new SocketTable(TcpInfo.parse(Files.readString(outputFile, StandardCharsets.UTF_8)), "")
                     : unavailable("ss ended with exit status " + process.exitValue());
         }
 

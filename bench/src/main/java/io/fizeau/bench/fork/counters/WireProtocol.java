@@ -18,7 +18,7 @@ public enum WireProtocol {
      * The value of {@code congestion} and {@code rtoMin} that selects the host default; also used for non-TCP
      * transports.
      */
-    public static final String HOST = "host";
+    public static final String HOST_DEFAULT = "host";
 
     /**
      * Returns a transport's wire protocol. Built-in datagram transports are recognised by class, others by the name

@@ -12,21 +12,21 @@ import java.util.Locale;
  *   <li>{@code burst:N}: N messages at once, followed by a gap that preserves the mean rate. </ul>
  *
  * @param pattern the arrival pattern.
- * @param burst the messages per burst for {@link ArrivalPattern#BURST}; otherwise 1.
+ * @param burstSize the messages per burst for {@link ArrivalPattern#BURST}; otherwise 1.
  * @param ratePerSecond the mean rate, from {@link #MIN_RATE_PER_SECOND} to {@link #MAX_RATE_PER_SECOND}.
  * @param seed the seed for random intervals.
  */
-public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, long seed) {
-    /** The max rate: an interval of 1 ns, the clock's resolution. */
+public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSecond, long seed) {
+    /** The maximum rate: an interval of 1 ns, the clock's resolution. */
     public static final double MAX_RATE_PER_SECOND = 1e9;
 
-    /** The min rate. At a lower one, a phase of any practical length has no message. */
+    /** The minimum rate. At a lower rate, a phase of any practical length would contain no message. */
     public static final double MIN_RATE_PER_SECOND = 1e-3;
 
-    /** The max number of messages per burst. */
-    public static final int MAX_BURST = 1_000_000;
+    /** The maximum number of messages per burst. */
+    public static final int MAX_BURST_SIZE = 1_000_000;
 
-    /** An exponential interval exceeds this multiple of its mean once in 500 million. */
+    /** An exponentially distributed interval exceeds this multiple of its mean once in 500 million intervals. */
     private static final int MAX_EXPONENTIAL_FACTOR = 20;
 
     private static final double NS_PER_SECOND = 1e9;
@@ -37,12 +37,12 @@ public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, 
     /** Validates the arguments. */
     public Arrivals {
         if (!(ratePerSecond >= MIN_RATE_PER_SECOND) || ratePerSecond > MAX_RATE_PER_SECOND) {
-            throw TransportException.badRequest("rate=" + text(ratePerSecond)
+            throw TransportException.badRequest("rate=" + formatRate(ratePerSecond)
                     + " must be from 0.001 to 1000000000 messages per second (an"
                     + " interval of 1 ns)");
         }
-        if (burst < 1 || burst > MAX_BURST) {
-            throw TransportException.badRequest("arrivals=burst:" + burst + " must be from 1 to " + MAX_BURST);
+        if (burstSize < 1 || burstSize > MAX_BURST_SIZE) {
+            throw TransportException.badRequest("arrivals=burst:" + burstSize + " must be from 1 to " + MAX_BURST_SIZE);
         }
     }
 
@@ -56,42 +56,42 @@ public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, 
     public static Arrivals parse(final String arrivals, final double ratePerSecond, final long seed) {
         if (arrivals.startsWith(BURST_PREFIX)) {
             try {
-                final int burst = Integer.parseInt(arrivals.substring(BURST_PREFIX.length()));
-                return new Arrivals(ArrivalPattern.BURST, burst, ratePerSecond, seed);
+                final int burstSize = Integer.parseInt(arrivals.substring(BURST_PREFIX.length()));
+                return new Arrivals(ArrivalPattern.BURST, burstSize, ratePerSecond, seed);
             } catch (final NumberFormatException e) {
-                throw unknown(arrivals);
+                throw unknownPatternError(arrivals);
             }
         }
         return switch (arrivals) {
             case "constant" -> new Arrivals(ArrivalPattern.CONSTANT, 1, ratePerSecond, seed);
             case "poisson" -> new Arrivals(ArrivalPattern.POISSON, 1, ratePerSecond, seed);
-            default -> throw unknown(arrivals);
+            default -> throw unknownPatternError(arrivals);
         };
     }
 
     /**
      * Parses a rate in messages per second, without a range check.
      *
-     * @param text a number with an optional suffix {@code k} or {@code M}, such as {@code 10k}.
+     * @param formatRate a number with an optional suffix {@code k} or {@code M}, such as {@code 10k}.
      * @throws TransportException if the text is malformed.
      */
-    public static double parseRate(final String text) {
-        final String lower = text.strip().toLowerCase(Locale.ROOT);
-        final double factor = lower.endsWith("k") ? 1e3 : lower.endsWith("m") ? 1e6 : 1;
-        final String digits = factor == 1 ? lower : lower.substring(0, lower.length() - 1);
+    public static double parseRate(final String formatRate) {
+        final String lowerCaseText = formatRate.strip().toLowerCase(Locale.ROOT);
+        final double factor = lowerCaseText.endsWith("k") ? 1e3 : lowerCaseText.endsWith("m") ? 1e6 : 1;
+        final String digits = factor == 1 ? lowerCaseText : lowerCaseText.substring(0, lowerCaseText.length() - 1);
         try {
             return Double.parseDouble(digits) * factor;
         } catch (final NumberFormatException e) {
             throw TransportException.badRequest(
-                    "rate=" + text + " is not a rate in messages per second: use 10000, 10k or 1M", e);
+                    "rate=" + formatRate + " is not a rate in messages per second: use 10000, 10k or 1M", e);
         }
     }
 
-    /** Returns the max send interval. For a Poisson process, one in 500 million intervals is longer. */
+    /** Returns the maximum send interval. For a Poisson process, one in 500 million intervals is longer. */
     public long maxIntervalNs() {
         final double meanIntervals = switch (pattern) {
             case POISSON -> MAX_EXPONENTIAL_FACTOR;
-            case BURST -> burst;
+            case BURST -> burstSize;
             case CONSTANT -> 1 + 1.0 / ConstantSchedule.DITHER_STEPS;
         };
         return (long) Math.ceil(meanIntervals * NS_PER_SECOND / ratePerSecond);
@@ -101,17 +101,17 @@ public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, 
     public SendSchedule newSchedule() {
         return switch (pattern) {
             case CONSTANT -> new ConstantSchedule(1, ratePerSecond);
-            case BURST -> new ConstantSchedule(burst, ratePerSecond);
+            case BURST -> new ConstantSchedule(burstSize, ratePerSecond);
             case POISSON -> new PoissonSchedule(ratePerSecond, seed);
         };
     }
 
-    private static TransportException unknown(final String arrivals) {
+    private static TransportException unknownPatternError(final String arrivals) {
         return TransportException.badRequest(
                 "arrivals=" + arrivals + " is unknown: the known ones are " + KNOWN_PATTERNS);
     }
 
-    private static String text(final double rate) {
+    private static String formatRate(final double rate) {
         return rate == Math.rint(rate) && Math.abs(rate) < 1e15 ? Long.toString((long) rate) : Double.toString(rate);
     }
 
@@ -156,13 +156,13 @@ public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, 
     private static final class ConstantSchedule implements SendSchedule {
         private static final int DITHER_STEPS = 1_000;
 
-        private final int burst;
+        private final int burstSize;
         private final double meanIntervalNs;
         private long step;
         private int remainingInBurst;
 
-        ConstantSchedule(final int burst, final double ratePerSecond) {
-            this.burst = burst;
+        ConstantSchedule(final int burstSize, final double ratePerSecond) {
+            this.burstSize = burstSize;
             this.meanIntervalNs = NS_PER_SECOND / ratePerSecond;
             restart(0);
         }
@@ -170,19 +170,19 @@ public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, 
         @Override
         public void restart(final int phase) {
             step = 0;
-            remainingInBurst = burst;
+            remainingInBurst = burstSize;
         }
 
         @Override
         public long nextOffsetNs() {
             if (remainingInBurst == 0) {
                 step++;
-                remainingInBurst = burst;
+                remainingInBurst = burstSize;
             }
             remainingInBurst--;
-            final long ditherStep = burst == 1 ? step % (2 * DITHER_STEPS) : 0;
+            final long ditherStep = burstSize == 1 ? step % (2 * DITHER_STEPS) : 0;
             final double shift = (double) Math.min(ditherStep, 2 * DITHER_STEPS - ditherStep) / DITHER_STEPS;
-            return (long) ((step * burst + 1 + shift) * meanIntervalNs);
+            return (long) ((step * burstSize + 1 + shift) * meanIntervalNs);
         }
     }
 }

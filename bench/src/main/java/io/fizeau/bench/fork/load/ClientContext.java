@@ -18,8 +18,8 @@ import io.fizeau.core.transport.Node;
  * @param threadingMode the threading mode of the node's connections.
  * @param settings the message length, idle mode and timeout.
  * @param runId the ID that distinguishes this load's messages from those of other runs.
- * @param peerWatch monitors the liveness of the server.
- * @param stalls the stall detector of the load generator's thread, or {@link StallDetector#DISABLED}.
+ * @param peerMonitor monitors the liveness of the server.
+ * @param stallDetector the stall detector of the load generator's thread, or {@link StallDetector#DISABLED}.
  */
 public record ClientContext(
         Node node,
@@ -27,8 +27,8 @@ public record ClientContext(
         ThreadingMode threadingMode,
         LoadSettings settings,
         int runId,
-        PeerMonitor peerWatch,
-        StallDetector stalls) {
+        PeerMonitor peerMonitor,
+        StallDetector stallDetector) {
     private static final int POLL_LIMIT = 256;
     private static final int CONNECTIONS_PER_NODE_POLL = 64;
 
@@ -39,13 +39,13 @@ public record ClientContext(
             final ThreadingMode threadingMode,
             final LoadSettings settings,
             final int runId,
-            final PeerMonitor peerWatch) {
-        this(node, address, threadingMode, settings, runId, peerWatch, StallDetector.DISABLED);
+            final PeerMonitor peerMonitor) {
+        this(node, address, threadingMode, settings, runId, peerMonitor, StallDetector.DISABLED);
     }
 
     /** Returns a copy with another open node of the same transport, without stall detection. */
-    public ClientContext withNode(final Node other) {
-        return new ClientContext(other, address, threadingMode, settings, runId, peerWatch);
+    public ClientContext withNode(final Node newNode) {
+        return new ClientContext(newNode, address, threadingMode, settings, runId, peerMonitor);
     }
 
     /**

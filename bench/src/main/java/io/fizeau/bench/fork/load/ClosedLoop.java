@@ -46,19 +46,19 @@ public final class ClosedLoop implements AutoCloseable {
     private final int runId;
 
     private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
-    private final LatencyRecorder discarded = LatencyRecorder.withEpisodes();
+    private final LatencyRecorder leadInRecorder = LatencyRecorder.withEpisodes();
     private LatencyRecorder recorder = serviceTimes; // written by leadIn
     private final MessageLog slowMessages = new MessageLog();
-    private final StallDetector stalls;
+    private final StallDetector stallDetector;
     private int phaseCount;
     private long nextSequence;
     private long backPressureCount;
-    private long emptyPolls;
+    private long emptyPollCount;
 
     // Written by the loop's thread between phases, read by the delivering thread.
     private volatile int phase;
     private volatile boolean isContentChecked;
-    private volatile @Nullable PayloadCodec payload;
+    private volatile @Nullable PayloadCodec payloadCodec;
 
     // Written by the delivering thread.
     private long lastResponseSequence = -1;
@@ -75,8 +75,8 @@ public final class ClosedLoop implements AutoCloseable {
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
         this.runId = context.runId();
-        this.stalls = context.stalls();
-        slowMessages.reserve(stalls.isEnabled() ? MessageLog.MAX_MESSAGES / 2 : 0);
+        this.stallDetector = context.stallDetector();
+        slowMessages.reserve(stallDetector.isEnabled() ? MessageLog.MAX_MESSAGES / 2 : 0);
         final EchoResponseHandler responseHandler = new EchoResponseHandler(context);
         responseHandler.connect(DeliveryThread.LOOP);
         this.controlChannel = responseHandler.controlChannel();
@@ -94,7 +94,7 @@ public final class ClosedLoop implements AutoCloseable {
         isContentChecked = check == MessageCheck.CONTENT;
         nextSequence = 0;
         backPressureCount = 0;
-        emptyPolls = 0;
+        emptyPollCount = 0;
         staleCount.set(0);
         LAST_RESPONSE_SEQUENCE.setRelease(this, -1L);
         serviceTimes.reset();
@@ -104,7 +104,7 @@ public final class ClosedLoop implements AutoCloseable {
 
     /** Sets the payload of subsequent messages; null for random bytes. No message may be in flight. */
     public void setPayload(final @Nullable PayloadCodec codec) {
-        payload = codec;
+        payloadCodec = codec;
     }
 
     /**
@@ -116,7 +116,7 @@ public final class ClosedLoop implements AutoCloseable {
     public long roundTrip() {
         final long sequence = nextSequence++;
         BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
-        final PayloadCodec codec = payload;
+        final PayloadCodec codec = payloadCodec;
         if (codec != null) {
             codec.write(message, BenchmarkFrame.HEADER_BYTES);
         }
@@ -144,24 +144,27 @@ public final class ClosedLoop implements AutoCloseable {
         if (endNs - startNs > StallDetector.THRESHOLD_NS) {
             slowMessages.onResponse(slowMessages.onSend(startNs), endNs);
         }
-        stalls.heartbeat(endNs);
+        stallDetector.heartbeat(endNs);
         return sequence;
     }
 
-    /** Runs the measured code until a {@link System#nanoTime()}, at least once, and discards the latencies. */
-    public void leadIn(final long untilNs) {
-        final int logged = slowMessages.size();
-        recorder = discarded;
+    /**
+     * Runs the measured code at least once and until the given {@link System#nanoTime()} deadline, and discards the
+     * latencies. This warms the caches before a slice.
+     */
+    public void leadIn(final long deadlineNs) {
+        final int slowMessageCount = slowMessages.size();
+        recorder = leadInRecorder;
         do {
             recordedRoundTrip();
-        } while (System.nanoTime() - untilNs < 0);
+        } while (System.nanoTime() - deadlineNs < 0);
         recorder = serviceTimes;
-        slowMessages.truncate(logged);
+        slowMessages.truncate(slowMessageCount);
     }
 
     /** Makes one unrecorded round trip, which pauses or resumes the server's cost counters. */
-    public void ping(final boolean pauses) {
-        controlChannel.ping(pauses);
+    public void ping(final boolean pauseServerCounters) {
+        controlChannel.ping(pauseServerCounters);
     }
 
     /** Returns the median of the round trips recorded since the previous call, in nanoseconds; NaN if there are none. */
@@ -173,16 +176,17 @@ public final class ClosedLoop implements AutoCloseable {
      * Returns a copy of the round-trip times recorded since the previous call. These are service times: they omit the
      * queueing delay that a stall causes in an open loop.
      */
-    public LatencyDistribution takeServiceTimes() {
+    public LatencyDistribution drainServiceTimes() {
         return serviceTimes.drain();
     }
 
     /**
-     * Returns bounds on the last phase's latency without stalls, or empty if it has no or too many recorded round trips.
+     * Returns lower and upper bounds of the last phase's stall-corrected latency. The result is empty if no round trip
+     * was recorded, or if the log of slow round trips overflowed.
      *
-     * @param raw the result of {@link #takeServiceTimes()}.
+     * @param raw the result of {@link #drainServiceTimes()}.
      */
-    public Optional<LatencyBounds> correct(final LatencyDistribution raw, final StallWindow window) {
+    public Optional<LatencyBounds> correctForStalls(final LatencyDistribution raw, final StallWindow window) {
         return raw.count() > 0 && slowMessages.isComplete()
                 ? Optional.of(LatencyBounds.ofClosedLoop(raw, slowMessages, window))
                 : Optional.empty();
@@ -195,18 +199,18 @@ public final class ClosedLoop implements AutoCloseable {
     public double usefulPollFraction() {
         return controlChannel.isBlocking || connection.threadingMode() == ThreadingMode.INTERNAL || nextSequence == 0
                 ? Double.NaN
-                : (double) nextSequence / (nextSequence + emptyPolls);
+                : (double) nextSequence / (nextSequence + emptyPollCount);
     }
 
     /**
      * Runs a phase in which client and server verify the full payload.
      *
-     * @param messages the number of round trips.
+     * @param messageCount the number of round trips.
      * @throws TransportException on a corrupt message or a timeout.
      */
-    public void verify(final int messages) {
+    public void verify(final int messageCount) {
         begin(MessageCheck.CONTENT);
-        for (int i = 0; i < messages; i++) {
+        for (int i = 0; i < messageCount; i++) {
             final long sequence = nextSequence++;
             BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
             sentContent.fill(message, 0);
@@ -249,7 +253,7 @@ public final class ClosedLoop implements AutoCloseable {
     private void awaitResponse(final long sequence) {
         while ((long) LAST_RESPONSE_SEQUENCE.getAcquire(this) != sequence) {
             if (connection.poll(1) == 0) {
-                emptyPolls++;
+                emptyPollCount++;
                 if (corruptCount.get() != 0) {
                     throw corruptionError(0);
                 }
@@ -281,12 +285,12 @@ public final class ClosedLoop implements AutoCloseable {
         protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
             final long sequence = BenchmarkFrame.sequence(buffer, offset);
             // Only one message is in flight, so the expected sequence is the last one plus 1.
-            if (sequence != lastResponseSequence + 1 || BenchmarkFrame.phase(buffer, offset) != phase) {
+            if (sequence != lastResponseSequence + 1 || BenchmarkFrame.phaseId(buffer, offset) != phase) {
                 staleCount.incrementAndGet();
             } else if (isContentChecked && !content.isIntact(buffer, offset, length)) {
                 corruptCount.incrementAndGet();
             } else {
-                final PayloadCodec codec = payload;
+                final PayloadCodec codec = payloadCodec;
                 if (codec != null && !isContentChecked) {
                     codec.read(buffer, offset + BenchmarkFrame.HEADER_BYTES);
                 }

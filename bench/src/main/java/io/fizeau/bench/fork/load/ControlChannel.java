@@ -6,7 +6,7 @@ import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.settings.IdleMode;
@@ -28,9 +28,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The control channel from a load generator to its {@link EchoHandler}. It starts phases and requests progress. While
- * the load generator waits, it checks the node, the server and the timeout periodically, which keeps clock reads off
- * the hot path.
+ * The control channel from a load generator to its {@link EchoHandler}. The channel starts phases and requests the
+ * server's progress. While the load generator waits, the channel polls the node and checks the server's liveness and
+ * the timeout. These checks run only periodically, which keeps clock reads off the hot path.
  *
  * <p>Used by the load generator's thread, except {@link #onControl}, which the delivering thread calls.
  */
@@ -38,8 +38,8 @@ public final class ControlChannel {
     private static final long NODE_POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /**
-     * The polls between clock reads. With polls of up to 1 us and yields of a few ms, checks are far less than 100 ms
-     * apart.
+     * The number of polls between liveness checks, each of which reads the clock. A poll takes up to 1 us and a yield a
+     * few milliseconds, so the checks are far less than 100 ms apart.
      */
     private static final int POLLS_PER_CHECK = 1024;
 
@@ -55,9 +55,9 @@ public final class ControlChannel {
     private final UnsafeBuffer requestBuffer = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
     private final boolean isCallerDriven;
     final boolean isBlocking;
-    private final boolean pollsOnBackPressure;
+    private final boolean shouldPollOnBackPressure;
     private final IdleStrategy idleStrategy;
-    private final StallDetector stalls;
+    private final StallDetector stallDetector;
     private final int pollsPerCheck;
 
     // Written by the load generator's thread between phases; published by the next request.
@@ -66,14 +66,14 @@ public final class ControlChannel {
     private long requestId;
 
     // Written by the delivering thread in onControl; published by LAST_RESPONSE_ID.
-    long received;
+    long receivedCount;
     long nextSequence;
-    long corrupt;
-    private long outOfOrder;
+    long corruptCount;
+    private long outOfOrderCount;
     private long lastResponseId = -1;
 
     // Confined to the load generator's thread.
-    private boolean isPaused;
+    private boolean areServerCountersPaused;
     private int pollsUntilCheck;
     private long lastNodePollNs = System.nanoTime();
     private long lastProgress = Long.MIN_VALUE;
@@ -82,17 +82,17 @@ public final class ControlChannel {
     private ControlChannel(
             final ClientContext context, final Connection connection, final DeliveryThread deliveryThread) {
         this.context = context;
-        this.stalls = context.stalls();
+        this.stallDetector = context.stallDetector();
         this.settings = context.settings();
         this.connection = connection;
         this.isCallerDriven =
                 deliveryThread == DeliveryThread.LOOP && connection.threadingMode() == ThreadingMode.CALLER;
         this.isBlocking = isCallerDriven && settings.guarantees().has(Guarantee.BLOCKING_DELIVERY);
         // A half-duplex transport needs a poll before it can send again; a blocking duplex poll might never return.
-        this.pollsOnBackPressure =
+        this.shouldPollOnBackPressure =
                 isCallerDriven && !(isBlocking && settings.guarantees().has(Guarantee.DUPLEX));
-        this.idleStrategy = settings.idle().newStrategy();
-        this.pollsPerCheck = settings.idle() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
+        this.idleStrategy = settings.idleMode().newStrategy();
+        this.pollsPerCheck = settings.idleMode() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
     }
 
     /**
@@ -122,8 +122,10 @@ public final class ControlChannel {
             if (connection != null) {
                 connection.close();
             }
-            final String diagnosis = context.peerWatch().diagnosis();
-            throw diagnosis.isEmpty() ? e : new TransportException(e.nextStep(), e.getMessage() + "; " + diagnosis, e);
+            final String diagnosis = context.peerMonitor().serverError();
+            throw diagnosis.isEmpty()
+                    ? e
+                    : new TransportException(e.recoveryAction(), e.getMessage() + "; " + diagnosis, e);
         }
         return new ControlChannel(context, connection, deliveryThread);
     }
@@ -149,7 +151,7 @@ public final class ControlChannel {
             final int newRunId,
             final int newPhase,
             final long messagesPerCredit) {
-        isPaused = false;
+        areServerCountersPaused = false;
         runId = newRunId;
         phase = newPhase;
         ControlFrame.writeBegin(
@@ -172,20 +174,22 @@ public final class ControlChannel {
      */
     public ServerProgress requestProgress() {
         ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
-        if (isPaused) {
+        if (areServerCountersPaused) {
             ControlFrame.markPaused(requestBuffer);
         }
         return exchange();
     }
 
     /**
-     * Polls the node if that is due, and makes one round trip with a control message. Blocks until the response arrives.
+     * Polls the node if the poll interval has elapsed, and makes one round trip with a control message. Blocks until
+     * the response arrives.
      *
-     * @param pauses whether the server stops or resumes counting its costs; a new phase resumes too.
+     * @param pauseServerCounters true to pause the server's cost counters, false to resume them. Starting a new phase also resumes
+     *     them.
      * @throws TransportException if the server does not respond in time.
      */
-    void ping(final boolean pauses) {
-        isPaused = pauses;
+    void ping(final boolean pauseServerCounters) {
+        areServerCountersPaused = pauseServerCounters;
         checkLiveness(System.nanoTime());
         requestProgress();
     }
@@ -199,7 +203,7 @@ public final class ControlChannel {
         return requestId;
     }
 
-    /** Returns the ID of the latest request with a response. */
+    /** Returns the ID of the latest request for which a response has arrived. */
     long lastResponseId() {
         return (long) LAST_RESPONSE_ID.getAcquire(this);
     }
@@ -213,10 +217,10 @@ public final class ControlChannel {
         if (ControlFrame.targetRun(buffer, offset) != runId || ControlFrame.targetPhase(buffer, offset) != phase) {
             return false;
         }
-        received = ControlFrame.receivedCount(buffer, offset);
+        receivedCount = ControlFrame.receivedCount(buffer, offset);
         nextSequence = ControlFrame.nextSequence(buffer, offset);
-        corrupt = ControlFrame.invalidCount(buffer, offset);
-        outOfOrder = ControlFrame.outOfOrderCount(buffer, offset);
+        corruptCount = ControlFrame.invalidCount(buffer, offset);
+        outOfOrderCount = ControlFrame.outOfOrderCount(buffer, offset);
         final long responseId = BenchmarkFrame.sequence(buffer, offset);
         if (responseId > lastResponseId) {
             LAST_RESPONSE_ID.setRelease(this, responseId);
@@ -232,7 +236,7 @@ public final class ControlChannel {
      */
     public void idle(final long progress) {
         idleStrategy.idle();
-        stalls.onPoll();
+        stallDetector.onPoll();
         // A blocking poll costs more than a check.
         if (isBlocking || --pollsUntilCheck <= 0) {
             checkLiveness(progress);
@@ -259,7 +263,7 @@ public final class ControlChannel {
         switch (status) {
             case ACCEPTED -> {}
             case BACK_PRESSURED -> {
-                if (pollsOnBackPressure) {
+                if (shouldPollOnBackPressure) {
                     connection.poll(POLL_LIMIT);
                 }
                 idle(progress);
@@ -278,8 +282,8 @@ public final class ControlChannel {
     public TransportException failure(final String message) {
         final CloseReason reason = connection.closeReason();
         return new TransportException(
-                NextStep.FAIL_RUN,
-                context.peerWatch().explain(reason == null ? message : message + " (" + reason + ')'));
+                RecoveryAction.FAIL_BENCHMARK,
+                context.peerMonitor().appendServerError(reason == null ? message : message + " (" + reason + ')'));
     }
 
     private ServerProgress exchange() {
@@ -303,7 +307,7 @@ public final class ControlChannel {
                 idle(nowNs);
             }
         }
-        return new ServerProgress(received, nextSequence, corrupt, outOfOrder);
+        return new ServerProgress(receivedCount, nextSequence, corruptCount, outOfOrderCount);
     }
 
     private void checkLiveness(final long progress) {
@@ -314,7 +318,7 @@ public final class ControlChannel {
             if (isCallerDriven) {
                 context.node().poll(POLL_LIMIT);
             }
-            if (!context.peerWatch().isAlive()) {
+            if (!context.peerMonitor().isAlive()) {
                 throw failure("the server is gone");
             }
         }

@@ -33,7 +33,7 @@ public final class CreditBasedStream implements AutoCloseable {
     private static final int MAX_WINDOW_BYTES = 4 * 1024 * 1024;
     private static final int MIN_WINDOW = 64;
     private static final int MAX_WINDOW = 64 * 1024;
-    /** The max messages sent between polls for credit. A poll costs a system call, a batched send only nanoseconds. */
+    /** The maximum messages sent between polls for credit. A poll costs a system call, a batched send only nanoseconds. */
     private static final int MAX_BURST = 4096;
 
     private static final long CREDIT_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -59,15 +59,15 @@ public final class CreditBasedStream implements AutoCloseable {
 
     // Confined to the sending thread.
     private int window;
-    private int burst;
+    private int maxBurst;
     private int phase;
     private boolean isContentFilled;
     private long messagesPerCredit;
-    private long runningNs; // in this phase, up to runningSinceNs
-    private long runningSinceNs;
+    private long activeTimeNs; // The active time in this phase, up to activeSinceNs.
+    private long activeSinceNs;
     private boolean isDrained;
     private long nextSequence;
-    private long target;
+    private long targetAckCount;
     private long windowBase;
     private long backPressureCount;
     private int emptyPolls;
@@ -91,7 +91,7 @@ public final class CreditBasedStream implements AutoCloseable {
         this.runId = context.runId();
         this.maxWindow = Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
         this.window = maxWindow;
-        this.burst = burst(window);
+        this.maxBurst = maxBurst(window);
         this.messagesPerCredit = Math.max(1, window / 16);
         this.isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
         this.timeoutNs = context.settings().timeoutNs();
@@ -100,7 +100,7 @@ public final class CreditBasedStream implements AutoCloseable {
         this.isBlocking = controlChannel.isBlocking;
     }
 
-    /** Returns the max number of unacknowledged messages. */
+    /** Returns the maximum number of unacknowledged messages. */
     public int window() {
         return window;
     }
@@ -114,11 +114,11 @@ public final class CreditBasedStream implements AutoCloseable {
      * Sets the window for subsequent messages. On a slow link, a large window takes minutes to drain, while a small one
      * limits the rate.
      *
-     * @param messages the max number of messages in flight; clamped to between 1 and the initial window.
+     * @param messages the maximum number of messages in flight; clamped to between 1 and the initial window.
      */
     public void limitWindow(final int messages) {
         window = Math.max(1, Math.min(maxWindow, messages));
-        burst = burst(window);
+        maxBurst = maxBurst(window);
         // Applies to the next phase: a credit must arrive before the window is exhausted.
         messagesPerCredit = Math.max(1, Math.min(messagesPerCredit, window / 4));
     }
@@ -139,7 +139,7 @@ public final class CreditBasedStream implements AutoCloseable {
                 .toArray(UnsafeBuffer[]::new);
     }
 
-    private static int burst(final int window) {
+    private static int maxBurst(final int window) {
         return Math.max(1, Math.min(MAX_BURST, window / 8));
     }
 
@@ -153,16 +153,16 @@ public final class CreditBasedStream implements AutoCloseable {
         phase++;
         isContentFilled = check == MessageCheck.CONTENT;
         nextSequence = 0;
-        target = 0;
+        targetAckCount = 0;
         windowBase = 0;
         backPressureCount = 0;
         serverNextSequence = 0;
         ACKNOWLEDGED.setRelease(this, 0L);
         controlChannel.begin(ServerRole.SINK, check, runId, phase, messagesPerCredit);
-        runningNs = 0;
-        runningSinceNs = System.nanoTime();
+        activeTimeNs = 0;
+        activeSinceNs = System.nanoTime();
         isDrained = false;
-        lastRequestNs = runningSinceNs;
+        lastRequestNs = activeSinceNs;
         lastRequestId = 0;
     }
 
@@ -175,11 +175,11 @@ public final class CreditBasedStream implements AutoCloseable {
      */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long advance(final long messages) {
-        target += messages;
+        targetAckCount += messages;
         long ackCount = acknowledged();
-        while (ackCount < target) {
-            final long limit = Math.min(windowBase(ackCount) + window, nextSequence + burst);
-            final SendStatus status = send(limit);
+        while (ackCount < targetAckCount) {
+            final long sequenceLimit = Math.min(windowBase(ackCount) + window, nextSequence + maxBurst);
+            final SendStatus status = send(sequenceLimit);
             final boolean isAccepted = status == SendStatus.ACCEPTED;
             if (!isAccepted) {
                 backPressureCount++;
@@ -196,31 +196,32 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     /**
-     * Restarts a drained stream, and calls {@link #advance} until a {@link System#nanoTime()}, at least once. A slice then
-     * starts as it ends: just after a credit, with messages in flight and acknowledged messages that are not yet counted.
+     * Restarts a drained stream, and calls {@link #advance} at least once and until the given {@link System#nanoTime()}
+     * deadline. The slice then starts in the same state in which it ends: just after a credit, with messages in flight
+     * and with acknowledged messages that are not yet counted.
      */
-    public void leadIn(final long untilNs) {
-        target = acknowledged();
-        runningSinceNs = System.nanoTime();
+    public void leadIn(final long deadlineNs) {
+        targetAckCount = acknowledged();
+        activeSinceNs = System.nanoTime();
         isDrained = false;
         do {
             advance(LEAD_IN_BATCH);
-        } while (System.nanoTime() - untilNs < 0);
+        } while (System.nanoTime() - deadlineNs < 0);
     }
 
     /** Blocks until no message is in flight. The phase continues. */
     public void drain() {
-        // This request retries at once under back pressure; that of awaitAll would idle for 100 ms, which counts as CPU
-        // time.
+        // requestProgress retries immediately under back pressure. The credit request in awaitAllAcknowledged would
+        // spin for 100 ms before it retries, which would count as CPU time.
         controlChannel.requestProgress();
-        awaitAll();
-        runningNs += System.nanoTime() - runningSinceNs;
+        awaitAllAcknowledged();
+        activeTimeNs += System.nanoTime() - activeSinceNs;
         isDrained = true;
     }
 
     /** Makes one unrecorded round trip, which pauses or resumes the server's cost counters. */
-    public void ping(final boolean pauses) {
-        controlChannel.ping(pauses);
+    public void ping(final boolean pauseServerCounters) {
+        controlChannel.ping(pauseServerCounters);
     }
 
     /**
@@ -231,8 +232,8 @@ public final class CreditBasedStream implements AutoCloseable {
     public void verify(final int messages) {
         begin(MessageCheck.CONTENT);
         final int step = Math.min(messages, window);
-        for (int done = 0; done < messages; done += step) {
-            advanceExactly(Math.min(step, messages - done));
+        for (int verifiedCount = 0; verifiedCount < messages; verifiedCount += step) {
+            advanceExactly(Math.min(step, messages - verifiedCount));
         }
         endPhase();
     }
@@ -244,7 +245,7 @@ public final class CreditBasedStream implements AutoCloseable {
      *     lost a message.
      */
     public PhaseCounts endPhase() {
-        awaitAll();
+        awaitAllAcknowledged();
         final ServerProgress serverProgress = controlChannel.requestProgress();
         if (serverProgress.corrupt() > 0) {
             throw corruptionError(serverProgress.corrupt());
@@ -255,10 +256,10 @@ public final class CreditBasedStream implements AutoCloseable {
                             + nextSequence + " messages did not arrive once and in order");
         }
         // The time between slices must not count, or the credit rate would depend on how long the other forks took.
-        final long elapsedNs = Math.max(1, runningNs + (isDrained ? 0 : System.nanoTime() - runningSinceNs));
-        final double perPeriod = (double) serverProgress.received() * CREDIT_PERIOD_NS / elapsedNs;
-        // Aim for one credit per millisecond: negligible overhead, yet an iteration ends on time.
-        messagesPerCredit = Math.max(1, Math.min(window / 4, (long) perPeriod));
+        final long elapsedNs = Math.max(1, activeTimeNs + (isDrained ? 0 : System.nanoTime() - activeSinceNs));
+        final double messagesPerPeriod = (double) serverProgress.received() * CREDIT_PERIOD_NS / elapsedNs;
+        // Aims for one credit per millisecond. The overhead is then negligible, and an iteration still ends on time.
+        messagesPerCredit = Math.max(1, Math.min(window / 4, (long) messagesPerPeriod));
         return new PhaseCounts(nextSequence, serverProgress.received(), serverProgress.outOfOrder(), backPressureCount);
     }
 
@@ -269,16 +270,16 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     /** The hot loop; it neither reads the clock nor writes shared state. */
-    private SendStatus send(final long limit) {
+    private SendStatus send(final long sequenceLimit) {
         if (isContentFilled) {
-            return sendVerifiable(limit);
+            return sendVerifiable(sequenceLimit);
         }
         final UnsafeBuffer[] contents = messages;
         final int mask = contents.length - 1;
         UnsafeBuffer message = contents[0]; // usually the only one, which avoids an array lookup
         SendStatus status = SendStatus.ACCEPTED;
         long sequence = nextSequence;
-        while (sequence < limit) {
+        while (sequence < sequenceLimit) {
             if (mask > 0) {
                 message = contents[(int) sequence & mask];
             }
@@ -296,9 +297,9 @@ public final class CreditBasedStream implements AutoCloseable {
         return status;
     }
 
-    private SendStatus sendVerifiable(final long limit) {
+    private SendStatus sendVerifiable(final long sequenceLimit) {
         final UnsafeBuffer message = messages[0];
-        while (nextSequence < limit) {
+        while (nextSequence < sequenceLimit) {
             BenchmarkFrame.writeHeader(message, 0, runId, phase, nextSequence, 0, messageBytes);
             content.fill(message, 0);
             final SendStatus status = connection.send(message, 0, messageBytes);
@@ -311,17 +312,17 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     private void advanceExactly(final int messages) {
-        final long limit = nextSequence + messages;
-        while (nextSequence < limit) {
-            final SendStatus status = send(limit);
+        final long sequenceLimit = nextSequence + messages;
+        while (nextSequence < sequenceLimit) {
+            final SendStatus status = send(sequenceLimit);
             if (status != SendStatus.ACCEPTED) {
                 controlChannel.onNotAccepted(status, nextSequence);
             }
         }
-        awaitAll();
+        awaitAllAcknowledged();
     }
 
-    private void awaitAll() {
+    private void awaitAllAcknowledged() {
         long ackCount = acknowledged();
         // The last messages do not fill a credit interval, so request a credit now.
         if (windowBase(ackCount) < nextSequence) {
@@ -331,9 +332,9 @@ public final class CreditBasedStream implements AutoCloseable {
         long lastProgressNs = System.nanoTime();
         while (windowBase(ackCount) < nextSequence) {
             awaitCredit(ackCount);
-            final long before = ackCount;
+            final long previousAckCount = ackCount;
             ackCount = acknowledged();
-            if (ackCount != before) {
+            if (ackCount != previousAckCount) {
                 lastProgressNs = System.nanoTime();
             } else if (isReliable
                     && controlChannel.lastResponseId() >= requestId
@@ -355,8 +356,8 @@ public final class CreditBasedStream implements AutoCloseable {
                 emptyPolls = 0;
                 retryCreditRequest();
             }
-            if (controlChannel.corrupt > 0) {
-                throw corruptionError(controlChannel.corrupt);
+            if (controlChannel.corruptCount > 0) {
+                throw corruptionError(controlChannel.corruptCount);
             }
         }
     }
@@ -364,8 +365,8 @@ public final class CreditBasedStream implements AutoCloseable {
     private void retryCreditRequest() {
         final long nowNs = System.nanoTime();
         if (nowNs - lastRequestNs >= CREDIT_RETRY_INTERVAL_NS) {
-            // The last request has a response, so an unreliable transport has lost any missing message that was sent
-            // before it.
+            // The server has responded to the last request. On an unreliable transport, any message that was sent
+            // before that request and is still missing has therefore been lost.
             if (!isReliable && lastRequestId > 0 && controlChannel.lastResponseId() >= lastRequestId) {
                 windowBase = Math.max(windowBase, sequenceAtLastRequest);
             }
@@ -383,7 +384,9 @@ public final class CreditBasedStream implements AutoCloseable {
         return (long) ACKNOWLEDGED.getAcquire(this);
     }
 
-    /** Returns the lower edge of the send window: every earlier message has been received or overtaken. */
+    /**
+     * Returns the lower edge of the send window. The server has received either each earlier message or a later one.
+     */
     private long windowBase(final long ackCount) {
         return Math.max(windowBase, Math.max(ackCount, serverNextSequence));
     }
@@ -397,10 +400,10 @@ public final class CreditBasedStream implements AutoCloseable {
     private final class CreditHandler implements ConnectionHandler {
         @Override
         public Delivery onMessage(
-                final Connection from, final DirectBuffer buffer, final int offset, final int length) {
+                final Connection sourceConnection, final DirectBuffer buffer, final int offset, final int length) {
             if (ControlFrame.isControl(buffer, offset, length) && controlChannel.onControl(buffer, offset)) {
                 serverNextSequence = Math.max(serverNextSequence, controlChannel.nextSequence);
-                final long received = controlChannel.received;
+                final long received = controlChannel.receivedCount;
                 if (received > acknowledged) {
                     ACKNOWLEDGED.setRelease(CreditBasedStream.this, received);
                 }

@@ -60,9 +60,9 @@ public abstract class LoadConnection implements ConnectionHandler {
 
     @Override
     public final Delivery onMessage(
-            final Connection from, final DirectBuffer buffer, final int offset, final int length) {
+            final Connection sourceConnection, final DirectBuffer buffer, final int offset, final int length) {
         if (length == messageBytes
-                && BenchmarkFrame.run(buffer, offset) == runId
+                && BenchmarkFrame.runId(buffer, offset) == runId
                 && BenchmarkFrame.messageBytes(buffer, offset) == length) {
             return onResponse(buffer, offset, length);
         }

@@ -33,9 +33,12 @@ public final class OpenLoop implements AutoCloseable {
     private static final int POLL_LIMIT = 64;
     private static final int IDLES_PER_CHECK = 4096;
 
-    /** Long enough that an early send still runs the sender's wait loop. */
+    /** The delay of an early send. It is long enough that the sender's wait loop still runs. */
     private static final long EARLY_SEND_DELAY_NS = 2_000;
-    /** The max missing responses in a verification phase, where each one costs a full deadline. */
+    /**
+     * The maximum number of missing responses in a verification phase. The loop waits a full deadline for each missing
+     * response.
+     */
     private static final int MAX_MISSED_RESPONSES = 10;
 
     /** How long a slice waits for responses that a control response may have overtaken. */
@@ -55,28 +58,29 @@ public final class OpenLoop implements AutoCloseable {
     private final List<ReceiverThread> receivers = new ArrayList<>();
     private final RoundRobinSink sink = new RoundRobinSink();
     private final PhaseState phaseState = new PhaseState();
-    private final StallDetector stalls;
+    private final StallDetector stallDetector;
     private boolean isContentFilled;
     private int phase;
     private long startNs;
-    private long elapsedNs; // this and the next two are written by finish
-    private long unsent;
+    private long elapsedNs; // finish() writes this field, unsentCount and serverCorruptCount.
+    private long unsentCount;
     private long serverCorruptCount;
-    private long staleBefore;
-    private long polls;
-    private long usefulPolls;
+    private long previousStaleCount;
+    private long pollCount;
+    private long usefulPollCount;
 
     /**
      * Connects to an {@link EchoHandler}. The calling thread must be allowed to poll the node until this returns, and
      * afterwards unless there are receiver threads.
      *
      * @param loopSettings the offered load.
-     * @param threads the factory of the receiver threads.
+     * @param threadFactory the factory of the receiver threads.
      * @throws TransportException if the connection times out.
      */
-    public OpenLoop(final ClientContext context, final OpenLoopSettings loopSettings, final ThreadFactory threads) {
+    public OpenLoop(
+            final ClientContext context, final OpenLoopSettings loopSettings, final ThreadFactory threadFactory) {
         this.context = context;
-        this.stalls = context.stalls();
+        this.stallDetector = context.stallDetector();
         this.settings = context.settings();
         this.loopSettings = loopSettings;
         this.randomMessage = new RandomMessage(settings.messageBytes(), BenchmarkFrame.HEADER_BYTES);
@@ -89,7 +93,7 @@ public final class OpenLoop implements AutoCloseable {
                 sink);
         try {
             connectAll();
-            startReceivers(threads);
+            startReceivers(threadFactory);
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
@@ -98,11 +102,11 @@ public final class OpenLoop implements AutoCloseable {
 
     /** Preallocates the state for a phase of the given duration, so that the phase does not allocate. */
     public void reserve(final double seconds) {
-        final long messages = (long) Math.ceil(loopSettings.arrivals().ratePerSecond() * seconds);
-        trackers.forEach(tracker -> tracker.reserve(messages));
-        if (stalls.isEnabled()) {
+        final long messageCount = (long) Math.ceil(loopSettings.arrivals().ratePerSecond() * seconds);
+        trackers.forEach(tracker -> tracker.reserve(messageCount));
+        if (stallDetector.isEnabled()) {
             // An iteration may last somewhat longer than planned.
-            sender.messageLog.reserve(2 * messages + 1);
+            sender.messageLog.reserve(2 * messageCount + 1);
         }
     }
 
@@ -127,13 +131,13 @@ public final class OpenLoop implements AutoCloseable {
      */
     public void begin(final MessageCheck check) {
         phase++;
-        unsent = 0;
+        unsentCount = 0;
         isContentFilled = check == MessageCheck.CONTENT;
         sender.begin(phase);
         trackers.forEach(ResponseTracker::open);
         phaseState.open(phase, check);
-        polls = -sum(receiver -> receiver.polls);
-        usefulPolls = -sum(receiver -> receiver.usefulPolls);
+        pollCount = -sumOverReceivers(receiver -> receiver.pollCount);
+        usefulPollCount = -sumOverReceivers(receiver -> receiver.usefulPollCount);
         for (final OpenLoopConnection connection : connections) {
             connection.controlChannel().begin(ServerRole.ECHO, check, context.runId(), phase, 0);
         }
@@ -173,7 +177,7 @@ public final class OpenLoop implements AutoCloseable {
      * Sends a message as soon as fewer than {@code window} are in flight, ignoring the schedule: a windowed closed
      * loop. Must not be mixed with {@link #sendNext()} in a phase.
      *
-     * @param window the max number of messages in flight, at least 1.
+     * @param window the maximum number of messages in flight, at least 1.
      * @return the sequence number.
      * @throws TransportException on a timeout, a closed connection or an exited server.
      */
@@ -193,14 +197,15 @@ public final class OpenLoop implements AutoCloseable {
      */
     public void pause() {
         final long endNs = System.nanoTime();
-        unsent += sender.finish(endNs, endNs + loopSettings.deadlineNs());
-        // A control response follows the earlier responses, so a loss does not cost each slice the whole deadline.
+        unsentCount += sender.finish(endNs, endNs + loopSettings.deadlineNs());
+        // The control response arrives after all earlier responses, so a lost message does not make the slice wait for
+        // the whole deadline.
         ping(true);
-        final long untilNs = settings.guarantees().has(Guarantee.RELIABLE)
+        final long waitDeadlineNs = settings.guarantees().has(Guarantee.RELIABLE)
                 ? endNs + loopSettings.deadlineNs()
                 : System.nanoTime() + REORDERING_TIMEOUT_NS;
-        while (responseCount() < sender.accepted() && System.nanoTime() - untilNs < 0) {
-            sink.idle(untilNs);
+        while (responseCount() < sender.accepted() && System.nanoTime() - waitDeadlineNs < 0) {
+            sink.idle(waitDeadlineNs);
         }
     }
 
@@ -208,13 +213,13 @@ public final class OpenLoop implements AutoCloseable {
      * Returns the median response time since the previous call, in nanoseconds, for a loop with one connection. No message may be in flight.
      */
     public double recentMedianNs() {
-        return trackers.get(0).response.recentMedianNs();
+        return trackers.get(0).responseTimes.recentMedianNs();
     }
 
     /** Makes one unrecorded round trip on each connection, which pauses or resumes the server's cost counters. */
-    public void ping(final boolean pauses) {
+    public void ping(final boolean pauseServerCounters) {
         for (int i = 0; i < connections.size(); i++) {
-            connections.get(i).controlChannel().ping(pauses);
+            connections.get(i).controlChannel().ping(pauseServerCounters);
         }
     }
 
@@ -237,7 +242,7 @@ public final class OpenLoop implements AutoCloseable {
     public void finish() {
         final long endNs = System.nanoTime();
         elapsedNs = Math.max(1, endNs - startNs);
-        unsent += sender.finish(endNs, endNs + loopSettings.deadlineNs());
+        unsentCount += sender.finish(endNs, endNs + loopSettings.deadlineNs());
         while (responseCount() < sender.accepted() && System.nanoTime() - endNs < loopSettings.deadlineNs()) {
             sink.idle(endNs + loopSettings.deadlineNs());
         }
@@ -248,78 +253,79 @@ public final class OpenLoop implements AutoCloseable {
             // phase.
             serverCorruptCount += connection.controlChannel().requestProgress().corrupt();
         }
-        polls += sum(receiver -> receiver.polls);
-        usefulPolls += sum(receiver -> receiver.usefulPolls);
+        pollCount += sumOverReceivers(receiver -> receiver.pollCount);
+        usefulPollCount += sumOverReceivers(receiver -> receiver.usefulPollCount);
     }
 
     /**
      * Returns the results of the phase. Call it once after {@link #finish()}. Copies a few megabytes of recorded data.
      */
     public PhaseReport report() {
-        final long stale = connections.stream()
+        final long totalStaleCount = connections.stream()
                 .mapToLong(connection -> connection.staleCount.get())
                 .sum();
-        final PhaseReport report =
-                PhaseReport.of(sender, unsent, trackers, serverCorruptCount, stale - staleBefore, elapsedNs);
-        staleBefore = stale;
+        final PhaseReport report = PhaseReport.of(
+                sender, unsentCount, trackers, serverCorruptCount, totalStaleCount - previousStaleCount, elapsedNs);
+        previousStaleCount = totalStaleCount;
         return report;
     }
 
     /**
-     * Returns bounds on the last phase's latency without stalls, or empty if it has no, unsent or too many messages.
-     * Call it after {@link #finish()} and before the next phase.
+     * Returns lower and upper bounds of the last phase's stall-corrected latency. The result is empty if no message was
+     * accepted, a message was not sent, or the message log overflowed. Call it after {@link #finish()} and before the
+     * next phase.
      */
-    public Optional<LatencyBounds> correct(final StallWindow window) {
-        return sender.accepted() > 0 && unsent == 0 && sender.messageLog.isComplete()
+    public Optional<LatencyBounds> correctForStalls(final StallWindow window) {
+        return sender.accepted() > 0 && unsentCount == 0 && sender.messageLog.isComplete()
                 ? Optional.of(LatencyBounds.ofOpenLoop(sender.messageLog, loopSettings.deadlineNs(), window))
                 : Optional.empty();
     }
 
     private long nowNs() {
         final long nowNs = System.nanoTime();
-        stalls.heartbeat(nowNs);
+        stallDetector.heartbeat(nowNs);
         return nowNs;
     }
 
     /**
      * Runs a phase in which client and server verify the full payload, with one message in flight.
      *
-     * @param messages the number of messages.
+     * @param messageCount the number of messages.
      * @throws TransportException if a message is corrupt, or a reliable transport loses one.
      */
-    public void verify(final int messages) {
+    public void verify(final int messageCount) {
         begin(MessageCheck.CONTENT);
-        long missed = 0;
-        for (int i = 0; i < messages && missed <= MAX_MISSED_RESPONSES; i++) {
+        long missedCount = 0;
+        for (int i = 0; i < messageCount && missedCount <= MAX_MISSED_RESPONSES; i++) {
             sender.sendNow();
-            final long untilNs = System.nanoTime() + loopSettings.deadlineNs();
-            while (responseCount() + missed < sender.accepted() && System.nanoTime() - untilNs < 0) {
-                sink.idle(untilNs);
+            final long waitDeadlineNs = System.nanoTime() + loopSettings.deadlineNs();
+            while (responseCount() + missedCount < sender.accepted() && System.nanoTime() - waitDeadlineNs < 0) {
+                sink.idle(waitDeadlineNs);
             }
-            missed = sender.accepted() - responseCount();
+            missedCount = sender.accepted() - responseCount();
         }
         final PhaseReport report = endPhase();
         if (report.counts().corrupt() > 0) {
             throw firstControlChannel()
                     .failure("the transport corrupts messages: "
-                            + report.counts().corrupt() + " of " + messages + ", of " + settings.messageBytes()
+                            + report.counts().corrupt() + " of " + messageCount + ", of " + settings.messageBytes()
                             + " bytes each, arrived with a wrong length or content");
         }
         if (report.counts().lost() > 0 && settings.guarantees().has(Guarantee.RELIABLE)) {
             throw firstControlChannel()
                     .failure("the transport guarantees delivery, but "
-                            + report.counts().lost() + " of " + messages + " messages had no response in time");
+                            + report.counts().lost() + " of " + messageCount + " messages had no response in time");
         }
     }
 
     /**
      * Returns the fraction of the last phase's polls that did work, on the sending thread or the receiver threads.
-     * Returns NaN if none of them polls or polls block. Valid after the phase has ended.
+     * Returns NaN if none of these threads polls, or if polls are blocking. Valid after the phase has ended.
      */
     public double usefulPollFraction() {
-        return polls == 0 || settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
+        return pollCount == 0 || settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
                 ? Double.NaN
-                : (double) usefulPolls / polls;
+                : (double) usefulPollCount / pollCount;
     }
 
     /** Closes the connections and stops the receiver threads; the node stays open. */
@@ -352,19 +358,19 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
-    private void startReceivers(final ThreadFactory threads) {
+    private void startReceivers(final ThreadFactory threadFactory) {
         if (loopSettings.responseThread() != ResponseThread.RECEIVER) {
             return;
         }
         if (settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
-            connections.forEach(
-                    connection -> receivers.add(new ReceiverThread(threads, connection.connection()::poll, settings)));
+            connections.forEach(connection ->
+                    receivers.add(new ReceiverThread(threadFactory, connection.connection()::poll, settings)));
         } else {
-            receivers.add(new ReceiverThread(threads, context.node()::poll, settings));
+            receivers.add(new ReceiverThread(threadFactory, context.node()::poll, settings));
         }
     }
 
-    private long sum(final Function<ReceiverThread, AtomicLong> counter) {
+    private long sumOverReceivers(final Function<ReceiverThread, AtomicLong> counter) {
         return receivers.stream()
                 .mapToLong(receiver -> counter.apply(receiver).get())
                 .sum();
@@ -417,7 +423,7 @@ public final class OpenLoop implements AutoCloseable {
         }
 
         @Override
-        public void idle(final long untilNs) {
+        public void idle(final long waitDeadlineNs) {
             if (pollOnce() == 0) {
                 firstControlChannel().idle(progress());
             }
@@ -430,14 +436,14 @@ public final class OpenLoop implements AutoCloseable {
             if (loopSettings.responseThread() != ResponseThread.SENDER) {
                 return 0;
             }
-            polls++;
-            final int work = connections.size() == 1
+            pollCount++;
+            final int workCount = connections.size() == 1
                     ? connections.get(0).connection().poll(POLL_LIMIT)
                     : context.node().poll(POLL_LIMIT);
-            if (work > 0) {
-                usefulPolls++;
+            if (workCount > 0) {
+                usefulPollCount++;
             }
-            return work;
+            return workCount;
         }
 
         private long progress() {

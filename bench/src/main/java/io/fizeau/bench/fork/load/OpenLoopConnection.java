@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One connection of an open loop. Its callbacks run on the delivering thread. */
 final class OpenLoopConnection extends LoadConnection {
     private final PhaseState phaseState;
-    private final StallDetector stalls;
+    private final StallDetector stallDetector;
     private final ResponseTracker tracker;
     private final MessageContent content = new MessageContent();
     final AtomicLong staleCount = new AtomicLong(); // responses from earlier phases; never reset
@@ -21,12 +21,12 @@ final class OpenLoopConnection extends LoadConnection {
     OpenLoopConnection(final ClientContext context, final PhaseState phaseState, final ResponseTracker tracker) {
         super(context);
         this.phaseState = phaseState;
-        this.stalls = context.stalls();
+        this.stallDetector = context.stallDetector();
         this.tracker = tracker;
     }
 
-    void traceInto(final DeliveryTrace deliveries) {
-        trace = deliveries;
+    void traceInto(final DeliveryTrace deliveryTrace) {
+        trace = deliveryTrace;
     }
 
     void requireOpen() {
@@ -43,14 +43,14 @@ final class OpenLoopConnection extends LoadConnection {
     @Override
     protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
         final long nowNs = System.nanoTime();
-        if (BenchmarkFrame.phase(buffer, offset) != phaseState.phase || !tracker.isOpen()) {
+        if (BenchmarkFrame.phaseId(buffer, offset) != phaseState.phase || !tracker.isOpen()) {
             staleCount.incrementAndGet();
         } else if (phaseState.isContentChecked && !content.isIntact(buffer, offset, length)) {
             tracker.onCorrupt();
         } else {
             tracker.onResponse(
                     BenchmarkFrame.sequence(buffer, offset), BenchmarkFrame.intendedNs(buffer, offset), nowNs);
-            stalls.heartbeat(nowNs);
+            stallDetector.heartbeat(nowNs);
             if (trace != null) {
                 trace.record(nowNs);
             }

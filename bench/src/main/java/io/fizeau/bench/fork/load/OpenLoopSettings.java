@@ -17,10 +17,13 @@ import java.util.concurrent.TimeUnit;
  * @param responseThread the thread that receives the responses.
  */
 public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connections, ResponseThread responseThread) {
-    /** The max number of connections. */
+    /** The maximum number of connections. */
     public static final int MAX_CONNECTIONS = 10_000;
 
-    /** The max number of connections if each has its own delivering thread, whose recorders take a few megabytes. */
+    /**
+     * The maximum number of connections if each connection has its own delivering thread. The recorders of each thread
+     * take a few megabytes.
+     */
     public static final int MAX_RECEIVER_THREADS = 64;
 
     private static final long MIN_DEADLINE_NS = TimeUnit.MICROSECONDS.toNanos(1);
@@ -32,9 +35,9 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
             throw TransportException.badRequest(
                     "deadline=" + deadlineNs + "ns must be from 1us to 60s: after it a message counts as late");
         }
-        final int max = responseThread == ResponseThread.SENDER ? MAX_CONNECTIONS : MAX_RECEIVER_THREADS;
-        if (connections < 1 || connections > max) {
-            throw TransportException.badRequest("connections=" + connections + " must be from 1 to " + max
+        final int maxConnections = responseThread == ResponseThread.SENDER ? MAX_CONNECTIONS : MAX_RECEIVER_THREADS;
+        if (connections < 1 || connections > maxConnections) {
+            throw TransportException.badRequest("connections=" + connections + " must be from 1 to " + maxConnections
                     + (responseThread == ResponseThread.SENDER
                             ? ""
                             : " unless the sending thread receives the responses"));
@@ -78,14 +81,17 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
     }
 
     /**
-     * Returns the idle mode of the sending and receiver threads. They spin only if polls do not block, and a CPU
-     * remains after those of the server, the receivers and the transport's threads.
+     * Returns the idle mode of the sending and receiver threads. They spin only if polls do not block, and if the
+     * sender has a CPU in addition to the CPUs that the server, the receivers and the transport's threads need.
      *
      * @param cpuCount the number of available CPUs.
      */
     public IdleMode idleMode(final int cpuCount, final Guarantees guarantees) {
-        final int otherThreads = 1 + (responseThread == ResponseThread.TRANSPORT ? 1 : receiverThreadCount(guarantees));
+        final int otherThreadCount =
+                1 + (responseThread == ResponseThread.TRANSPORT ? 1 : receiverThreadCount(guarantees));
         // A blocked receiver must be able to wake on the sender's CPU.
-        return cpuCount > otherThreads && !guarantees.has(Guarantee.BLOCKING_DELIVERY) ? IdleMode.SPIN : IdleMode.YIELD;
+        return cpuCount > otherThreadCount && !guarantees.has(Guarantee.BLOCKING_DELIVERY)
+                ? IdleMode.SPIN
+                : IdleMode.YIELD;
     }
 }

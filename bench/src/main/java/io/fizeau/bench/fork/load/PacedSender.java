@@ -9,12 +9,13 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Sends each message at its intended send time, or as soon as possible afterwards, without ever shifting the schedule.
- * Maintains the send-side counters and attributes the delays.
+ * Maintains the send-side counters, and attributes each delay to the load generator or to the transport.
  *
  * <p>The delay from the intended send time until the transport accepts a message has two parts. <em>Schedule lag</em>
- * is caused by this thread being late. <em>Send lag</em> is caused by the transport: the time in its send, and queueing
- * behind earlier sends. While the sender is behind schedule, the remaining delay is split in proportion to what each
- * has contributed to the backlog. Schedule lag, send lag and flight time sum exactly to the response time.
+ * is caused by this thread being late. <em>Send lag</em> is caused by the transport: the time in its send method, and
+ * queueing behind earlier sends. While the sender is behind schedule, a message's delay is split between the two parts
+ * in proportion to their contributions to the backlog. <em>Flight time</em> is the time from acceptance to the
+ * response. Schedule lag, send lag and flight time sum exactly to the response time.
  *
  * <p>Not thread-safe.
  */
@@ -36,7 +37,7 @@ public final class PacedSender {
     private boolean hasStarted;
     private long nextSequence;
     private long nextOffsetNs;
-    private long sentOffsetNs; // of the last message taken from the schedule
+    private long lastOffsetNs; // The offset of the last message taken from the schedule.
     private long backPressureCount;
     private long backlog;
 
@@ -76,7 +77,7 @@ public final class PacedSender {
     public void begin(final int phase) {
         schedule.restart(phase);
         nextOffsetNs = schedule.nextOffsetNs();
-        sentOffsetNs = 0;
+        lastOffsetNs = 0;
         hasStarted = false;
         nextSequence = 0;
         backPressureCount = 0;
@@ -97,7 +98,7 @@ public final class PacedSender {
      */
     public long sendNext() {
         final long intendedNs = nextIntendedNs();
-        sentOffsetNs = nextOffsetNs;
+        lastOffsetNs = nextOffsetNs;
         nextOffsetNs = schedule.nextOffsetNs();
         long nowNs = clock.nanoTime();
         if (nowNs - intendedNs < 0) {
@@ -129,23 +130,23 @@ public final class PacedSender {
      * Sends the overdue messages, and pauses the schedule. The next {@link #sendNext()} resumes it.
      *
      * @param nowNs the time up to which scheduled messages count as overdue.
-     * @param untilNs the deadline for sending them.
+     * @param sendDeadlineNs the deadline for sending them.
      * @return the number of overdue messages that were not sent.
      */
-    public long finish(final long nowNs, final long untilNs) {
-        final long before = nextSequence;
-        while (hasStarted && startNs + nextOffsetNs - nowNs <= 0 && clock.nanoTime() - untilNs < 0) {
+    public long finish(final long nowNs, final long sendDeadlineNs) {
+        final long initialSequence = nextSequence;
+        while (hasStarted && startNs + nextOffsetNs - nowNs <= 0 && clock.nanoTime() - sendDeadlineNs < 0) {
             sendNext();
         }
-        long unsent = 0;
+        long unsentCount = 0;
         while (hasStarted && startNs + nextOffsetNs - nowNs <= 0) {
-            unsent++;
-            sentOffsetNs = nextOffsetNs;
+            unsentCount++;
+            lastOffsetNs = nextOffsetNs;
             nextOffsetNs = schedule.nextOffsetNs();
         }
-        backlog += nextSequence - before + unsent;
+        backlog += nextSequence - initialSequence + unsentCount;
         hasStarted = false;
-        return unsent;
+        return unsentCount;
     }
 
     /** Returns the number of messages accepted in this phase. */
@@ -181,7 +182,7 @@ public final class PacedSender {
         hasStarted = true;
         sendStartNs = clock.nanoTime();
         sendEndNs = sendStartNs;
-        startNs = sendStartNs - sentOffsetNs;
+        startNs = sendStartNs - lastOffsetNs;
     }
 
     /**
@@ -216,12 +217,12 @@ public final class PacedSender {
             sink.onRejected(status);
             status = sink.offer(sequence, intendedNs);
         }
-        final long doneNs = clock.nanoTime();
-        sendTimestamps.onSendEnd(sequence, doneNs);
+        final long acceptedNs = clock.nanoTime();
+        sendTimestamps.onSendEnd(sequence, acceptedNs);
         scheduleLag.record(generatorLagNs);
-        sendLag.record(doneNs - intendedNs - generatorLagNs);
+        sendLag.record(acceptedNs - intendedNs - generatorLagNs);
         sendStartNs = nowNs;
-        sendEndNs = doneNs;
+        sendEndNs = acceptedNs;
         nextSequence = sequence + 1;
         sink.prepareNext();
         return sequence;

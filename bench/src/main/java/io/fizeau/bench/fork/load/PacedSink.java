@@ -28,7 +28,7 @@ public interface PacedSink {
     /**
      * Polls for responses, and idles if there are none.
      *
-     * @param untilNs the time on the sender's clock before which this must return.
+     * @param deadlineNs the time on the sender's clock before which this must return.
      */
-    void idle(long untilNs);
+    void idle(long deadlineNs);
 }

@@ -1,7 +1,8 @@
 package io.fizeau.bench.fork.load;
 
 /**
- * The message counters of one phase.
+ * The message counters of one phase. A <i>phase</i> is a period in which a load generator numbers its messages from 0
+ * and client and server count them, such as one measurement iteration.
  *
  * @param sent the messages that the transport accepted.
  * @param received the distinct messages received: by the client in a closed loop, by the server in a stream.

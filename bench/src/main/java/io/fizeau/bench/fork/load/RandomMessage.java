@@ -8,15 +8,16 @@ import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A send buffer whose payload is incompressible and never repeats. Load generators call {@link #refresh()} after a send,
- * so that the work overlaps the message's flight and the next send reads from the CPU cache. A ring of pre-generated messages
- * that exceeds compression windows misses the L2 cache, and costs more. Used by one thread at a time.
+ * A send buffer whose payload is incompressible and never repeats. Load generators call {@link #refresh()} after a
+ * send, so that the work is done while the message is in flight and the next send reads from the CPU cache. The
+ * alternative, a ring of pre-generated messages, would be slower: to exceed the compression windows, the ring would
+ * have to be larger than the L2 cache. Used by one thread at a time.
  */
 public final class RandomMessage {
     private final UnsafeBuffer buffer;
-    private final LongBuffer view;
-    private final int firstWord;
-    private final long[] words;
+    private final LongBuffer longView;
+    private final int firstPayloadWord;
+    private final long[] payloadWords;
     private long refreshCount;
 
     /**
@@ -29,10 +30,11 @@ public final class RandomMessage {
         final int wordCount = (messageBytes + Long.BYTES - 1) / Long.BYTES;
         final ByteBuffer bytes = ByteBuffer.allocateDirect(wordCount * Long.BYTES);
         this.buffer = new UnsafeBuffer(bytes, 0, messageBytes);
-        this.view = bytes.duplicate().order(ByteOrder.nativeOrder()).asLongBuffer();
-        this.firstWord = headerBytes / Long.BYTES;
-        this.words =
-                new SplittableRandom(messageBytes).longs(wordCount - firstWord).toArray();
+        this.longView = bytes.duplicate().order(ByteOrder.nativeOrder()).asLongBuffer();
+        this.firstPayloadWord = headerBytes / Long.BYTES;
+        this.payloadWords = new SplittableRandom(messageBytes)
+                .longs(wordCount - firstPayloadWord)
+                .toArray();
         refresh();
     }
 
@@ -43,14 +45,14 @@ public final class RandomMessage {
 
     /** Replaces the payload. May overwrite the end of an unaligned header. Does not allocate. */
     public void refresh() {
-        if (words.length == 0) {
+        if (payloadWords.length == 0) {
             return;
         }
         // C2 vectorises this loop over an array, but not a loop over the buffer.
         final long increment = SplitMix64.mix(refreshCount++);
-        for (int i = 0; i < words.length; i++) {
-            words[i] += increment;
+        for (int i = 0; i < payloadWords.length; i++) {
+            payloadWords[i] += increment;
         }
-        view.put(firstWord, words);
+        longView.put(firstPayloadWord, payloadWords);
     }
 }

@@ -1,7 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.protocol.LoadSettings;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Guarantee;
 import java.util.concurrent.ThreadFactory;
@@ -18,8 +18,9 @@ final class ReceiverThread {
     private final IntUnaryOperator poller; // takes the poll limit
     private final IdleStrategy idleStrategy;
     private final Thread thread;
-    final AtomicLong polls = new AtomicLong(); // this and usefulPolls are written by this thread and never reset
-    final AtomicLong usefulPolls = new AtomicLong();
+    final AtomicLong pollCount =
+            new AtomicLong(); // Both poll counters are written by the receiver thread, and are never reset.
+    final AtomicLong usefulPollCount = new AtomicLong();
     private volatile boolean isRunning = true;
     private volatile @Nullable Throwable failure;
 
@@ -28,19 +29,19 @@ final class ReceiverThread {
      *
      * @param poller the poll method of a connection or a node.
      */
-    ReceiverThread(final ThreadFactory threads, final IntUnaryOperator poller, final LoadSettings settings) {
+    ReceiverThread(final ThreadFactory threadFactory, final IntUnaryOperator poller, final LoadSettings settings) {
         this.poller = poller;
         this.idleStrategy = settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
                 ? NoOpIdleStrategy.INSTANCE
-                : settings.idle().newStrategy();
-        this.thread = threads.newThread(this::run);
+                : settings.idleMode().newStrategy();
+        this.thread = threadFactory.newThread(this::run);
         thread.start();
     }
 
     void requireAlive() {
         final Throwable cause = failure;
         if (cause != null) {
-            throw new TransportException(NextStep.FAIL_RUN, "the receiving thread failed: " + cause, cause);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "the receiving thread failed: " + cause, cause);
         }
     }
 
@@ -59,11 +60,11 @@ final class ReceiverThread {
     private void run() {
         try {
             while (isRunning) {
-                polls.lazySet(polls.getPlain() + 1);
-                final int work = poller.applyAsInt(POLL_LIMIT);
-                idleStrategy.idle(work);
-                if (work > 0) {
-                    usefulPolls.lazySet(usefulPolls.getPlain() + 1);
+                pollCount.lazySet(pollCount.getPlain() + 1);
+                final int workCount = poller.applyAsInt(POLL_LIMIT);
+                idleStrategy.idle(workCount);
+                if (workCount > 0) {
+                    usefulPollCount.lazySet(usefulPollCount.getPlain() + 1);
                 }
             }
         } catch (final RuntimeException | Error e) {

@@ -10,30 +10,30 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * Tracks the responses that one delivering thread receives: on time, late, duplicate, reordered or corrupt. It covers
- * every {@code stride}-th message.
+ * Tracks the responses that one delivering thread receives: on time, late, duplicate, reordered or corrupt. A tracker
+ * covers every {@code stride}-th message.
  *
- * <p>One thread delivers; another may open and close phases. That thread calls {@link #open} before any response of the
- * phase can arrive. It reads the results after {@link #close()}, once the delivering thread has handled a later
- * message.
+ * <p>One thread delivers responses, and a different control thread may open and close phases. The control thread calls
+ * {@link #open} before any response of the phase can arrive. It reads the results after {@link #close()}, once the
+ * delivering thread has handled a later message.
  */
 public final class ResponseTracker {
-    /** The max number of messages per phase and tracker. */
+    /** The maximum number of messages per phase and tracker. */
     public static final int MAX_MESSAGES = 1 << 27;
 
     private static final int INITIAL_BITSET_WORDS = 1 << 10;
     private static final VarHandle RESPONSE_COUNT = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "responseCount", VarHandle.class, ResponseTracker.class, long.class);
 
-    final LatencyRecorder response = LatencyRecorder.withEpisodes();
-    final LatencyRecorder service = LatencyRecorder.withoutEpisodes();
-    final LatencyRecorder flight = LatencyRecorder.withoutEpisodes();
-    final SlowestMessages slowest = new SlowestMessages();
+    final LatencyRecorder responseTimes = LatencyRecorder.withEpisodes();
+    final LatencyRecorder serviceTimes = LatencyRecorder.withoutEpisodes();
+    final LatencyRecorder flightTimes = LatencyRecorder.withoutEpisodes();
+    final SlowestMessages slowestMessages = new SlowestMessages();
     private final MessageLog messageLog;
 
     private final SendTimestampRing sendTimestamps;
     private final long stride;
-    private final long[] nextExpected; // per connection; written by the delivering thread during a phase
+    private final long[] nextExpectedSequences; // per connection; written by the delivering thread during a phase
     private final long deadlineNs;
     private long[] receivedBits = new long[INITIAL_BITSET_WORDS];
 
@@ -41,30 +41,30 @@ public final class ResponseTracker {
 
     // Written by the delivering thread during a phase, and by the opening thread between phases.
     private long responseCount;
-    long late;
-    long duplicated;
-    long reordered;
-    long corrupt;
+    long lateCount;
+    long duplicateCount;
+    long reorderedCount;
+    long corruptCount;
 
     /**
      * Creates a tracker.
      *
      * @param sender the sender of the messages.
      * @param stride the tracker sees one of this many consecutive messages; 1 if it sees all.
-     * @param connections the number of round-robin connections; reordering is detected per connection.
+     * @param connectionCount the number of round-robin connections; reordering is detected per connection.
      */
-    public ResponseTracker(final PacedSender sender, final int stride, final int connections) {
+    public ResponseTracker(final PacedSender sender, final int stride, final int connectionCount) {
         this.sendTimestamps = sender.sendTimestamps;
         this.messageLog = sender.messageLog;
         this.deadlineNs = sender.deadlineNs;
         this.stride = stride;
-        this.nextExpected = new long[connections];
+        this.nextExpectedSequences = new long[connectionCount];
     }
 
     /**
      * Preallocates the state for a phase, so that the phase does not allocate.
      *
-     * @param messages the max number of messages over all trackers.
+     * @param messages the maximum number of messages over all trackers.
      */
     public void reserve(final long messages) {
         final long bits = messages / stride + 1;
@@ -80,15 +80,15 @@ public final class ResponseTracker {
     /** Resets the tracker and starts a phase. Does not allocate. */
     public void open() {
         Arrays.fill(receivedBits, 0);
-        response.reset();
-        service.reset();
-        flight.reset();
-        slowest.reset();
-        late = 0;
-        duplicated = 0;
-        reordered = 0;
-        corrupt = 0;
-        Arrays.fill(nextExpected, 0);
+        responseTimes.reset();
+        serviceTimes.reset();
+        flightTimes.reset();
+        slowestMessages.reset();
+        lateCount = 0;
+        duplicateCount = 0;
+        reorderedCount = 0;
+        corruptCount = 0;
+        Arrays.fill(nextExpectedSequences, 0);
         RESPONSE_COUNT.setRelease(this, 0L);
         isOpen = true;
     }
@@ -112,7 +112,7 @@ public final class ResponseTracker {
      */
     public void onResponse(final long sequence, final long intendedNs, final long nowNs) {
         if (sequence < 0 || sequence >= sendTimestamps.next()) {
-            corrupt++; // never sent
+            corruptCount++; // never sent
             return;
         }
         final long sentIntendedNs = sendTimestamps.intendedNs(sequence);
@@ -120,11 +120,11 @@ public final class ResponseTracker {
         final long sendEndNs = sendTimestamps.sendEndNs(sequence);
         final boolean hasTimestamps = sendTimestamps.isValid(sequence);
         if (hasTimestamps && sentIntendedNs != intendedNs) {
-            corrupt++;
+            corruptCount++;
             return;
         }
         if (!markReceived(stride == 1 ? sequence : sequence / stride)) {
-            duplicated++;
+            duplicateCount++;
             return;
         }
         checkOrder(sequence);
@@ -139,7 +139,7 @@ public final class ResponseTracker {
     /** Counts a response with a wrong length, header or content. Called on the delivering thread. */
     public void onCorrupt() {
         if (isOpen) {
-            corrupt++;
+            corruptCount++;
         }
     }
 
@@ -151,17 +151,17 @@ public final class ResponseTracker {
     /**
      * Returns the number of runs of consecutive messages without a response. Call it after {@link #close()}.
      *
-     * @param accepted the number of messages sent over all trackers.
+     * @param acceptedCount the number of messages sent over all trackers.
      */
-    long missingRuns(final long accepted) {
-        final long messages = accepted / stride;
+    long countMissingRuns(final long acceptedCount) {
+        final long messages = acceptedCount / stride;
         long runs = 0;
         long previousBit = 1; // before the first message
-        for (long first = 0; first < messages; first += Long.SIZE) {
-            final int word = (int) (first >>> 6);
+        for (long firstIndex = 0; firstIndex < messages; firstIndex += Long.SIZE) {
+            final int word = (int) (firstIndex >>> 6);
             final long wordBits = word < receivedBits.length ? receivedBits[word] : 0;
-            final long inPhase = messages - first >= Long.SIZE ? -1L : (1L << (messages - first)) - 1;
-            runs += Long.bitCount(~wordBits & (wordBits << 1 | previousBit) & inPhase);
+            final long validBitsMask = messages - firstIndex >= Long.SIZE ? -1L : (1L << (messages - firstIndex)) - 1;
+            runs += Long.bitCount(~wordBits & (wordBits << 1 | previousBit) & validBitsMask);
             previousBit = wordBits >>> (Long.SIZE - 1);
         }
         return runs;
@@ -181,30 +181,31 @@ public final class ResponseTracker {
 
     private void record(final long intendedNs, final long nowNs) {
         final long responseNs = nowNs - intendedNs;
-        if (nextExpected.length == 1) {
-            response.record(responseNs);
+        if (nextExpectedSequences.length == 1) {
+            responseTimes.record(responseNs);
         } else {
-            response.recordConcurrent(intendedNs, nowNs);
+            responseTimes.recordConcurrent(intendedNs, nowNs);
         }
         if (responseNs > deadlineNs) {
-            late++;
+            lateCount++;
         }
-        slowest.record(responseNs, intendedNs);
+        slowestMessages.record(responseNs, intendedNs);
     }
 
     /** Records the service and flight times; requires that the send timestamps are still in the ring. */
     private void recordServiceAndFlight(final long sendStartNs, final long sendEndNs, final long nowNs) {
-        service.record(nowNs - sendStartNs);
+        serviceTimes.record(nowNs - sendStartNs);
         // If the response arrived before the send returned, the flight time is zero.
-        flight.record(sendEndNs == SendTimestampRing.PENDING ? 0 : nowNs - sendEndNs);
+        flightTimes.record(sendEndNs == SendTimestampRing.PENDING ? 0 : nowNs - sendEndNs);
     }
 
     private void checkOrder(final long sequence) {
-        final int connection = nextExpected.length == 1 ? 0 : (int) (sequence % nextExpected.length);
-        if (sequence < nextExpected[connection]) {
-            reordered++;
+        final int connectionIndex =
+                nextExpectedSequences.length == 1 ? 0 : (int) (sequence % nextExpectedSequences.length);
+        if (sequence < nextExpectedSequences[connectionIndex]) {
+            reorderedCount++;
         } else {
-            nextExpected[connection] = sequence + 1;
+            nextExpectedSequences[connectionIndex] = sequence + 1;
         }
     }
 

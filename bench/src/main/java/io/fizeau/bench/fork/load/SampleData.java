@@ -20,7 +20,7 @@ public final class SampleData {
 
     private static final int VOCABULARY_SIZE = 1_200;
     private static final double PHRASE_PROBABILITY = 0.62;
-    /** In the order of their frequency in English. */
+    /** The letters in the order of their frequency in English. */
     private static final String LETTERS = "etaoinshrdlcumwfgypbvkjxqz";
 
     private static final int SYMBOLS = 64;
@@ -42,19 +42,19 @@ public final class SampleData {
      * Generates data, which is deterministic for a seed.
      *
      * @param kind {@code text}, {@code ticks}, or a compression ratio from 1 to 100.
-     * @param bytes the length.
+     * @param length the length.
      * @throws TransportException if the kind is invalid.
      */
-    public static byte[] of(final String kind, final int bytes, final long seed) {
+    public static byte[] generate(final String kind, final int length, final long seed) {
         final Random random = new Random(seed);
         return switch (kind) {
-            case TEXT -> text(bytes, random);
-            case TICKS -> ticks(bytes, random);
-            default -> withRatio(ratio(kind), bytes, random);
+            case TEXT -> text(length, random);
+            case TICKS -> ticks(length, random);
+            default -> withRatio(parseRatio(kind), length, random);
         };
     }
 
-    private static double ratio(final String kind) {
+    private static double parseRatio(final String kind) {
         try {
             final double ratio = Double.parseDouble(kind);
             if (ratio >= 1 && ratio <= MAX_RATIO) {
@@ -67,38 +67,41 @@ public final class SampleData {
                 "data=" + kind + " is invalid: expected text, ticks, or a compression ratio from 1 to 100");
     }
 
-    private static byte[] text(final int bytes, final Random random) {
+    private static byte[] text(final int length, final Random random) {
         final String[] words = new String[VOCABULARY_SIZE];
         // The vocabulary is independent of the seed.
-        final Random language = new Random(VOCABULARY_SIZE);
+        final Random vocabularyRandom = new Random(VOCABULARY_SIZE);
         for (int i = 0; i < VOCABULARY_SIZE; i++) {
             final StringBuilder word = new StringBuilder();
-            for (int letters = 1 + (int) (Math.log(i + 2) * (1 + language.nextDouble()) / 2); letters >= 0; letters--) {
-                word.append(LETTERS.charAt((int) (LETTERS.length() * language.nextDouble() * language.nextDouble())));
+            for (int letters = 1 + (int) (Math.log(i + 2) * (1 + vocabularyRandom.nextDouble()) / 2);
+                    letters >= 0;
+                    letters--) {
+                word.append(LETTERS.charAt(
+                        (int) (LETTERS.length() * vocabularyRandom.nextDouble() * vocabularyRandom.nextDouble())));
             }
             words[i] = word.toString();
         }
-        final StringBuilder text = new StringBuilder(bytes);
+        final StringBuilder text = new StringBuilder(length);
         int word = 0;
-        while (text.length() < bytes) {
+        while (text.length() < length) {
             // Many words follow their predecessor deterministically, as in phrases.
             word = random.nextDouble() > PHRASE_PROBABILITY
                     ? (int) Math.pow(VOCABULARY_SIZE, random.nextDouble()) - 1
                     : (word * 31 + 7) % VOCABULARY_SIZE;
             text.append(words[word]).append(random.nextInt(8) == 0 ? ", " : " ");
         }
-        return text.substring(0, bytes).getBytes(StandardCharsets.US_ASCII);
+        return text.substring(0, length).getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static byte[] ticks(final int bytes, final Random random) {
+    private static byte[] ticks(final int length, final Random random) {
         final int[] prices = new int[SYMBOLS];
         for (int i = 0; i < SYMBOLS; i++) {
             prices[i] = 1_000 + random.nextInt(90_000);
         }
-        final ByteBuffer ticks = ByteBuffer.allocate(bytes + TICK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        final ByteBuffer ticks = ByteBuffer.allocate(length + TICK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         long timeNs = START_EPOCH_NS + random.nextInt();
-        long number = random.nextInt(1_000_000);
-        while (ticks.position() < bytes) {
+        long sequence = random.nextInt(1_000_000);
+        while (ticks.position() < length) {
             timeNs += (long) (-Math.log(1 - random.nextDouble()) * MEAN_GAP_NS);
             final int symbol = (int) Math.pow(SYMBOLS, random.nextDouble()) - 1;
             prices[symbol] += random.nextInt(3) - 1;
@@ -107,14 +110,14 @@ public final class SampleData {
                     .putInt(prices[symbol])
                     .putInt(100 * (1 + random.nextInt(10)))
                     .putInt(random.nextInt(2))
-                    .putLong(++number);
+                    .putLong(++sequence);
         }
-        return Arrays.copyOf(ticks.array(), bytes);
+        return Arrays.copyOf(ticks.array(), length);
     }
 
-    private static byte[] withRatio(final double ratio, final int bytes, final Random random) {
-        final byte[] data = new byte[bytes];
-        for (int i = 0; i < bytes; i++) {
+    private static byte[] withRatio(final double ratio, final int length, final Random random) {
+        final byte[] data = new byte[length];
+        for (int i = 0; i < length; i++) {
             if (i % BLOCK_BYTES < BLOCK_BYTES / ratio) {
                 data[i] = (byte) random.nextInt();
             }

@@ -13,15 +13,15 @@ final class SendTimestampRing {
     /** The send end of a message whose send has not returned yet. */
     static final long PENDING = Long.MIN_VALUE;
 
-    private static final VarHandle TIMES = MethodHandles.arrayElementVarHandle(long[].class);
+    private static final VarHandle TIMESTAMPS = MethodHandles.arrayElementVarHandle(long[].class);
     private static final VarHandle NEXT = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "next", VarHandle.class, SendTimestampRing.class, long.class);
-    private static final int FIELDS = 4;
-    private static final int INTENDED = 0;
-    private static final int SEND_START = 1;
-    private static final int SEND_END = 2;
+    private static final int LONGS_PER_SLOT = 4;
+    private static final int INTENDED_OFFSET = 0;
+    private static final int SEND_START_OFFSET = 1;
+    private static final int SEND_END_OFFSET = 2;
 
-    private final long[] times;
+    private final long[] timestamps;
     private final int capacity;
     private final int mask;
 
@@ -37,7 +37,7 @@ final class SendTimestampRing {
     SendTimestampRing(final int capacity) {
         this.capacity = capacity;
         this.mask = capacity - 1;
-        this.times = new long[FIELDS * capacity];
+        this.timestamps = new long[LONGS_PER_SLOT * capacity];
     }
 
     /** Clears the ring. Call it only between phases. */
@@ -47,18 +47,18 @@ final class SendTimestampRing {
 
     /** Records the start of a send. Called by the sending thread before the offer. */
     void onSendStart(final long sequence, final long intendedNs, final long sendStartNs) {
-        final int slot = FIELDS * ((int) sequence & mask);
+        final int slot = LONGS_PER_SLOT * ((int) sequence & mask);
         // Advance first, so that a reader of the slot's previous message detects the overwrite.
         NEXT.setRelease(this, sequence + 1);
         VarHandle.storeStoreFence();
-        TIMES.setRelease(times, slot + INTENDED, intendedNs);
-        TIMES.setRelease(times, slot + SEND_START, sendStartNs);
-        TIMES.setRelease(times, slot + SEND_END, PENDING);
+        TIMESTAMPS.setRelease(timestamps, slot + INTENDED_OFFSET, intendedNs);
+        TIMESTAMPS.setRelease(timestamps, slot + SEND_START_OFFSET, sendStartNs);
+        TIMESTAMPS.setRelease(timestamps, slot + SEND_END_OFFSET, PENDING);
     }
 
     /** Records the end of a send. Called by the sending thread after the message was accepted. */
     void onSendEnd(final long sequence, final long sendEndNs) {
-        TIMES.setRelease(times, FIELDS * ((int) sequence & mask) + SEND_END, sendEndNs);
+        TIMESTAMPS.setRelease(timestamps, LONGS_PER_SLOT * ((int) sequence & mask) + SEND_END_OFFSET, sendEndNs);
     }
 
     /** Returns the sequence after the last started send. Thread-safe. */
@@ -68,17 +68,17 @@ final class SendTimestampRing {
 
     /** Returns the intended send time. Valid only if {@link #isValid} returns true afterwards. */
     long intendedNs(final long sequence) {
-        return read(sequence, INTENDED);
+        return read(sequence, INTENDED_OFFSET);
     }
 
     /** Returns the send start time. Valid only if {@link #isValid} returns true afterwards. */
     long sendStartNs(final long sequence) {
-        return read(sequence, SEND_START);
+        return read(sequence, SEND_START_OFFSET);
     }
 
     /** Returns the send end time, or {@link #PENDING}. Valid only if {@link #isValid} returns true afterwards. */
     long sendEndNs(final long sequence) {
-        return read(sequence, SEND_END);
+        return read(sequence, SEND_END_OFFSET);
     }
 
     /**
@@ -91,6 +91,6 @@ final class SendTimestampRing {
     }
 
     private long read(final long sequence, final int field) {
-        return times[FIELDS * ((int) sequence & mask) + field];
+        return timestamps[LONGS_PER_SLOT * ((int) sequence & mask) + field];
     }
 }

@@ -48,28 +48,30 @@ public final class StageTimer {
     private static double[] meanNs(final LongSupplier... calls) {
         final double[] meansNs = new double[calls.length];
         final long startNs = System.nanoTime();
-        long beforeNs = startNs;
+        long callStartNs = startNs;
         long digest = 0;
         int rounds = 0;
-        while (rounds < MAX_ROUNDS_PER_WINDOW && beforeNs - startNs < WINDOW_NS) {
-            for (int call = 0; call < calls.length; call++) {
-                digest ^= calls[call].getAsLong();
-                final long afterNs = System.nanoTime();
-                meansNs[call] += afterNs - beforeNs;
-                beforeNs = afterNs;
+        while (rounds < MAX_ROUNDS_PER_WINDOW && callStartNs - startNs < WINDOW_NS) {
+            for (int callIndex = 0; callIndex < calls.length; callIndex++) {
+                digest ^= calls[callIndex].getAsLong();
+                final long callEndNs = System.nanoTime();
+                meansNs[callIndex] += callEndNs - callStartNs;
+                callStartNs = callEndNs;
             }
             rounds++;
         }
         blackhole = digest;
-        for (int call = 0; call < calls.length; call++) {
-            meansNs[call] /= rounds;
+        for (int callIndex = 0; callIndex < calls.length; callIndex++) {
+            meansNs[callIndex] /= rounds;
         }
         return meansNs;
     }
 
-    private static double medianNs(final List<double[]> windows, final int call) {
-        final double[] sorted =
-                windows.stream().mapToDouble(each -> each[call]).sorted().toArray();
+    private static double medianNs(final List<double[]> windows, final int callIndex) {
+        final double[] sorted = windows.stream()
+                .mapToDouble(windowMeansNs -> windowMeansNs[callIndex])
+                .sorted()
+                .toArray();
         return sorted[sorted.length / 2];
     }
 }

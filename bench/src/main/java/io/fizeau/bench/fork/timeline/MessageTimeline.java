@@ -14,15 +14,15 @@ import java.util.OptionalLong;
 /**
  * The trace events of one message. Immutable.
  *
- * @param steps the events in time order; without a common clock, the sender's precede the receiver's.
- * @param summary a summary of the latency and its causes.
+ * @param events the events in time order; without a common clock, the sender's precede the receiver's.
+ * @param summary a sentence that summarizes the latency and its causes.
  */
-public record MessageTimeline(List<TimelineEvent> steps, String summary) {
+public record MessageTimeline(List<TimelineEvent> events, String summary) {
     private static final String LEADER = "leader";
 
     /** Copies the list. */
     public MessageTimeline {
-        steps = List.copyOf(steps);
+        events = List.copyOf(events);
     }
 
     /**
@@ -31,46 +31,46 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
      * @param direction the trace of the message's direction.
      */
     public static MessageTimeline of(final TracedDirection direction, final TracedMessage message) {
-        return new MessageTimeline(steps(direction, message), TimelineSummary.of(direction, message));
+        return new MessageTimeline(collectEvents(direction, message), TimelineSummary.format(direction, message));
     }
 
-    private static List<TimelineEvent> steps(final TracedDirection direction, final TracedMessage message) {
-        final List<TimelineEvent> steps = new ArrayList<>();
+    private static List<TimelineEvent> collectEvents(final TracedDirection direction, final TracedMessage message) {
+        final List<TimelineEvent> events = new ArrayList<>();
         final Trace sender = direction.sender;
-        final String senderSide = side(sender);
+        final String senderSide = sideName(sender);
         for (int i = 0; i < sender.size(); i++) {
             final String text = describeSenderEvent(direction, message, i);
             if (!text.isEmpty()) {
-                steps.add(new TimelineEvent(sender.timestampNs(i) - message.acceptedNs(), senderSide, text));
+                events.add(new TimelineEvent(sender.timestampNs(i) - message.acceptedNs(), senderSide, text));
             }
         }
-        direction.receiver.ifPresent(receiver -> steps.addAll(receiverEvents(direction, message, receiver)));
+        direction.receiver.ifPresent(receiver -> events.addAll(receiverEvents(direction, message, receiver)));
         if (direction.hasCommonClock) {
-            steps.sort(Comparator.comparingLong(TimelineEvent::ns));
+            events.sort(Comparator.comparingLong(TimelineEvent::elapsedNs));
         }
-        return steps;
+        return events;
     }
 
     private static List<TimelineEvent> receiverEvents(
             final TracedDirection direction, final TracedMessage message, final Trace receiver) {
-        final List<TimelineEvent> steps = new ArrayList<>();
+        final List<TimelineEvent> events = new ArrayList<>();
         long originNs = message.acceptedNs();
         for (int i = 0; i < receiver.size(); i++) {
             final String text = describeReceiverEvent(message, receiver, i);
             if (!text.isEmpty()) {
-                if (steps.isEmpty() && !direction.hasCommonClock) {
+                if (events.isEmpty() && !direction.hasCommonClock) {
                     originNs = receiver.timestampNs(i);
                 }
-                final boolean isByLeader =
+                final boolean isLeaderEvent =
                         receiver.header().isCluster() && receiver.event(i) == DatagramTraceEvent.DELIVERED;
-                steps.add(new TimelineEvent(
-                        receiver.timestampNs(i) - originNs, isByLeader ? LEADER : side(receiver), text));
+                events.add(new TimelineEvent(
+                        receiver.timestampNs(i) - originNs, isLeaderEvent ? LEADER : sideName(receiver), text));
             }
         }
-        return steps;
+        return events;
     }
 
-    private static String side(final Trace trace) {
+    private static String sideName(final Trace trace) {
         if (trace.header().isCluster()) {
             return trace.header().role() == TraceRole.CLIENT ? LEADER : "node";
         }
@@ -82,12 +82,12 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
         final Trace trace = direction.sender;
         final DatagramTraceEvent event = trace.event(index);
         if (event == DatagramTraceEvent.ACCEPTED) {
-            return trace.number(index) == message.index() ? accepted(trace, message) : "";
+            return trace.number(index) == message.index() ? describeAcceptance(trace, message) : "";
         }
         if (!message.containsSegment(trace.sequence(index))) {
             return "";
         }
-        final String segment = segment(trace, message, trace.sequence(index));
+        final String segment = describeSegment(trace, message, trace.sequence(index));
         final String dropSuffix = direction.isDropped(index) ? " (dropped in transit)" : "";
         return switch (event) {
             case SENT -> "sent " + segment + ", " + trace.length(index) + " bytes" + dropSuffix;
@@ -102,23 +102,24 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
     private static String describeReceiverEvent(final TracedMessage message, final Trace trace, final int index) {
         final DatagramTraceEvent event = trace.event(index);
         if (event == DatagramTraceEvent.DELIVERED) {
-            final String delivered = trace.header().isCluster() ? "committed by a quorum" : "delivered";
-            return trace.number(index) == message.index() ? delivered : "";
+            final String deliveryText = trace.header().isCluster() ? "committed by a quorum" : "delivered";
+            return trace.number(index) == message.index() ? deliveryText : "";
         }
         if (event == DatagramTraceEvent.NAK_SENT) {
-            final long from = trace.sequence(index);
-            final long to = from + Math.max(1, trace.length(index)) - 1;
-            return from <= message.lastSegment() && to >= message.firstSegment()
+            final long nakFirstSegment = trace.sequence(index);
+            final long nakLastSegment = nakFirstSegment + Math.max(1, trace.length(index)) - 1;
+            return nakFirstSegment <= message.lastSegment() && nakLastSegment >= message.firstSegment()
                     ? "sent NAK for "
-                            + (to == from
-                                    ? "datagram " + ordinal(message, from)
-                                    : trace.length(index) + " datagrams from " + ordinal(message, from) + " on")
+                            + (nakLastSegment == nakFirstSegment
+                                    ? "datagram " + ordinal(message, nakFirstSegment)
+                                    : trace.length(index) + " datagrams from " + ordinal(message, nakFirstSegment)
+                                            + " on")
                     : "";
         }
         if (!message.containsSegment(trace.sequence(index))) {
             return "";
         }
-        final String segment = segment(trace, message, trace.sequence(index));
+        final String segment = describeSegment(trace, message, trace.sequence(index));
         return switch (event) {
             case RECEIVED -> "received " + segment;
             case DUPLICATE -> "received duplicate of " + segment;
@@ -128,13 +129,13 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
         };
     }
 
-    private static String segment(final Trace trace, final TracedMessage message, final long segment) {
+    private static String describeSegment(final Trace trace, final TracedMessage message, final long segment) {
         return trace.header().isCluster()
                 ? "the copy for node " + (segment - message.firstSegment())
                 : "datagram " + ordinal(message, segment);
     }
 
-    private static String accepted(final Trace trace, final TracedMessage message) {
+    private static String describeAcceptance(final Trace trace, final TracedMessage message) {
         if (trace.header().isCluster()) {
             return "accepted from the client";
         }
@@ -150,16 +151,16 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
     /** Formats the summary of a timeline. */
     private static final class TimelineSummary {
         private static final double NS_PER_MS = 1e6;
-        /** A wait is reported if it exceeds the total latency divided by this. */
+        /** A wait is reported if it exceeds the total latency divided by this value. */
         private static final int MIN_WAIT_DIVISOR = 20;
 
         private TimelineSummary() {}
 
-        static String of(final TracedDirection direction, final TracedMessage message) {
-            final StringBuilder text = new StringBuilder();
+        static String format(final TracedDirection direction, final TracedMessage message) {
+            final StringBuilder text = new StringBuilder("The message ");
             final OptionalLong latencyNs = direction.latencyNs(message);
             if (latencyNs.isPresent()) {
-                text.append("took ").append(ms(latencyNs.getAsLong())).append(" ms");
+                text.append("took ").append(formatMs(latencyNs.getAsLong())).append(" ms");
             } else if (direction.deliveredNs(message).isPresent()) {
                 text.append("was delivered, with unknown latency because client and server have no common clock");
             } else {
@@ -176,11 +177,11 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
             return text.append('.').toString();
         }
 
-        private static String ms(final long ns) {
+        private static String formatMs(final long ns) {
             return String.format(Locale.ROOT, ns < NS_PER_MS ? "%.3f" : "%.1f", ns / NS_PER_MS);
         }
 
-        private static String count(final long count, final String singular) {
+        private static String formatCount(final long count, final String singular) {
             return count == 1 ? "one " + singular : count + " " + singular + "s";
         }
 
@@ -188,13 +189,13 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
         private static final class EventCounts {
             private final TracedDirection direction;
             private final TracedMessage message;
-            private int dropped;
-            private int retransmitted;
-            private int recovered;
-            private int naks;
-            private int timeouts;
-            private int declaredLost;
-            private int laterAcks; // later datagrams acknowledged before the first loss was declared
+            private int droppedCount;
+            private int retransmittedCount;
+            private int recoveredCount;
+            private int nakCount;
+            private int timeoutCount;
+            private int declaredLostCount;
+            private int laterAcksBeforeLoss; // later datagrams acknowledged before the first loss was declared
             private long firstSentNs;
             private long firstRetransmitDelayNs = -1;
             private long lastReceivedNs = Long.MIN_VALUE;
@@ -206,7 +207,7 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
                 direction.receiver.ifPresent(this::readReceiver);
             }
 
-            private boolean isOfGroup() {
+            private boolean isCluster() {
                 return direction.sender.header().isCluster();
             }
 
@@ -230,23 +231,23 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
                             sentNs.putIfAbsent(segment, trace.timestampNs(i));
                         }
                         case RETRANSMITTED -> {
-                            retransmitted++;
+                            retransmittedCount++;
                             if (firstRetransmitDelayNs < 0 && sentNs.containsKey(segment)) {
                                 firstRetransmitDelayNs = trace.timestampNs(i) - sentNs.get(segment);
                             }
                         }
                         case LOST -> {
-                            if (declaredLost == 0) {
-                                laterAcks = laterAckCount;
+                            if (declaredLostCount == 0) {
+                                laterAcksBeforeLoss = laterAckCount;
                             }
-                            declaredLost++;
+                            declaredLostCount++;
                         }
-                        case TIMEOUT -> timeouts++;
+                        case TIMEOUT -> timeoutCount++;
                         default -> {}
                     }
                     if ((event == DatagramTraceEvent.SENT || event == DatagramTraceEvent.RETRANSMITTED)
                             && direction.isDropped(i)) {
-                        dropped++;
+                        droppedCount++;
                     }
                 }
             }
@@ -258,10 +259,10 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
                         case NAK_SENT -> {
                             if (segment <= message.lastSegment()
                                     && segment + Math.max(1, trace.length(i)) > message.firstSegment()) {
-                                naks++;
+                                nakCount++;
                             }
                         }
-                        case RECOVERED -> recovered += message.containsSegment(segment) ? 1 : 0;
+                        case RECOVERED -> recoveredCount += message.containsSegment(segment) ? 1 : 0;
                         default -> {}
                     }
                     if (message.containsSegment(segment)
@@ -273,36 +274,38 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
             }
 
             String describeLoss() {
-                if (dropped == 0 && declaredLost == 0 && retransmitted == 0 && recovered == 0) {
+                if (droppedCount == 0 && declaredLostCount == 0 && retransmittedCount == 0 && recoveredCount == 0) {
                     return "no loss or retransmission";
                 }
-                if (dropped == 0 && recovered == 0 && direction.hasCommonClock) {
+                if (droppedCount == 0 && recoveredCount == 0 && direction.hasCommonClock) {
                     return describeSpuriousLoss();
                 }
                 final StringBuilder text = new StringBuilder();
-                final String unit = isOfGroup() ? "packet" : "datagram";
-                if (dropped > 0) {
-                    text.append(count(dropped, unit)).append(dropped == 1 ? " was lost" : " were lost");
-                } else if (recovered > 0) {
-                    text.append(count(recovered, unit)).append(" did not arrive");
+                final String unit = isCluster() ? "packet" : "datagram";
+                if (droppedCount > 0) {
+                    text.append(formatCount(droppedCount, unit)).append(droppedCount == 1 ? " was lost" : " were lost");
+                } else if (recoveredCount > 0) {
+                    text.append(formatCount(recoveredCount, unit)).append(" did not arrive");
                 } else {
-                    text.append(count(Math.max(declaredLost, 1), unit)).append(" declared lost");
+                    text.append(formatCount(Math.max(declaredLostCount, 1), unit))
+                            .append(" declared lost");
                 }
-                if (recovered > 0) {
-                    text.append(", FEC recovered ").append(recovered == 1 ? "it" : Integer.toString(recovered));
+                if (recoveredCount > 0) {
+                    text.append(", FEC recovered ")
+                            .append(recoveredCount == 1 ? "it" : Integer.toString(recoveredCount));
                 }
-                if (naks > 0) {
-                    text.append(", NAKed by the receiver").append(naks == 1 ? "" : " " + naks + " times");
-                } else if (timeouts > 0) {
-                    text.append(", detected by ").append(count(timeouts, "RTO"));
-                } else if (declaredLost > 0 && laterAcks > 0) {
-                    text.append(", detected by ").append(count(laterAcks, "later ACK"));
+                if (nakCount > 0) {
+                    text.append(", NAKed by the receiver").append(nakCount == 1 ? "" : " " + nakCount + " times");
+                } else if (timeoutCount > 0) {
+                    text.append(", detected by ").append(formatCount(timeoutCount, "RTO"));
+                } else if (declaredLostCount > 0 && laterAcksBeforeLoss > 0) {
+                    text.append(", detected by ").append(formatCount(laterAcksBeforeLoss, "later ACK"));
                 }
-                if (retransmitted > 0) {
+                if (retransmittedCount > 0) {
                     text.append(", retransmitted");
                     if (firstRetransmitDelayNs >= 0) {
                         text.append(" after ")
-                                .append(ms(firstRetransmitDelayNs))
+                                .append(formatMs(firstRetransmitDelayNs))
                                 .append(" ms");
                     }
                 }
@@ -311,55 +314,56 @@ public record MessageTimeline(List<TimelineEvent> steps, String summary) {
 
             private String describeSpuriousLoss() {
                 final StringBuilder text = new StringBuilder("no loss");
-                if (timeouts > 0) {
+                if (timeoutCount > 0) {
                     text.append(", but the RTO expired before the ACK arrived");
-                } else if (declaredLost > 0) {
+                } else if (declaredLostCount > 0) {
                     text.append(", but later datagrams were acknowledged first");
                 }
-                if (retransmitted > 0) {
+                if (retransmittedCount > 0) {
                     text.append(", causing a spurious retransmission");
                 }
                 return firstRetransmitDelayNs < 0
                         ? text.toString()
                         : text.append(" after ")
-                                .append(ms(firstRetransmitDelayNs))
+                                .append(formatMs(firstRetransmitDelayNs))
                                 .append(" ms")
                                 .toString();
             }
 
             /** Describes the longest gap between two events before the commit. */
             private String describeLongestGap() {
-                final List<TimelineEvent> steps = steps(direction, message);
+                final List<TimelineEvent> events = collectEvents(direction, message);
                 final long deliveredNs = direction.deliveredNs(message).orElseThrow() - message.acceptedNs();
-                TimelineEvent longest = steps.get(0);
-                long longestNs = 0;
-                for (int i = 1; i < steps.size() && steps.get(i).ns() <= deliveredNs; i++) {
-                    final long gapNs = steps.get(i).ns() - steps.get(i - 1).ns();
-                    if (gapNs > longestNs) {
-                        longestNs = gapNs;
-                        longest = steps.get(i);
+                TimelineEvent longestGapEnd = events.get(0);
+                long longestGapNs = 0;
+                for (int i = 1; i < events.size() && events.get(i).elapsedNs() <= deliveredNs; i++) {
+                    final long gapNs =
+                            events.get(i).elapsedNs() - events.get(i - 1).elapsedNs();
+                    if (gapNs > longestGapNs) {
+                        longestGapNs = gapNs;
+                        longestGapEnd = events.get(i);
                     }
                 }
-                return "; the longest step took " + ms(longestNs) + " ms, until the " + longest.side() + " "
-                        + longest.text();
+                return "; the longest step took " + formatMs(longestGapNs) + " ms, until the " + longestGapEnd.side()
+                        + " " + longestGapEnd.text();
             }
 
             String describeWaits(final long totalNs) {
-                if (isOfGroup()) {
+                if (isCluster()) {
                     return describeLongestGap();
                 }
                 final StringBuilder text = new StringBuilder();
                 final long sendQueueNs = firstSentNs == Long.MAX_VALUE ? 0 : firstSentNs - message.acceptedNs();
                 if (sendQueueNs > totalNs / MIN_WAIT_DIVISOR) {
                     text.append("; queued at the sender for ")
-                            .append(ms(sendQueueNs))
+                            .append(formatMs(sendQueueNs))
                             .append(" ms");
                 }
                 final long deliveredNs = direction.deliveredNs(message).orElse(lastReceivedNs);
                 final long blockedNs = lastReceivedNs == Long.MIN_VALUE ? 0 : deliveredNs - lastReceivedNs;
                 if (blockedNs > totalNs / MIN_WAIT_DIVISOR) {
                     text.append("; head-of-line blocked for ")
-                            .append(ms(blockedNs))
+                            .append(formatMs(blockedNs))
                             .append(" ms");
                 }
                 return text.toString();

@@ -26,7 +26,7 @@ public final class TracedDirection {
     private final List<TracedMessage> messages = new ArrayList<>();
     private final Map<Long, Long> deliveredNs = new HashMap<>();
     private final Set<Long> lossAffectedSegments = new HashSet<>();
-    private final BitSet dropped;
+    private final BitSet droppedIndices;
 
     private TracedDirection(final Trace sender, final Optional<Trace> receiver) {
         this.sender = sender;
@@ -35,20 +35,20 @@ public final class TracedDirection {
         for (int i = 0; i < sender.size(); i++) {
             switch (sender.event(i)) {
                 case ACCEPTED -> {
-                    final long first = sender.sequence(i);
+                    final long firstSegment = sender.sequence(i);
                     messages.add(new TracedMessage(
                             sender.number(i),
                             sender.timestampNs(i),
-                            first,
-                            SequenceNumbers.expand(sender.length(i), first)));
+                            firstSegment,
+                            SequenceNumbers.expand(sender.length(i), firstSegment)));
                 }
                 case LOST, RETRANSMITTED -> lossAffectedSegments.add(sender.sequence(i));
                 default -> {}
             }
         }
         receiver.ifPresent(this::readReceiver);
-        dropped = hasCommonClock ? DroppedDatagrams.of(sender, receiver.orElseThrow()) : new BitSet();
-        dropped.stream().forEach(index -> lossAffectedSegments.add(sender.sequence(index)));
+        droppedIndices = hasCommonClock ? DroppedDatagrams.findIndices(sender, receiver.orElseThrow()) : new BitSet();
+        droppedIndices.stream().forEach(index -> lossAffectedSegments.add(sender.sequence(index)));
     }
 
     private void readReceiver(final Trace trace) {
@@ -68,21 +68,22 @@ public final class TracedDirection {
      * @param receiver the receiver's trace, if any; ignored if its datagrams have no sequence numbers.
      */
     public static TracedDirection of(final Trace sender, final Optional<Trace> receiver) {
-        return new TracedDirection(sender, receiver.filter(TracedDirection::isNumbered));
+        return new TracedDirection(sender, receiver.filter(TracedDirection::hasSequenceNumbers));
     }
 
     /** Returns whether the received datagrams have sequence numbers. */
-    public static boolean isNumbered(final Trace receiver) {
+    public static boolean hasSequenceNumbers(final Trace receiver) {
         return IntStream.range(0, receiver.size())
                 .filter(i -> receiver.event(i) == DatagramTraceEvent.RECEIVED)
                 .limit(1)
                 .allMatch(i -> receiver.sequence(i) >= 0);
     }
 
-    public static boolean isSameClock(final Trace one, final Trace other) {
-        final String clock = one.header().clock();
-        return clock.equals(other.header().clock())
-                && (!clock.isEmpty() || one.header().pid() == other.header().pid());
+    public static boolean isSameClock(final Trace firstTrace, final Trace secondTrace) {
+        final String clock = firstTrace.header().clockId();
+        return clock.equals(secondTrace.header().clockId())
+                && (!clock.isEmpty()
+                        || firstTrace.header().pid() == secondTrace.header().pid());
     }
 
     /** Returns the accepted messages in order. */
@@ -125,18 +126,18 @@ public final class TracedDirection {
     }
 
     /** Returns the number of datagrams that were sent but never received. */
-    public int droppedDatagrams() {
-        return dropped.cardinality();
+    public int droppedDatagramCount() {
+        return droppedIndices.cardinality();
     }
 
     /** Returns whether the transmission at an index of the sender's trace was dropped. */
     boolean isDropped(final int index) {
-        return dropped.get(index);
+        return droppedIndices.get(index);
     }
 
     /**
      * Identifies dropped datagrams. This is exact if each transmission has its own packet number. If only segments are
-     * numbered, an arrival is matched to the latest transmission that precedes it by at least the min one-way delay.
+     * numbered, an arrival is matched to the latest transmission that precedes it by at least the minimum one-way delay.
      * Transmissions near the end of the receiver's trace are ignored.
      */
     private static final class DroppedDatagrams {
@@ -145,38 +146,39 @@ public final class TracedDirection {
         /**
          * Returns the indices of the dropped transmissions in the sender's trace. Both traces must use the same clock.
          */
-        static BitSet of(final Trace sender, final Trace receiver) {
-            final Set<Long> packets = new HashSet<>();
+        static BitSet findIndices(final Trace sender, final Trace receiver) {
+            final Set<Long> receivedPacketNumbers = new HashSet<>();
             final Map<Long, List<Long>> arrivals = new HashMap<>();
-            long untilNs = Long.MIN_VALUE;
+            long traceEndNs = Long.MIN_VALUE;
             boolean hasPacketNumbers = true;
             for (int i = 0; i < receiver.size(); i++) {
-                untilNs = Math.max(untilNs, receiver.timestampNs(i));
+                traceEndNs = Math.max(traceEndNs, receiver.timestampNs(i));
                 if (isArrival(receiver.event(i)) && receiver.sequence(i) >= 0) {
                     hasPacketNumbers &= receiver.number(i) >= 0;
-                    packets.add(receiver.number(i));
+                    receivedPacketNumbers.add(receiver.number(i));
                     arrivals.computeIfAbsent(receiver.sequence(i), segment -> new ArrayList<>(1))
                             .add(receiver.timestampNs(i));
                 }
             }
-            final BitSet dropped = new BitSet();
+            final BitSet droppedIndices = new BitSet();
             if (arrivals.isEmpty()) {
-                return dropped;
+                return droppedIndices;
             }
             final Map<Long, List<Integer>> transmissions = transmissions(sender);
             final DelayRange delays = DelayRange.of(sender, transmissions, arrivals);
-            final long cutoffNs = untilNs - delays.maxNs;
+            final long cutoffNs = traceEndNs - delays.maxNs;
             for (final Map.Entry<Long, List<Integer>> entry : transmissions.entrySet()) {
-                final List<Integer> lost = hasPacketNumbers
+                final List<Integer> lostIndices = hasPacketNumbers
                         ? entry.getValue().stream()
-                                .filter(index -> !packets.contains(sender.number(index)))
+                                .filter(index -> !receivedPacketNumbers.contains(sender.number(index)))
                                 .toList()
-                        : unmatched(sender, entry.getValue(), arrivals.getOrDefault(entry.getKey(), List.of()), delays);
-                lost.stream()
+                        : unmatchedTransmissions(
+                                sender, entry.getValue(), arrivals.getOrDefault(entry.getKey(), List.of()), delays);
+                lostIndices.stream()
                         .filter(index -> sender.timestampNs(index) < cutoffNs)
-                        .forEach(dropped::set);
+                        .forEach(droppedIndices::set);
             }
-            return dropped;
+            return droppedIndices;
         }
 
         static boolean isArrival(final DatagramTraceEvent event) {
@@ -197,12 +199,12 @@ public final class TracedDirection {
             return transmissions;
         }
 
-        private static List<Integer> unmatched(
+        private static List<Integer> unmatchedTransmissions(
                 final Trace sender, final List<Integer> indices, final List<Long> arrivals, final DelayRange delays) {
             final List<Integer> remaining = new ArrayList<>(indices);
-            for (final long arrivedNs : arrivals) {
+            for (final long arrivalNs : arrivals) {
                 for (int i = remaining.size() - 1; i >= 0; i--) {
-                    if (sender.timestampNs(remaining.get(i)) + delays.minNs <= arrivedNs) {
+                    if (sender.timestampNs(remaining.get(i)) + delays.minNs <= arrivalNs) {
                         remaining.remove(i);
                         break;
                     }
@@ -217,18 +219,18 @@ public final class TracedDirection {
                     final Trace sender,
                     final Map<Long, List<Integer>> transmissions,
                     final Map<Long, List<Long>> arrivals) {
-                long min = Long.MAX_VALUE;
-                long max = 0;
+                long minDelayNs = Long.MAX_VALUE;
+                long maxDelayNs = 0;
                 for (final Map.Entry<Long, List<Integer>> entry : transmissions.entrySet()) {
                     final List<Long> arrivalsNs = arrivals.getOrDefault(entry.getKey(), List.of());
                     if (entry.getValue().size() == 1 && arrivalsNs.size() == 1) {
                         final long delayNs = arrivalsNs.get(0)
                                 - sender.timestampNs(entry.getValue().get(0));
-                        min = Math.min(min, delayNs);
-                        max = Math.max(max, delayNs);
+                        minDelayNs = Math.min(minDelayNs, delayNs);
+                        maxDelayNs = Math.max(maxDelayNs, delayNs);
                     }
                 }
-                return new DelayRange(min == Long.MAX_VALUE ? 0 : min, max);
+                return new DelayRange(minDelayNs == Long.MAX_VALUE ? 0 : minDelayNs, maxDelayNs);
             }
         }
     }

@@ -21,22 +21,22 @@ public final class BalancingPolicies {
      * Creates one selector per client.
      *
      * @param spec the policy name with any options, such as {@code two-choices} or {@code hedged?after=5ms}.
-     * @param clients the number of clients.
+     * @param clientCount the number of clients.
      * @param seed the seed for random choices.
      * @throws TransportException if the policy or an option is unknown; the message lists the known ones.
      */
-    public static List<ServerSelector> newSelectors(final String spec, final int clients, final long seed) {
+    public static List<ServerSelector> newSelectors(final String spec, final int clientCount, final long seed) {
         final SpecPart part = TransportSpec.parse(spec).transport();
-        final List<BalancingPolicy> all = ServiceLoader.load(BalancingPolicy.class).stream()
+        final List<BalancingPolicy> policies = ServiceLoader.load(BalancingPolicy.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
-        final BalancingPolicy policy = all.stream()
-                .filter(each -> each.name().equals(part.name()))
+        final BalancingPolicy policy = policies.stream()
+                .filter(candidate -> candidate.name().equals(part.name()))
                 .findFirst()
                 .orElseThrow(() -> TransportException.badRequest("policy=" + part.name() + " must be one of "
-                        + all.stream().map(BalancingPolicy::name).collect(Collectors.joining(", "))));
+                        + policies.stream().map(BalancingPolicy::name).collect(Collectors.joining(", "))));
         final Settings settings = Settings.of(part.name(), policy.options(), part.options());
-        return IntStream.range(0, clients)
+        return IntStream.range(0, clientCount)
                 .mapToObj(client -> policy.newSelector(settings, SplitMix64.mix(seed + client)))
                 .toList();
     }
@@ -103,16 +103,16 @@ public final class BalancingPolicies {
         /** Creates the policy; called by the service loader. */
         public RoundRobinPolicy() {
             super("round-robin", seed -> new RandomSelector(seed) {
-                private int next = -1;
+                private int nextServer = -1;
 
                 @Override
                 public int select(final ServerView servers) {
                     // Start at a random server, or all clients would move in lockstep.
-                    next = next < 0 ? nextInt(servers.count()) : next;
+                    nextServer = nextServer < 0 ? nextInt(servers.count()) : nextServer;
                     do {
-                        next = next + 1 == servers.count() ? 0 : next + 1;
-                    } while (!servers.isUp(next));
-                    return next;
+                        nextServer = nextServer + 1 == servers.count() ? 0 : nextServer + 1;
+                    } while (!servers.isUp(nextServer));
+                    return nextServer;
                 }
             });
         }
@@ -130,17 +130,17 @@ public final class BalancingPolicies {
                 public int select(final ServerView servers) {
                     final int count = servers.count();
                     int server = randomServer(servers);
-                    int best = server;
+                    int bestServer = server;
                     int minOutstanding = servers.outstanding(server);
                     for (int i = 1; i < count; i++) {
                         server = server + 1 == count ? 0 : server + 1;
                         final int outstanding = servers.outstanding(server);
                         if (outstanding < minOutstanding && servers.isUp(server)) {
-                            best = server;
+                            bestServer = server;
                             minOutstanding = outstanding;
                         }
                     }
-                    return best;
+                    return bestServer;
                 }
             });
         }
@@ -151,7 +151,7 @@ public final class BalancingPolicies {
      * {@code two-choices?of=3} samples three.
      */
     public static final class TwoChoicesPolicy implements BalancingPolicy {
-        private static final Option<Integer> SAMPLE_SIZE =
+        private static final Option<Integer> SAMPLE_SIZE_OPTION =
                 Option.integer("of", 2, 2, 100, "the number of servers sampled");
 
         /** Creates the policy; called by the service loader. */
@@ -164,41 +164,41 @@ public final class BalancingPolicies {
 
         @Override
         public List<Option<?>> options() {
-            return List.of(SAMPLE_SIZE);
+            return List.of(SAMPLE_SIZE_OPTION);
         }
 
         @Override
         public ServerSelector newSelector(final Settings settings, final long seed) {
-            final int[] candidates = new int[settings.get(SAMPLE_SIZE)];
+            final int[] candidates = new int[settings.get(SAMPLE_SIZE_OPTION)];
             return new RandomSelector(seed) {
                 @Override
                 public int select(final ServerView servers) {
-                    int best = -1;
+                    int bestServer = -1;
                     final int sampleSize = Math.min(candidates.length, countUp(servers));
                     for (int i = 0; i < sampleSize; i++) {
                         do {
                             candidates[i] = randomServer(servers);
                         } while (isDuplicate(candidates, i));
-                        if (best < 0 || servers.outstanding(candidates[i]) < servers.outstanding(best)) {
-                            best = candidates[i];
+                        if (bestServer < 0 || servers.outstanding(candidates[i]) < servers.outstanding(bestServer)) {
+                            bestServer = candidates[i];
                         }
                     }
-                    return best;
+                    return bestServer;
                 }
             };
         }
 
         private static int countUp(final ServerView servers) {
-            int up = 0;
+            int upCount = 0;
             for (int i = 0; i < servers.count(); i++) {
-                up += servers.isUp(i) ? 1 : 0;
+                upCount += servers.isUp(i) ? 1 : 0;
             }
-            return up;
+            return upCount;
         }
 
-        private static boolean isDuplicate(final int[] candidates, final int last) {
-            for (int i = 0; i < last; i++) {
-                if (candidates[i] == candidates[last]) {
+        private static boolean isDuplicate(final int[] candidates, final int index) {
+            for (int i = 0; i < index; i++) {
+                if (candidates[i] == candidates[index]) {
                     return true;
                 }
             }
@@ -206,17 +206,20 @@ public final class BalancingPolicies {
         }
     }
 
-    /** The {@code hedged} policy: selects a random server, and sends a duplicate to another if the response is late. */
+    /**
+     * The {@code hedged} policy: selects a random server, and sends a duplicate to a second server if the response is
+     * late.
+     */
     public static final class HedgedPolicy implements BalancingPolicy {
         private static final String ADAPTIVE_DELAY = "p95";
-        private static final Option<String> AFTER = Option.text(
+        private static final Option<String> DELAY_OPTION = Option.text(
                 "after",
                 ADAPTIVE_DELAY,
                 "the delay before a duplicate is sent, such as 5ms; p95 tracks the p95 latency");
-        private static final Option<Duration> TIME =
-                Option.duration("after", Duration.ofMillis(1), Duration.ZERO, Duration.ofSeconds(10), "a time");
-        private static final Option<Integer> BUDGET =
-                Option.integer("budget", 10, 0, 100, "the max number of duplicates, as a percentage of requests");
+        private static final Option<Duration> DELAY_PARSER =
+                Option.duration("after", Duration.ofMillis(1), Duration.ZERO, Duration.ofSeconds(10), "a fixed delay");
+        private static final Option<Integer> BUDGET_OPTION =
+                Option.integer("budget", 10, 0, 100, "the maximum number of duplicates, as a percentage of requests");
 
         /** Creates the policy; called by the service loader. */
         public HedgedPolicy() {}
@@ -228,29 +231,33 @@ public final class BalancingPolicies {
 
         @Override
         public List<Option<?>> options() {
-            return List.of(AFTER, BUDGET);
+            return List.of(DELAY_OPTION, BUDGET_OPTION);
         }
 
         @Override
         public ServerSelector newSelector(final Settings settings, final long seed) {
-            final String after = settings.get(AFTER);
+            final String delay = settings.get(DELAY_OPTION);
             return new HedgingSelector(
-                    seed, after.equals(ADAPTIVE_DELAY) ? -1 : TIME.parse(after).toNanos(), settings.get(BUDGET));
+                    seed,
+                    delay.equals(ADAPTIVE_DELAY)
+                            ? -1
+                            : DELAY_PARSER.parse(delay).toNanos(),
+                    settings.get(BUDGET_OPTION));
         }
     }
 
     private static final class HedgingSelector extends RandomSelector {
         private static final double TAIL_FRACTION = 0.05;
         /** The relative change of the estimate per response. */
-        private static final double STEP = 0.02;
+        private static final double RELATIVE_STEP = 0.02;
 
         private static final int PERCENT = 100;
 
         private final long fixedDelayNs;
         private final int budgetPercent;
         private double p95EstimateNs;
-        private long requests;
-        private long duplicates;
+        private long requestCount;
+        private long duplicateCount;
 
         HedgingSelector(final long seed, final long fixedDelayNs, final int budgetPercent) {
             super(seed);
@@ -260,7 +267,7 @@ public final class BalancingPolicies {
 
         @Override
         public long duplicateDelayNs() {
-            requests++;
+            requestCount++;
             if (fixedDelayNs >= 0) {
                 return fixedDelayNs;
             }
@@ -269,10 +276,10 @@ public final class BalancingPolicies {
 
         @Override
         public boolean tryAcquireDuplicate() {
-            if ((duplicates + 1) * PERCENT > requests * budgetPercent) {
+            if ((duplicateCount + 1) * PERCENT > requestCount * budgetPercent) {
                 return false;
             }
-            duplicates++;
+            duplicateCount++;
             return true;
         }
 
@@ -285,12 +292,15 @@ public final class BalancingPolicies {
             p95EstimateNs = p95EstimateNs == 0
                     ? latencyNs
                     : p95EstimateNs
-                            * (latencyNs > p95EstimateNs ? 1 + STEP : 1 - STEP * TAIL_FRACTION / (1 - TAIL_FRACTION));
+                            * (latencyNs > p95EstimateNs
+                                    ? 1 + RELATIVE_STEP
+                                    : 1 - RELATIVE_STEP * TAIL_FRACTION / (1 - TAIL_FRACTION));
         }
     }
 
     /**
-     * The {@code tied} policy: sends to two servers at once. The first to start the request cancels it at the other.
+     * The {@code tied} policy: sends each request to two servers at once. When one server starts the request, it is
+     * cancelled at the other server.
      */
     public static final class TiedPolicy extends SimplePolicy {
         /** Creates the policy; called by the service loader. */

@@ -10,7 +10,7 @@ import java.util.List;
  * outstanding at a failed server are rerouted. Does no I/O and reads no clock, so simulations and measurements share
  * this code.
  *
- * <p>A request has up to two attempts: the original and a duplicate. The attempt ID is {@code 2 * request + attempt}.
+ * <p>A request has up to two attempts: the original and a duplicate. The attempt ID is {@code 2 * requestId + attempt}.
  *
  * <p>Also predicts each request's latency from a model of the server queues with the same arrivals, routing and service
  * times. The prediction is exact unless a request is cancelled or rerouted.
@@ -28,14 +28,14 @@ final class LoadBalancer {
     private static final int MASK = MAX_OUTSTANDING - 1;
     private static final int UNASSIGNED = -1;
 
-    private final List<ServerSelector> clients;
+    private final List<ServerSelector> selectors;
     private final RequestDispatcher dispatcher;
     private final long maxStalenessNs;
     private final LatencyRecorder latencies = LatencyRecorder.withEpisodes();
 
     private final boolean[] isUp;
     private final int[][] outstanding; // indexed by client and server
-    private final int[][] observedOutstanding; // the clients' possibly stale view of the same counts
+    private final int[][] observedOutstanding; // the clients' possibly stale view of the outstanding counts
     private final ClientView view = new ClientView();
     private long lastRefreshNs;
 
@@ -44,41 +44,41 @@ final class LoadBalancer {
     private final long[] sentNs = new long[MAX_OUTSTANDING];
     private final long[][] serviceTimesNs = {new long[MAX_OUTSTANDING], new long[MAX_OUTSTANDING]};
     private final long[] duplicateDeadlinesNs = new long[MAX_OUTSTANDING];
-    private final int[] owners = new int[MAX_OUTSTANDING];
-    private final int[][] servers = {newUnassignedSlots(), newUnassignedSlots()};
+    private final int[] clientIndices = new int[MAX_OUTSTANDING];
+    private final int[][] assignedServers = {newUnassignedSlots(), newUnassignedSlots()};
     private final boolean[] isCompleted = new boolean[MAX_OUTSTANDING];
-    private final long[] expectedNs = new long[MAX_OUTSTANDING];
-    private long nextRequest;
+    private final long[] expectedCompletionTimesNs = new long[MAX_OUTSTANDING];
+    private long nextRequestId;
     private long nextDuplicateCandidate;
 
     private final long[] busyUntilNs; // the queue model of each server
     private double expectedSumNs;
     private boolean isPredictionValid = true;
-    private long requests;
-    private long duplicates;
-    private long rerouted;
-    private long lost;
+    private long requestCount;
+    private long duplicateCount;
+    private long reroutedCount;
+    private long lostCount;
     private long workNs;
 
     /**
      * Creates a balancer with all servers up.
      *
-     * @param clients one selector per client.
-     * @param servers the number of servers.
-     * @param maxStalenessNs the max age of a client's outstanding-request counts; 0 for exact counts.
+     * @param selectors one selector per client.
+     * @param serverCount the number of servers.
+     * @param maxStalenessNs the maximum age of a client's outstanding-request counts; 0 for exact counts.
      */
     LoadBalancer(
-            final List<ServerSelector> clients,
-            final int servers,
+            final List<ServerSelector> selectors,
+            final int serverCount,
             final long maxStalenessNs,
             final RequestDispatcher dispatcher) {
-        this.clients = List.copyOf(clients);
+        this.selectors = List.copyOf(selectors);
         this.dispatcher = dispatcher;
         this.maxStalenessNs = maxStalenessNs;
-        this.isUp = new boolean[servers];
-        this.outstanding = new int[clients.size()][servers];
-        this.observedOutstanding = maxStalenessNs == 0 ? outstanding : new int[clients.size()][servers];
-        this.busyUntilNs = new long[servers];
+        this.isUp = new boolean[serverCount];
+        this.outstanding = new int[selectors.size()][serverCount];
+        this.observedOutstanding = maxStalenessNs == 0 ? outstanding : new int[selectors.size()][serverCount];
+        this.busyUntilNs = new long[serverCount];
         Arrays.fill(isUp, true);
     }
 
@@ -103,69 +103,70 @@ final class LoadBalancer {
             final long serviceNs,
             final long duplicateServiceNs,
             final long nowNs) {
-        final int slot = (int) nextRequest & MASK;
-        if (servers[0][slot] != UNASSIGNED || servers[1][slot] != UNASSIGNED) {
+        final int slot = (int) nextRequestId & MASK;
+        if (assignedServers[0][slot] != UNASSIGNED || assignedServers[1][slot] != UNASSIGNED) {
             throw TransportException.badRequest(
                     MAX_OUTSTANDING + " requests are outstanding, so the servers cannot keep up: choose a lower load");
         }
         intendedTimesNs[slot] = intendedNs;
         serviceTimesNs[0][slot] = serviceNs;
         serviceTimesNs[1][slot] = duplicateServiceNs;
-        owners[slot] = client;
+        clientIndices[slot] = client;
         isCompleted[slot] = false;
-        expectedNs[slot] = Long.MAX_VALUE;
-        nextRequest++;
-        requests++;
+        expectedCompletionTimesNs[slot] = Long.MAX_VALUE;
+        nextRequestId++;
+        requestCount++;
         refreshObservedCounts(nowNs);
         sentNs[slot] = nowNs;
-        final long delayNs = clients.get(client).duplicateDelayNs();
+        final long delayNs = selectors.get(client).duplicateDelayNs();
         duplicateDeadlinesNs[slot] = delayNs == ServerSelector.NEVER ? ServerSelector.NEVER : nowNs + delayNs;
-        if (!send(nextRequest - 1, 0, nowNs)) {
+        if (!send(nextRequestId - 1, 0, nowNs)) {
             isCompleted[slot] = true;
-            lost++;
+            lostCount++;
             return NO_SERVER;
         }
-        sendDueDuplicates(nowNs);
-        return nextRequest - 1;
+        sendExpiredDuplicates(nowNs);
+        return nextRequestId - 1;
     }
 
     /** Records a request that the client served from its cache. */
     void recordCacheHit(final long intendedNs, final long nowNs) {
-        requests++;
+        requestCount++;
         latencies.recordConcurrent(intendedNs, nowNs);
         expectedSumNs += (double) nowNs - intendedNs;
     }
 
     /** Sends the duplicates whose delay has expired. */
-    void sendDueDuplicates(final long nowNs) {
-        for (; nextDuplicateCandidate < nextRequest; nextDuplicateCandidate++) {
+    void sendExpiredDuplicates(final long nowNs) {
+        for (; nextDuplicateCandidate < nextRequestId; nextDuplicateCandidate++) {
             final int slot = (int) nextDuplicateCandidate & MASK;
             if (!isCompleted[slot] && duplicateDeadlinesNs[slot] != ServerSelector.NEVER) {
                 if (duplicateDeadlinesNs[slot] > nowNs) {
-                    return; // later requests have nearly the same delay, so they are not due either
+                    return; // later requests have nearly the same delay, so it has not expired for them either
                 }
-                if (clients.get(owners[slot]).tryAcquireDuplicate() && send(nextDuplicateCandidate, 1, nowNs)) {
-                    duplicates++;
+                if (selectors.get(clientIndices[slot]).tryAcquireDuplicate()
+                        && send(nextDuplicateCandidate, 1, nowNs)) {
+                    duplicateCount++;
                 }
             }
         }
     }
 
-    private boolean send(final long request, final int attempt, final long nowNs) {
-        final int slot = (int) request & MASK;
-        final int otherServer = servers[1 - attempt][slot];
-        if (!view.isAnyUpFor(owners[slot], otherServer)) {
+    private boolean send(final long requestId, final int attempt, final long nowNs) {
+        final int slot = (int) requestId & MASK;
+        final int otherServer = assignedServers[1 - attempt][slot];
+        if (!view.isAnyUpFor(clientIndices[slot], otherServer)) {
             return false;
         }
-        final ServerSelector client = clients.get(owners[slot]);
-        final int server = client.select(view);
-        servers[attempt][slot] = server;
-        outstanding[owners[slot]][server]++;
+        final ServerSelector selector = selectors.get(clientIndices[slot]);
+        final int server = selector.select(view);
+        assignedServers[attempt][slot] = server;
+        outstanding[clientIndices[slot]][server]++;
         final long serviceNs = serviceTimesNs[attempt][slot];
         workNs += serviceNs;
         busyUntilNs[server] = Math.max(busyUntilNs[server], nowNs) + serviceNs;
-        expectedNs[slot] = Math.min(expectedNs[slot], busyUntilNs[server]);
-        dispatcher.send(server, 2 * request + attempt, client.isTied(), serviceNs);
+        expectedCompletionTimesNs[slot] = Math.min(expectedCompletionTimesNs[slot], busyUntilNs[server]);
+        dispatcher.send(server, 2 * requestId + attempt, selector.isTied(), serviceNs);
         return true;
     }
 
@@ -181,7 +182,7 @@ final class LoadBalancer {
     /** Handles the start of a tied request: cancels the other attempt, or prevents it from being sent. */
     void onStarted(final long attemptId) {
         final int slot = (int) (attemptId >> 1) & MASK;
-        final int otherServer = servers[1 - (int) (attemptId & 1)][slot];
+        final int otherServer = assignedServers[1 - (int) (attemptId & 1)][slot];
         if (otherServer != UNASSIGNED) {
             dispatcher.cancel(otherServer, attemptId ^ 1);
         } else {
@@ -201,24 +202,24 @@ final class LoadBalancer {
     void onResponse(final long attemptId, final long nowNs) {
         final int slot = (int) (attemptId >> 1) & MASK;
         if (!release(attemptId)) {
-            return; // from a server that was marked down
+            return; // the response is from a server that was marked down
         }
         if (!isCompleted[slot]) {
             isCompleted[slot] = true;
             latencies.recordConcurrent(intendedTimesNs[slot], nowNs);
-            expectedSumNs += (double) expectedNs[slot] - intendedTimesNs[slot];
-            clients.get(owners[slot]).onResponse(nowNs - sentNs[slot]);
+            expectedSumNs += (double) expectedCompletionTimesNs[slot] - intendedTimesNs[slot];
+            selectors.get(clientIndices[slot]).onResponse(nowNs - sentNs[slot]);
             dispatcher.onCompleted(attemptId >> 1);
         }
     }
 
     private boolean release(final long attemptId) {
         final int slot = (int) (attemptId >> 1) & MASK;
-        final int[] assignments = servers[(int) (attemptId & 1)];
+        final int[] assignments = assignedServers[(int) (attemptId & 1)];
         if (assignments[slot] == UNASSIGNED) {
             return false;
         }
-        outstanding[owners[slot]][assignments[slot]]--;
+        outstanding[clientIndices[slot]][assignments[slot]]--;
         assignments[slot] = UNASSIGNED;
         return true;
     }
@@ -227,17 +228,17 @@ final class LoadBalancer {
     void onDown(final int server, final long nowNs) {
         isUp[server] = false;
         isPredictionValid = false;
-        for (long request = Math.max(0, nextRequest - MAX_OUTSTANDING); request < nextRequest; request++) {
-            final int slot = (int) request & MASK;
+        for (long requestId = Math.max(0, nextRequestId - MAX_OUTSTANDING); requestId < nextRequestId; requestId++) {
+            final int slot = (int) requestId & MASK;
             for (int attempt = 0; attempt < 2; attempt++) {
-                if (servers[attempt][slot] == server) {
-                    release(2 * request + attempt);
-                    if (!isCompleted[slot] && servers[1 - attempt][slot] == UNASSIGNED) {
-                        if (send(request, attempt, nowNs)) {
-                            rerouted++;
+                if (assignedServers[attempt][slot] == server) {
+                    release(2 * requestId + attempt);
+                    if (!isCompleted[slot] && assignedServers[1 - attempt][slot] == UNASSIGNED) {
+                        if (send(requestId, attempt, nowNs)) {
+                            reroutedCount++;
                         } else {
                             isCompleted[slot] = true;
-                            lost++;
+                            lostCount++;
                         }
                     }
                 }
@@ -257,17 +258,17 @@ final class LoadBalancer {
 
     /** Returns the outcomes and raw latencies of the requests since the previous call. */
     BalancingResult drainResults() {
-        final double expectedNs = isPredictionValid ? expectedSumNs / requests : Double.NaN;
-        final BalancingResult outcome =
-                new BalancingResult(latencies.drain(), requests, duplicates, rerouted, lost, workNs, expectedNs);
+        final double expectedNs = isPredictionValid ? expectedSumNs / requestCount : Double.NaN;
+        final BalancingResult result = new BalancingResult(
+                latencies.drain(), requestCount, duplicateCount, reroutedCount, lostCount, workNs, expectedNs);
         isPredictionValid = true;
-        requests = 0;
-        duplicates = 0;
-        rerouted = 0;
-        lost = 0;
+        requestCount = 0;
+        duplicateCount = 0;
+        reroutedCount = 0;
+        lostCount = 0;
         workNs = 0;
         expectedSumNs = 0;
-        return outcome;
+        return result;
     }
 
     /** One client's view of the servers. */
@@ -275,6 +276,10 @@ final class LoadBalancer {
         private int client;
         private int otherServer;
 
+        /**
+         * Switches this view to a client, hiding the server of the other attempt, and returns whether any server can be
+         * selected.
+         */
         boolean isAnyUpFor(final int newClient, final int newOtherServer) {
             client = newClient;
             otherServer = newOtherServer;

@@ -3,7 +3,7 @@ package io.fizeau.bench.suite.balance;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.SendSchedule;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -49,54 +49,57 @@ public final class LoadBalancingLoop implements AutoCloseable {
     private @Nullable ClientCache cache;
     private int unflushedRequests;
     private double scheduleLagNs;
-    private double load;
+    private double utilization;
 
     /**
      * Starts the servers and connects to each.
      *
-     * @param threads creates the server threads and any client threads that the transport needs.
+     * @param threadFactory creates the server threads and any client threads that the transport needs.
      * @param errorHandler receives errors from client and servers.
      * @throws TransportException if the transport or the settings are unsuitable.
      */
     public LoadBalancingLoop(
             final ConfiguredTransport transport,
             final LoadBalancingSettings settings,
-            final ThreadFactory threads,
+            final ThreadFactory threadFactory,
             final ErrorHandler errorHandler) {
         NodePoller.requireSupported(transport);
-        final int count = settings.slowdowns().size();
+        final int serverCount = settings.slowdowns().size();
         this.settings = settings;
-        this.channels = new ServerChannels(count, settings.messageBytes());
+        this.channels = new ServerChannels(serverCount, settings.messageBytes());
         this.balancer = new LoadBalancer(
-                BalancingPolicies.newSelectors(settings.policy(), settings.clients(), settings.seed()),
-                count,
+                BalancingPolicies.newSelectors(settings.policy(), settings.clientCount(), settings.seed()),
+                serverCount,
                 settings.maxStalenessNs(),
                 new ChannelDispatcher());
         this.schedule = Arrivals.parse(
                         "poisson",
-                        settings.load() * count * 1e9 / settings.serviceTime().meanNs(),
+                        settings.load()
+                                * serverCount
+                                * 1e9
+                                / settings.serviceTime().meanNs(),
                         settings.seed())
                 .newSchedule();
-        final Optional<LinkClient> network = LinkClient.currentMultiHost();
-        this.servers = network.isPresent()
-                ? new RemoteServerPool(network.get(), transport, settings.slowdowns(), settings.messageBytes())
+        final Optional<LinkClient> linkClient = LinkClient.currentMultiHost();
+        this.servers = linkClient.isPresent()
+                ? new RemoteServerPool(linkClient.get(), transport, settings.slowdowns(), settings.messageBytes())
                 : new SimulatedServers(
                         transport,
                         transport::loopbackAddress,
                         settings.slowdowns(),
                         settings.messageBytes(),
-                        new NodeContext(NAME + "-servers", threads, errorHandler),
-                        threads);
+                        new NodeContext(NAME + "-servers", threadFactory, errorHandler),
+                        threadFactory);
         try {
-            this.node = transport.open(new NodeContext(NAME, threads, errorHandler));
+            this.node = transport.open(new NodeContext(NAME, threadFactory, errorHandler));
         } catch (final RuntimeException | Error e) {
             servers.close();
             throw e;
         }
-        this.poller = new NodePoller(transport, node, threads, false);
+        this.poller = new NodePoller(transport, node, threadFactory, false);
         this.idleStrategy = poller.newIdleStrategy();
         try {
-            for (int i = 0; i < count; i++) {
+            for (int i = 0; i < serverCount; i++) {
                 connect(i);
             }
         } catch (final RuntimeException | Error e) {
@@ -147,19 +150,19 @@ public final class LoadBalancingLoop implements AutoCloseable {
                 balancer.recordCacheHit(intendedNs, System.nanoTime());
                 return sequence;
             }
-            final long request = balancer.sendRequest(
-                    (int) Math.floorMod(random, (long) settings.clients()),
+            final long requestId = balancer.sendRequest(
+                    (int) Math.floorMod(random, (long) settings.clientCount()),
                     intendedNs,
                     settings.serviceTime().serviceTimeNs(2 * sequence),
                     settings.serviceTime().serviceTimeNs(2 * sequence + 1),
                     nowNs);
-            if (request == LoadBalancer.NO_SERVER) {
+            if (requestId == LoadBalancer.NO_SERVER) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN,
+                        RecoveryAction.FAIL_BENCHMARK,
                         "no server is left: all " + settings.slowdowns().size() + " have closed their connections");
             }
             if (cache != null) {
-                cache.onRequest(request, key);
+                cache.onRequest(requestId, key);
             }
         }
         // Batch requests while behind schedule.
@@ -172,10 +175,10 @@ public final class LoadBalancingLoop implements AutoCloseable {
     private void doWork(final long nowNs) {
         unflushedRequests = 0;
         synchronized (this) {
-            balancer.sendDueDuplicates(nowNs);
+            balancer.sendExpiredDuplicates(nowNs);
         }
-        final int sent = channels.send();
-        idleStrategy.idle(poller.poll() + sent);
+        final int sentCount = channels.send();
+        idleStrategy.idle(poller.poll() + sentCount);
     }
 
     /** Kills a server. The client detects this when its connection closes. */
@@ -196,7 +199,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
             doWork(nowNs);
             if (nowNs - drainStartNs > TIMEOUT.toNanos()) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN,
+                        RecoveryAction.FAIL_BENCHMARK,
                         "requests are still outstanding " + TIMEOUT.toSeconds() + " s after the last was sent: "
                                 + settings.policy() + " overloads a server");
             }
@@ -205,9 +208,9 @@ public final class LoadBalancingLoop implements AutoCloseable {
         final double capacityNs =
                 (double) (System.nanoTime() - startNs) * settings.slowdowns().size();
         synchronized (this) {
-            final BalancingResult outcome = balancer.drainResults();
-            load = outcome.workNs() / capacityNs;
-            return outcome;
+            final BalancingResult result = balancer.drainResults();
+            utilization = result.workNs() / capacityNs;
+            return result;
         }
     }
 
@@ -215,9 +218,9 @@ public final class LoadBalancingLoop implements AutoCloseable {
         return balancer.hasOutstandingRequests();
     }
 
-    /** Returns the server utilisation, including duplicates, in the phase that the last {@link #finish()} ended. */
-    public double load() {
-        return load;
+    /** Returns the server utilization, including duplicates, in the phase that the last {@link #finish()} ended. */
+    public double utilization() {
+        return utilization;
     }
 
     /** Returns the p99 schedule lag of the servers' responses in the phase that the last {@link #finish()} ended. */
@@ -225,7 +228,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
         return scheduleLagNs;
     }
 
-    /** Returns the servers' description of their JVM and transport. Blocks if they run on another host. */
+    /** Returns the metadata of the servers' JVM and transport. Blocks if they run on another host. */
     public Map<String, String> serverNotes() {
         return servers.notes();
     }
@@ -251,9 +254,9 @@ public final class LoadBalancingLoop implements AutoCloseable {
         }
 
         @Override
-        public void onCompleted(final long request) {
+        public void onCompleted(final long requestId) {
             if (cache != null) {
-                cache.put(request, System.nanoTime());
+                cache.put(requestId, System.nanoTime());
             }
         }
     }

@@ -9,17 +9,17 @@ import java.util.List;
  *
  * @param policy the policy spec; see {@link BalancingPolicies#newSelectors}.
  * @param slowdowns each server's service time multiplier.
- * @param clients the number of clients, each of which sees only its own requests.
- * @param maxStalenessNs the max age of a client's outstanding-request counts; 0 for exact counts.
+ * @param clientCount the number of clients, each of which sees only its own requests.
+ * @param maxStalenessNs the maximum age of a client's outstanding-request counts; 0 for exact counts.
  * @param serviceTime the service time distribution.
- * @param load the target server utilisation, between 0 and 1 exclusive.
+ * @param load the target server utilization, between 0 and 1 exclusive.
  * @param messageBytes the length of each message.
  * @param seed the seed for arrivals, service times and routing.
  */
 public record LoadBalancingSettings(
         String policy,
         List<Double> slowdowns,
-        int clients,
+        int clientCount,
         long maxStalenessNs,
         ServiceTime serviceTime,
         double load,
@@ -30,8 +30,8 @@ public record LoadBalancingSettings(
     /** Validates the settings and copies the list. */
     public LoadBalancingSettings {
         slowdowns = List.copyOf(slowdowns);
-        TransportException.requireWithin("servers", slowdowns.size(), 1, MAX_SERVERS);
-        BalancingPolicies.newSelectors(policy, clients, seed);
+        TransportException.requireInRange("servers", slowdowns.size(), 1, MAX_SERVERS);
+        BalancingPolicies.newSelectors(policy, clientCount, seed);
         if (!(load > 0 && load < 1)) {
             throw TransportException.badRequest("load=" + load + " has no steady state: the queues grow without bound;"
                     + " choose a load above 0 and below 1");

@@ -24,32 +24,36 @@ final class NodePoller {
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     private final Node node;
-    private final ThreadFactory threads;
+    private final ThreadFactory threadFactory;
     private final boolean isPolledByLoop;
     private final boolean isPolledPerConnection;
-    private final boolean maySpin;
+    private final boolean canSpin;
     private volatile boolean isOpen = true;
 
     NodePoller(
-            final ConfiguredTransport transport, final Node node, final ThreadFactory threads, final boolean isServer) {
+            final ConfiguredTransport transport,
+            final Node node,
+            final ThreadFactory threadFactory,
+            final boolean isServer) {
         final ThreadingChoice choice = transport.settings().get(CommonOptions.THREADING);
         final ThreadingSupport threadingSupport = transport.threadingSupport();
         final boolean usesInternalThreads =
                 (isServer ? threadingSupport.serverMode(choice) : threadingSupport.clientMode(choice))
                         == ThreadingMode.INTERNAL;
         this.node = node;
-        this.threads = threads;
+        this.threadFactory = threadFactory;
         this.isPolledPerConnection =
                 !usesInternalThreads && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
         this.isPolledByLoop = !usesInternalThreads && !isPolledPerConnection;
         // Do not spin if receiver threads need the CPUs. Evaluated here because a pinned thread would see only one CPU.
-        this.maySpin = isPolledByLoop && Runtime.getRuntime().availableProcessors() > 1;
+        this.canSpin = isPolledByLoop && Runtime.getRuntime().availableProcessors() > 1;
         if (isPolledPerConnection && isServer) {
             // Accepts new connections.
-            threads.newThread(() -> {
-                        final IdleStrategy idle = IdleMode.SLEEP.newStrategy();
+            threadFactory
+                    .newThread(() -> {
+                        final IdleStrategy idleStrategy = IdleMode.SLEEP.newStrategy();
                         while (isOpen) {
-                            idle.idle(node.poll(POLL_LIMIT));
+                            idleStrategy.idle(node.poll(POLL_LIMIT));
                         }
                     })
                     .start();
@@ -68,7 +72,8 @@ final class NodePoller {
     /** Registers a new connection, and starts its polling thread if it needs one. */
     void onOpen(final Connection connection) {
         if (isPolledPerConnection) {
-            threads.newThread(() -> {
+            threadFactory
+                    .newThread(() -> {
                         while (connection.state() != ConnectionState.CLOSED) {
                             connection.poll(POLL_LIMIT);
                         }
@@ -79,7 +84,7 @@ final class NodePoller {
 
     /** Returns a new idle strategy for the caller's loop. */
     IdleStrategy newIdleStrategy() {
-        return (maySpin ? IdleMode.SPIN : IdleMode.SLEEP).newStrategy();
+        return (canSpin ? IdleMode.SPIN : IdleMode.SLEEP).newStrategy();
     }
 
     /** Polls the node if the caller's loop drives it, and returns the work count. Must be called repeatedly. */

@@ -2,7 +2,7 @@ package io.fizeau.bench.suite.balance;
 
 import io.fizeau.bench.server.JsonLine;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -46,20 +46,20 @@ public final class RemoteServerPool implements ServerPool {
 
     /** Starts the servers and waits until they listen. */
     RemoteServerPool(
-            final LinkClient network,
+            final LinkClient linkClient,
             final ConfiguredTransport transport,
             final List<Double> slowdowns,
             final int messageBytes) {
-        final int hosts = Math.min(network.hosts().size() - 1, slowdowns.size());
+        final int hostCount = Math.min(linkClient.hosts().size() - 1, slowdowns.size());
         try {
-            for (int host = 0; host < hosts; host++) {
-                final int first = host;
+            for (int host = 0; host < hostCount; host++) {
+                final int hostIndex = host;
                 final List<String> arguments = new ArrayList<>(List.of(Integer.toString(messageBytes)));
                 IntStream.range(0, slowdowns.size())
-                        .filter(server -> server % hosts == first)
+                        .filter(server -> server % hostCount == hostIndex)
                         .forEach(server -> arguments.add(slowdowns.get(server).toString()));
                 processes.add(start(
-                        network,
+                        linkClient,
                         new LaunchRequest(
                                 LaunchRole.SIMULATED_SERVERS,
                                 1 + host,
@@ -72,8 +72,8 @@ public final class RemoteServerPool implements ServerPool {
         }
     }
 
-    private static HostProcess start(final LinkClient network, final LaunchRequest request) {
-        final Process process = network.start(request);
+    private static HostProcess start(final LinkClient linkClient, final LaunchRequest request) {
+        final Process process = linkClient.start(request);
         final BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
         final String addresses = readResponse(output, LISTENING);
         return new HostProcess(
@@ -81,7 +81,7 @@ public final class RemoteServerPool implements ServerPool {
                 output,
                 Stream.of(addresses.split("\t", -1))
                         .map(Address::parse)
-                        .map(network::routeTo)
+                        .map(linkClient::routeTo)
                         .toList());
     }
 
@@ -97,7 +97,8 @@ public final class RemoteServerPool implements ServerPool {
         } catch (final IOException e) {
             lastLine = String.valueOf(e.getMessage());
         }
-        throw new TransportException(NextStep.FAIL_RUN, "the server process on a remote host has exited: " + lastLine);
+        throw new TransportException(
+                RecoveryAction.FAIL_BENCHMARK, "the server process on a remote host has exited: " + lastLine);
     }
 
     @Override
@@ -118,9 +119,9 @@ public final class RemoteServerPool implements ServerPool {
 
     @Override
     public Map<String, String> notes() {
-        final HostProcess first = processes.get(0);
-        first.send(NOTES);
-        return JsonLine.parse(readResponse(first.output(), NOTES));
+        final HostProcess firstHost = processes.get(0);
+        firstHost.send(NOTES);
+        return JsonLine.parse(readResponse(firstHost.output(), NOTES));
     }
 
     @Override
@@ -157,7 +158,7 @@ public final class RemoteServerPool implements ServerPool {
                 if (line.startsWith(KILL)) {
                     servers.kill(Integer.parseInt(line.substring(KILL.length())));
                 } else if (line.equals(NOTES)) {
-                    out.println(NOTES + JsonLine.of(servers.notes()));
+                    out.println(NOTES + JsonLine.format(servers.notes()));
                 } else if (line.equals(SCHEDULE_LAG)) {
                     out.println(SCHEDULE_LAG + servers.scheduleLagNs());
                 }

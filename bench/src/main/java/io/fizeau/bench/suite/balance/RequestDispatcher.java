@@ -7,5 +7,5 @@ interface RequestDispatcher {
     void cancel(int server, long attemptId);
 
     /** Called on a request's first response. */
-    default void onCompleted(final long request) {}
+    default void onCompleted(final long requestId) {}
 }

@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ServerChannels {
     /** Client to server: a request. */
     static final byte REQUEST = 0;
-    /** Client to server: a tied request. The server reports when it starts it. */
+    /** Client to server: a tied request. The server reports when it starts serving the request. */
     static final byte TIED_REQUEST = 1;
     /** Client to server: cancels a request that has not started. */
     static final byte CANCEL = 2;
@@ -34,7 +34,7 @@ final class ServerChannels {
 
     static final int MIN_MESSAGE_BYTES = 2 * Long.BYTES + 1;
 
-    private static final int TIME_OFFSET = Long.BYTES;
+    private static final int SERVICE_TIME_OFFSET = Long.BYTES;
     private static final int TYPE_OFFSET = 2 * Long.BYTES;
     private static final int QUEUE_CAPACITY = 1 << 18;
 
@@ -42,14 +42,14 @@ final class ServerChannels {
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final long[] attemptIds = new long[QUEUE_CAPACITY];
-    private final long[] timesNs = new long[QUEUE_CAPACITY];
+    private final long[] serviceTimesNs = new long[QUEUE_CAPACITY];
     private final short[] servers = new short[QUEUE_CAPACITY];
     private final byte[] types = new byte[QUEUE_CAPACITY];
-    private long enqueued; // guarded by this
-    private long sent; // confined to the sending thread
+    private long enqueuedCount; // guarded by this
+    private long sentCount; // confined to the sending thread
 
-    ServerChannels(final int servers, final int messageBytes) {
-        this.connections = new AtomicReferenceArray<>(servers);
+    ServerChannels(final int serverCount, final int messageBytes) {
+        this.connections = new AtomicReferenceArray<>(serverCount);
         this.randomMessage = new RandomMessage(messageBytes, MIN_MESSAGE_BYTES);
         this.message = randomMessage.buffer();
     }
@@ -62,8 +62,9 @@ final class ServerChannels {
         return HeaderScrambler.counter(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
     }
 
-    static long timeNs(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + TIME_OFFSET, ByteOrder.LITTLE_ENDIAN) ^ mask(buffer, offset, TIME_OFFSET);
+    static long serviceTimeNs(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + SERVICE_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                ^ mask(buffer, offset, SERVICE_TIME_OFFSET);
     }
 
     private static long mask(final DirectBuffer buffer, final int offset, final int wordOffset) {
@@ -88,17 +89,17 @@ final class ServerChannels {
         return true;
     }
 
-    synchronized void enqueue(final int server, final byte type, final long attemptId, final long timeNs) {
-        final int slot = (int) enqueued & QUEUE_CAPACITY - 1;
+    synchronized void enqueue(final int server, final byte type, final long attemptId, final long serviceTimeNs) {
+        final int slot = (int) enqueuedCount & QUEUE_CAPACITY - 1;
         servers[slot] = (short) server;
         types[slot] = type;
         attemptIds[slot] = attemptId;
-        timesNs[slot] = timeNs;
-        enqueued++;
+        serviceTimesNs[slot] = serviceTimeNs;
+        enqueuedCount++;
     }
 
-    private synchronized long enqueued() {
-        return enqueued;
+    private synchronized long enqueuedCount() {
+        return enqueuedCount;
     }
 
     /**
@@ -108,33 +109,36 @@ final class ServerChannels {
      * @throws TransportException if the queue has overflowed.
      */
     int send() {
-        final long limit = enqueued();
-        if (limit - sent > QUEUE_CAPACITY) {
+        final long limit = enqueuedCount();
+        if (limit - sentCount > QUEUE_CAPACITY) {
             throw TransportException.badRequest("the transport cannot keep up: choose a lower load");
         }
-        final long sentBefore = sent;
-        while (sent < limit) {
-            final int slot = (int) sent & QUEUE_CAPACITY - 1;
+        final long initialSentCount = sentCount;
+        while (sentCount < limit) {
+            final int slot = (int) sentCount & QUEUE_CAPACITY - 1;
             final Connection connection = connections.get(servers[slot]);
             if (connection.state() != ConnectionState.CLOSED) {
                 message.putLong(0, HeaderScrambler.key(attemptIds[slot]), ByteOrder.LITTLE_ENDIAN);
-                message.putLong(TIME_OFFSET, timesNs[slot] ^ mask(message, 0, TIME_OFFSET), ByteOrder.LITTLE_ENDIAN);
+                message.putLong(
+                        SERVICE_TIME_OFFSET,
+                        serviceTimesNs[slot] ^ mask(message, 0, SERVICE_TIME_OFFSET),
+                        ByteOrder.LITTLE_ENDIAN);
                 message.putByte(TYPE_OFFSET, (byte) (types[slot] ^ mask(message, 0, TYPE_OFFSET)));
                 if (connection.send(message, 0, message.capacity()) == SendStatus.BACK_PRESSURED) {
                     break;
                 }
                 randomMessage.refresh();
             }
-            sent++;
+            sentCount++;
         }
-        if (sent > sentBefore) {
+        if (sentCount > initialSentCount) {
             for (int i = 0; i < connections.length(); i++) {
                 final Connection connection = connections.get(i);
-                if (connection != null) { // not connected yet
+                if (connection != null) { // null if not connected yet
                     connection.flush();
                 }
             }
         }
-        return (int) (sent - sentBefore);
+        return (int) (sentCount - initialSentCount);
     }
 }

@@ -11,7 +11,10 @@ interface ServerPool extends AutoCloseable {
     /** Returns the p99 delay between a response's completion time and its send, since the previous call. */
     double scheduleLagNs();
 
-    /** Returns the servers' description of their JVM and transport. With several hosts, it is that of the first. */
+    /**
+     * Returns the metadata of the servers' JVM and transport. With several hosts, returns the metadata of the first
+     * host.
+     */
     Map<String, String> notes();
 
     /** Kills a server and discards its requests. It still accepts new connections. */

@@ -20,7 +20,7 @@ final class ServerQueue {
     private int head;
     private int tail;
     private boolean isBusy; // serving the head
-    private long completionNs; // of the head if busy, else of the previous request
+    private long completionNs; // the completion time of the head if busy, otherwise of the previous request
 
     ServerQueue(final ServerQueueListener listener) {
         this.listener = listener;
@@ -83,18 +83,18 @@ final class ServerQueue {
 
     private void grow() {
         final int length = attemptIds.length;
-        attemptIds = doubled(attemptIds, length);
-        serviceTimesNs = doubled(serviceTimesNs, length);
-        arrivalTimesNs = doubled(arrivalTimesNs, length);
+        attemptIds = copyWithDoubleLength(attemptIds, length);
+        serviceTimesNs = copyWithDoubleLength(serviceTimesNs, length);
+        arrivalTimesNs = copyWithDoubleLength(arrivalTimesNs, length);
     }
 
     /**
      * Copies the values into both halves, because an index maps either to its old slot or to that slot plus the old
      * length.
      */
-    private static long[] doubled(final long[] values, final int length) {
-        final long[] larger = Arrays.copyOf(values, 2 * length);
-        System.arraycopy(values, 0, larger, length, length);
-        return larger;
+    private static long[] copyWithDoubleLength(final long[] values, final int length) {
+        final long[] copy = Arrays.copyOf(values, 2 * length);
+        System.arraycopy(values, 0, copy, length, length);
+        return copy;
     }
 }

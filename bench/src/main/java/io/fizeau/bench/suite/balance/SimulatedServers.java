@@ -36,7 +36,7 @@ final class SimulatedServers implements ServerPool {
     private final Thread thread;
     private final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes(); // guarded by itself
     private final LongArrayList completionTimesNs =
-            new LongArrayList(); // of this duty cycle's responses; guarded by scheduleLag
+            new LongArrayList(); // the completion times of this duty cycle's responses; guarded by scheduleLag
     private volatile boolean isRunning = true;
 
     /**
@@ -51,11 +51,11 @@ final class SimulatedServers implements ServerPool {
             final List<Double> slowdowns,
             final int messageBytes,
             final NodeContext context,
-            final ThreadFactory threads) {
+            final ThreadFactory threadFactory) {
         notes.put("serverTransport", transport.spec().text());
         this.channels = new ServerChannels(slowdowns.size(), messageBytes);
         this.node = transport.open(context);
-        this.poller = new NodePoller(transport, node, threads, true);
+        this.poller = new NodePoller(transport, node, threadFactory, true);
         try {
             for (int i = 0; i < slowdowns.size(); i++) {
                 final SimulatedServer server = new SimulatedServer(i, slowdowns.get(i));
@@ -67,7 +67,7 @@ final class SimulatedServers implements ServerPool {
             node.close();
             throw e;
         }
-        this.thread = threads.newThread(this::serve);
+        this.thread = threadFactory.newThread(this::serve);
         thread.start();
     }
 
@@ -148,7 +148,7 @@ final class SimulatedServers implements ServerPool {
             final byte type = ServerChannels.type(buffer, offset);
             final long attemptId = ServerChannels.attemptId(buffer, offset);
             if (type != ServerChannels.CANCEL) {
-                final long serviceNs = (long) (ServerChannels.timeNs(buffer, offset) * slowdown);
+                final long serviceNs = (long) (ServerChannels.serviceTimeNs(buffer, offset) * slowdown);
                 queue.add(attemptId, type == ServerChannels.TIED_REQUEST, serviceNs, System.nanoTime());
             } else if (queue.cancel(attemptId)) {
                 channels.enqueue(index, ServerChannels.CANCELLED, attemptId, 0);

@@ -36,7 +36,7 @@ final class AeronBaselineEndpoint implements AutoCloseable {
     private static final int WINDOW_BYTES = 128 << 10;
     private static final int SOCKET_BUFFER_BYTES = 200 << 10;
 
-    /** Long, because no agent is invoked between iterations. A dead peer is detected by other means. */
+    /** The timeout is long because no agent is invoked between iterations. A dead peer is detected by other means. */
     private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -79,8 +79,8 @@ final class AeronBaselineEndpoint implements AutoCloseable {
     }
 
     /** Creates the server's endpoint. The factory creates the driver's thread, if it has one. */
-    static AeronBaselineEndpoint ofServer(final BaselineSettings settings, final ThreadFactory threads) {
-        return withEmbeddedDriver(settings, true, threads);
+    static AeronBaselineEndpoint ofServer(final BaselineSettings settings, final ThreadFactory threadFactory) {
+        return withEmbeddedDriver(settings, true, threadFactory);
     }
 
     /** Creates the client's UDP endpoint. It is created first, because the server needs its address. */
@@ -89,17 +89,18 @@ final class AeronBaselineEndpoint implements AutoCloseable {
     }
 
     /** Creates the client's IPC endpoint, which attaches to the server's driver. */
-    static AeronBaselineEndpoint ofIpcClient(final BaselineSettings settings, final Address server) {
-        final String directory = ChannelUri.parse(((Channel) server).uri()).get(DIRECTORY_PARAM);
+    static AeronBaselineEndpoint ofIpcClient(final BaselineSettings settings, final Address serverAddress) {
+        final String directory =
+                ChannelUri.parse(((Channel) serverAddress).uri()).get(DIRECTORY_PARAM);
         return new AeronBaselineEndpoint(settings, false, null, null, directory);
     }
 
     private static AeronBaselineEndpoint withEmbeddedDriver(
-            final BaselineSettings settings, final boolean isServer, final ThreadFactory threads) {
+            final BaselineSettings settings, final boolean isServer, final ThreadFactory threadFactory) {
         final DriverDirectory directory = DriverDirectories.create();
         MediaDriver driver = null;
         try {
-            driver = directory.launch(driverContext(settings, threads));
+            driver = directory.launch(driverContext(settings, threadFactory));
             return new AeronBaselineEndpoint(settings, isServer, driver, directory, driver.aeronDirectoryName());
         } catch (final RuntimeException | Error e) {
             CloseHelper.closeAll(driver, directory);
@@ -127,9 +128,9 @@ final class AeronBaselineEndpoint implements AutoCloseable {
      * false first.
      */
     @Nullable
-    AeronBaselineStreams connect(final Address peer, final BooleanSupplier keepWaiting) {
+    AeronBaselineStreams connect(final Address peerAddress, final BooleanSupplier keepWaiting) {
         final ExclusivePublication publication = aeron.addExclusivePublication(
-                isUdp ? UDP_CHANNEL_PREFIX + peer.text() : IPC_CHANNEL,
+                isUdp ? UDP_CHANNEL_PREFIX + peerAddress.text() : IPC_CHANNEL,
                 isServer ? TO_CLIENT_STREAM_ID : TO_SERVER_STREAM_ID);
         while (!publication.isConnected() || subscription.hasNoImages()) {
             if (!keepWaiting.getAsBoolean()) {
@@ -159,16 +160,17 @@ final class AeronBaselineEndpoint implements AutoCloseable {
         return driver == null ? null : driver.sharedAgentInvoker();
     }
 
-    private static MediaDriver.Context driverContext(final BaselineSettings settings, final ThreadFactory threads) {
+    private static MediaDriver.Context driverContext(
+            final BaselineSettings settings, final ThreadFactory threadFactory) {
         final int mtuBytes = settings.type().mtuBytes(settings.isOneWay());
         // The IPC driver is not on the data path, but in throughput runs it must advance the publication limit
         // promptly.
-        final IdleMode idle = settings.isOneWay() ? IdleMode.YIELD : IdleMode.BACKOFF;
+        final IdleMode idleMode = settings.isOneWay() ? IdleMode.YIELD : IdleMode.BACKOFF;
         return new MediaDriver.Context()
                 .threadingMode(settings.type() == BaselineType.AERON_UDP ? ThreadingMode.INVOKER : ThreadingMode.SHARED)
                 .asyncExecutorEnabled(false)
-                .sharedThreadFactory(threads)
-                .sharedIdleStrategy(idle.newStrategy())
+                .sharedThreadFactory(threadFactory)
+                .sharedIdleStrategy(idleMode.newStrategy())
                 .termBufferSparseFile(false)
                 .mtuLength(mtuBytes)
                 .ipcMtuLength(mtuBytes)

@@ -7,11 +7,13 @@ import java.util.function.BiConsumer;
  * The server side of an Aeron baseline.
  *
  * @param endpoint the server's endpoint.
- * @param client the client's address.
+ * @param clientAddress the client's address.
  * @param loop the loop that runs on the connected streams.
  */
 record AeronBaselineServerLoop(
-        AeronBaselineEndpoint endpoint, Address client, BiConsumer<AeronBaselineStreams, BaselineServerContext> loop)
+        AeronBaselineEndpoint endpoint,
+        Address clientAddress,
+        BiConsumer<AeronBaselineStreams, BaselineServerContext> loop)
         implements BaselineServerLoop {
     @Override
     public Address address() {
@@ -20,7 +22,7 @@ record AeronBaselineServerLoop(
 
     @Override
     public void serve(final BaselineServerContext context) {
-        final AeronBaselineStreams streams = endpoint.connect(client, context::isRunning);
+        final AeronBaselineStreams streams = endpoint.connect(clientAddress, context::isRunning);
         if (streams != null) {
             loop.accept(streams, context);
         }

@@ -10,7 +10,7 @@ final class AeronRoundTripClient extends BaselineClient implements RoundTripClie
     private final UnsafeBuffer message;
     private final FragmentHandler onResponse;
     private long nextSequence;
-    private long responses;
+    private long responseCount;
 
     AeronRoundTripClient(
             final BaselineSettings settings,
@@ -20,7 +20,7 @@ final class AeronRoundTripClient extends BaselineClient implements RoundTripClie
         super(settings, endpoint, timeout);
         this.streams = streams;
         this.message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
-        this.onResponse = (buffer, offset, length, header) -> frames.validate(buffer, offset, length, responses++);
+        this.onResponse = (buffer, offset, length, header) -> frames.validate(buffer, offset, length, responseCount++);
     }
 
     @Override

@@ -13,12 +13,12 @@ final class AeronThroughputClient extends BaselineClient implements ThroughputCl
     private final AeronBaselineStreams streams;
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
-    private final int window;
-    private final int burst;
+    private final int windowSize;
+    private final int burstSize;
     private final FragmentHandler onCredit;
-    private long sent;
-    private long acknowledged;
-    private long target;
+    private long sentCount;
+    private long acknowledgedCount;
+    private long targetCount;
 
     AeronThroughputClient(
             final BaselineSettings settings,
@@ -29,46 +29,46 @@ final class AeronThroughputClient extends BaselineClient implements ThroughputCl
         this.streams = streams;
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
-        this.window = settings.window();
-        this.burst = settings.burst(OFFERS_PER_DUTY_CYCLE);
-        this.onCredit = (buffer, offset, length, header) -> acknowledged = BenchmarkFrame.sequence(buffer, offset);
+        this.windowSize = settings.windowSize();
+        this.burstSize = settings.burstSize(OFFERS_PER_DUTY_CYCLE);
+        this.onCredit = (buffer, offset, length, header) -> acknowledgedCount = BenchmarkFrame.sequence(buffer, offset);
     }
 
     @Override
-    public long advance(final long messages) {
-        target += messages;
-        while (acknowledged < target) {
-            final boolean isSending = sent + burst <= acknowledged + window && offer();
+    public long advance(final long messageCount) {
+        targetCount += messageCount;
+        while (acknowledgedCount < targetCount) {
+            final boolean hasSent = sentCount + burstSize <= acknowledgedCount + windowSize && offerBurst();
             streams.doWork();
-            if (streams.image.poll(onCredit, POLL_LIMIT) == 0 && !isSending) {
-                timeout.idle(acknowledged);
+            if (streams.image.poll(onCredit, POLL_LIMIT) == 0 && !hasSent) {
+                timeout.idle(acknowledgedCount);
             }
         }
-        return acknowledged;
+        return acknowledgedCount;
     }
 
     @Override
     public void drain() {
-        while (acknowledged < sent) {
+        while (acknowledgedCount < sentCount) {
             streams.doWork();
             if (streams.image.poll(onCredit, POLL_LIMIT) == 0) {
-                timeout.idle(acknowledged);
+                timeout.idle(acknowledgedCount);
             }
         }
-        target = acknowledged;
+        targetCount = acknowledgedCount;
     }
 
-    private boolean offer() {
-        final long first = sent;
-        long sequence = first;
-        for (final long last = first + burst; sequence < last; sequence++) {
+    private boolean offerBurst() {
+        final long firstSequence = sentCount;
+        long sequence = firstSequence;
+        for (final long endSequence = firstSequence + burstSize; sequence < endSequence; sequence++) {
             randomMessage.refresh();
             frames.write(message, 0, sequence);
             if (streams.publication.offer(message, 0, messageBytes) < 0) {
                 break;
             }
         }
-        sent = sequence;
-        return sequence > first;
+        sentCount = sequence;
+        return sequence > firstSequence;
     }
 }

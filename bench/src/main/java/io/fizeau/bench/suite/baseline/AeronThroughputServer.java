@@ -20,8 +20,8 @@ final class AeronThroughputServer {
     private final int creditInterval;
     private final FragmentHandler onMessage;
     private final UnsafeBuffer credit = new UnsafeBuffer(ByteBuffer.allocateDirect(BenchmarkFrame.HEADER_BYTES));
-    private long received;
-    private long credited;
+    private long receivedCount;
+    private long creditedCount;
 
     AeronThroughputServer(
             final BaselineSettings settings, final AeronBaselineStreams streams, final BaselineServerContext context) {
@@ -29,7 +29,7 @@ final class AeronThroughputServer {
         this.streams = streams;
         this.context = context;
         this.creditInterval = settings.creditInterval();
-        this.onMessage = (buffer, offset, length, header) -> frames.validate(buffer, offset, length, received++);
+        this.onMessage = (buffer, offset, length, header) -> frames.validate(buffer, offset, length, receivedCount++);
     }
 
     void receive() {
@@ -42,7 +42,7 @@ final class AeronThroughputServer {
                 Thread.onSpinWait();
             }
             final long creditThreshold = idlePolls > MAX_IDLE_POLLS ? 1 : creditInterval;
-            if (received - credited >= creditThreshold) {
+            if (receivedCount - creditedCount >= creditThreshold) {
                 sendCredit();
             }
             streams.doWork();
@@ -50,11 +50,11 @@ final class AeronThroughputServer {
     }
 
     private void sendCredit() {
-        BenchmarkFrame.writeHeader(credit, 0, 0, 0, received, 0, BenchmarkFrame.HEADER_BYTES);
+        BenchmarkFrame.writeHeader(credit, 0, 0, 0, receivedCount, 0, BenchmarkFrame.HEADER_BYTES);
         // If back-pressured, retry after the next poll.
         if (streams.publication.offer(credit, 0, BenchmarkFrame.HEADER_BYTES) > 0) {
-            credited = received;
-            context.setReceivedCount(received);
+            creditedCount = receivedCount;
+            context.setReceivedCount(receivedCount);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite.baseline;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * Writes and validates baseline messages. As in the suites, it checks the length and sequence number of every message,
- * and the full payload of the first ones, which are sent before timing starts. Not thread-safe.
+ * and the full payload of the initial messages, which are sent before timing starts. Not thread-safe.
  */
 final class BaselineFrames {
     /** The size of the length prefix over TCP, as in the TCP transports. */
@@ -43,7 +43,7 @@ final class BaselineFrames {
 
     private TransportException invalidMessage(final int length, final long sequence) {
         return new TransportException(
-                NextStep.FAIL_RUN,
+                RecoveryAction.FAIL_BENCHMARK,
                 "invalid message: received " + length + " bytes, expected message " + sequence + " with " + messageBytes
                         + " bytes");
     }

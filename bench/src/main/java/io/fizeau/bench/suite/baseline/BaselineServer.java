@@ -9,7 +9,7 @@ import io.fizeau.bench.server.ServerMain;
 import io.fizeau.bench.server.ServerSettings;
 import io.fizeau.bench.server.ServerStatistics;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.SendMode;
 import java.io.IOException;
@@ -58,21 +58,21 @@ public final class BaselineServer implements BenchmarkServer {
                     Boolean.parseBoolean(args[1]),
                     SendMode.valueOf(args[2]),
                     Integer.parseInt(args[3]));
-            final Address client = Address.parse(args[4]);
+            final Address clientAddress = Address.parse(args[4]);
             return new BaselineServer(
                     ServerMain.parseSettings(args[5], args[6], args[7], args[8]),
-                    threads -> open(settings, client, threads));
+                    threads -> open(settings, clientAddress, threads));
         });
     }
 
     static List<String> arguments(
-            final BaselineSettings settings, final Address client, final ServerSettings serverSettings) {
+            final BaselineSettings settings, final Address clientAddress, final ServerSettings serverSettings) {
         final List<String> arguments = new ArrayList<>(List.of(
                 settings.type().name(),
                 Boolean.toString(settings.isOneWay()),
                 settings.sendMode().name(),
                 Integer.toString(settings.messageBytes()),
-                client.text()));
+                clientAddress.text()));
         arguments.addAll(ServerMain.arguments(serverSettings));
         return arguments;
     }
@@ -101,7 +101,7 @@ public final class BaselineServer implements BenchmarkServer {
     }
 
     @Override
-    public String diagnosis() {
+    public String serverError() {
         return "";
     }
 
@@ -120,7 +120,7 @@ public final class BaselineServer implements BenchmarkServer {
     }
 
     private static BaselineServerLoop open(
-            final BaselineSettings settings, final Address client, final ThreadFactory threads) {
+            final BaselineSettings settings, final Address clientAddress, final ThreadFactory threads) {
         try {
             return switch (settings.type()) {
                 case TCP_BLOCKING -> new TcpBlockingEchoServer(settings);
@@ -128,7 +128,7 @@ public final class BaselineServer implements BenchmarkServer {
                     settings.isOneWay() ? TcpNioThroughputServer.listen(settings) : TcpNioEchoServer.listen(settings);
                 case AERON_UDP, AERON_IPC ->
                     new AeronBaselineServerLoop(
-                            AeronBaselineEndpoint.ofServer(settings, threads), client, (streams, context) -> {
+                            AeronBaselineEndpoint.ofServer(settings, threads), clientAddress, (streams, context) -> {
                                 if (settings.isOneWay()) {
                                     new AeronThroughputServer(settings, streams, context).receive();
                                 } else {
@@ -140,7 +140,8 @@ public final class BaselineServer implements BenchmarkServer {
                             "loop=" + settings.type().label() + " does not cross processes");
             };
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot open the baseline server: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "cannot open the baseline server: " + e.getMessage(), e);
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The state shared between the serving thread and its owner. Thread-safe. */
 final class BaselineServerContext {
-    private final AtomicLong messages = new AtomicLong(); // last published by the serving thread
+    private final AtomicLong receivedCount = new AtomicLong(); // last published by the serving thread
     private volatile boolean isRunning = true; // cleared by the owner
 
     boolean isRunning() {
@@ -13,11 +13,11 @@ final class BaselineServerContext {
 
     /** Publishes the count from the serving thread. Needs no full fence because no reader waits on it. */
     void setReceivedCount(final long count) {
-        messages.lazySet(count);
+        receivedCount.lazySet(count);
     }
 
     long receivedCount() {
-        return messages.get();
+        return receivedCount.get();
     }
 
     void stop() {

@@ -13,11 +13,14 @@ import io.fizeau.core.settings.SendMode;
  * @param messageBytes the length of each message, header included.
  */
 record BaselineSettings(BaselineType type, boolean isOneWay, SendMode sendMode, int messageBytes) {
-    /** The same as in the suites: large enough to keep the receiver busy while a credit is in flight. */
+    /**
+     * The window limit, the same as in the suites. It is large enough to keep the receiver busy while a credit is in
+     * flight.
+     */
     private static final int MAX_WINDOW_BYTES = 4 << 20;
 
-    private static final int MIN_WINDOW = 64;
-    private static final int MAX_WINDOW = 64 << 10;
+    private static final int MIN_WINDOW_MESSAGES = 64;
+    private static final int MAX_WINDOW_MESSAGES = 64 << 10;
     private static final int MAX_MESSAGE_BYTES = 64 << 10;
 
     /** At a few hundred thousand msg/s, credits are needed more often than once per quarter window. */
@@ -39,22 +42,22 @@ record BaselineSettings(BaselineType type, boolean isOneWay, SendMode sendMode, 
         }
     }
 
-    /** Returns the max number of unacknowledged messages. */
-    int window() {
-        return Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
+    /** Returns the maximum number of unacknowledged messages. */
+    int windowSize() {
+        return Math.max(MIN_WINDOW_MESSAGES, Math.min(MAX_WINDOW_MESSAGES, MAX_WINDOW_BYTES / messageBytes));
     }
 
     /** Returns the number of messages after which the server sends a cumulative acknowledgement. */
     int creditInterval() {
         // IPC publishes each message immediately and cheaply, so batching makes no difference.
         final boolean isUnbatched = sendMode == SendMode.EACH && type != BaselineType.AERON_IPC;
-        return Math.max(1, window() / (isUnbatched ? CREDITS_PER_WINDOW_UNBATCHED : CREDITS_PER_WINDOW));
+        return Math.max(1, windowSize() / (isUnbatched ? CREDITS_PER_WINDOW_UNBATCHED : CREDITS_PER_WINDOW));
     }
 
     /**
      * Returns the number of messages per flush: 1 if unbatched, otherwise the batch size, limited to the window.
      */
-    int burst(final int batchSize) {
-        return sendMode == SendMode.EACH ? 1 : Math.min(batchSize, window());
+    int burstSize(final int batchSize) {
+        return sendMode == SendMode.EACH ? 1 : Math.min(batchSize, windowSize());
     }
 }

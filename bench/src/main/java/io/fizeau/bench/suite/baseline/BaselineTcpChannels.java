@@ -18,8 +18,8 @@ final class BaselineTcpChannels {
 
     private BaselineTcpChannels() {}
 
-    static SocketChannel connect(final HostPort server) throws IOException {
-        return configure(SocketChannel.open(server.resolve()));
+    static SocketChannel connect(final HostPort serverAddress) throws IOException {
+        return configure(SocketChannel.open(serverAddress.resolve()));
     }
 
     static BaselineServerLoop listen(final ChannelServerLoop loop) throws IOException {
@@ -37,7 +37,7 @@ final class BaselineTcpChannels {
 
     /** Serves a client's connection until it closes or the server is stopped. */
     interface ChannelServerLoop {
-        void run(SocketChannel channel, BaselineServerContext run) throws IOException;
+        void run(SocketChannel channel, BaselineServerContext context) throws IOException;
     }
 
     /** Accepts and serves one client. */
@@ -55,9 +55,9 @@ final class BaselineTcpChannels {
         @Override
         public void serve(final BaselineServerContext context) throws IOException {
             while (context.isRunning()) {
-                try (SocketChannel accepted = channel.accept()) {
-                    if (accepted != null) {
-                        loop.run(configure(accepted), context);
+                try (SocketChannel clientChannel = channel.accept()) {
+                    if (clientChannel != null) {
+                        loop.run(configure(clientChannel), context);
                         return;
                     }
                 }

@@ -14,7 +14,7 @@ import io.fizeau.bench.server.ServerSettings;
 import io.fizeau.bench.server.ServerStatistics;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
@@ -49,12 +49,12 @@ public final class BaselineTrial implements AutoCloseable {
                 settings.type() == BaselineType.AERON_UDP ? AeronBaselineEndpoint.ofUdpClient(settings) : null;
         try {
             final ServerSettings serverSettings = new ServerSettings(placement.server(), allowedCpus, IdleMode.SPIN);
-            final Address client = udpEndpoint == null ? HostPort.loopback() : udpEndpoint.address();
+            final Address clientAddress = udpEndpoint == null ? HostPort.loopback() : udpEndpoint.address();
             this.ringServer = settings.type() == BaselineType.INPROC ? new RingEchoServer(settings) : null;
             this.server = ringServer != null
                     ? new BaselineServer(serverSettings, threads -> ringServer)
                     : ServerProcess.start(
-                            BaselineServer.class, BaselineServer.arguments(settings, client, serverSettings));
+                            BaselineServer.class, BaselineServer.arguments(settings, clientAddress, serverSettings));
         } catch (final RuntimeException | Error e) {
             CloseHelper.close(udpEndpoint);
             throw e;
@@ -72,8 +72,8 @@ public final class BaselineTrial implements AutoCloseable {
      * @throws TransportException if a setting is invalid or the server fails to start.
      */
     public static BaselineTrial ofRoundTrips(
-            final BaselineType loop, final int messageBytes, final String clientCpu, final String serverCpu) {
-        return new BaselineTrial(new BaselineSettings(loop, false, SendMode.EACH, messageBytes), clientCpu, serverCpu);
+            final BaselineType type, final int messageBytes, final String clientCpu, final String serverCpu) {
+        return new BaselineTrial(new BaselineSettings(type, false, SendMode.EACH, messageBytes), clientCpu, serverCpu);
     }
 
     /**
@@ -86,12 +86,12 @@ public final class BaselineTrial implements AutoCloseable {
      * @throws TransportException if a setting is invalid or the server fails to start.
      */
     public static BaselineTrial ofOneWay(
-            final BaselineType loop,
+            final BaselineType type,
             final SendMode sendMode,
             final int messageBytes,
             final String clientCpu,
             final String serverCpu) {
-        return new BaselineTrial(new BaselineSettings(loop, true, sendMode, messageBytes), clientCpu, serverCpu);
+        return new BaselineTrial(new BaselineSettings(type, true, sendMode, messageBytes), clientCpu, serverCpu);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class BaselineTrial implements AutoCloseable {
     public RoundTripClient connectRoundTrips() {
         final SpinTimeout timeout = new SpinTimeout(server);
         try {
-            final RoundTripClient loop = switch (settings.type()) {
+            final RoundTripClient client = switch (settings.type()) {
                 case TCP_BLOCKING ->
                     new TcpBlockingRoundTripClient(
                             settings,
@@ -113,11 +113,11 @@ public final class BaselineTrial implements AutoCloseable {
                 }
                 case INPROC -> new RingRoundTripClient(settings, Objects.requireNonNull(ringServer), timeout);
             };
-            clientLoop = loop;
+            clientLoop = client;
             for (int i = 0; i < BaselineFrames.VERIFIED_MESSAGES; i++) {
-                loop.roundTrip();
+                client.roundTrip();
             }
-            return loop;
+            return client;
         } catch (final IOException e) {
             throw timeout.failure("cannot connect to the server: " + e.getMessage(), e);
         }
@@ -130,17 +130,17 @@ public final class BaselineTrial implements AutoCloseable {
     public ThroughputClient connectOneWay() {
         final SpinTimeout timeout = new SpinTimeout(server);
         try {
-            final ThroughputClient loop;
+            final ThroughputClient client;
             if (settings.type().isAeron()) {
                 final AeronBaselineEndpoint endpoint = aeronEndpoint();
-                loop = new AeronThroughputClient(settings, endpoint, connect(endpoint), timeout);
+                client = new AeronThroughputClient(settings, endpoint, connect(endpoint), timeout);
             } else {
-                loop = new TcpNioThroughputClient(settings, BaselineTcpChannels.connect(tcpAddress()), timeout);
+                client = new TcpNioThroughputClient(settings, BaselineTcpChannels.connect(tcpAddress()), timeout);
             }
-            clientLoop = loop;
-            loop.advance(BaselineFrames.VERIFIED_MESSAGES);
-            loop.drain();
-            return loop;
+            clientLoop = client;
+            client.advance(BaselineFrames.VERIFIED_MESSAGES);
+            client.drain();
+            return client;
         } catch (final IOException e) {
             throw timeout.failure("cannot connect to the server: " + e.getMessage(), e);
         }
@@ -154,10 +154,10 @@ public final class BaselineTrial implements AutoCloseable {
 
     /** Ends an iteration and publishes the server's statistics to the profiler. */
     public void endIteration() {
-        final Optional<ServerStatistics> now = server.statistics();
+        final Optional<ServerStatistics> endStatistics = server.statistics();
         ForkNoiseMonitor.stopTiming(server);
-        if (now.isPresent() && startStatistics != null) {
-            ServerStatisticsHolder.publish(now.get().since(startStatistics));
+        if (endStatistics.isPresent() && startStatistics != null) {
+            ServerStatisticsHolder.publish(endStatistics.get().since(startStatistics));
         }
     }
 
@@ -183,8 +183,8 @@ public final class BaselineTrial implements AutoCloseable {
         if (streams == null) {
             endpoint.close();
             throw new TransportException(
-                    NextStep.FAIL_RUN,
-                    server.explain("the server did not respond within "
+                    RecoveryAction.FAIL_BENCHMARK,
+                    server.appendServerError("the server did not respond within "
                             + TimeUnit.NANOSECONDS.toMillis(CONNECT_TIMEOUT_NS) + " ms"));
         }
         return streams;

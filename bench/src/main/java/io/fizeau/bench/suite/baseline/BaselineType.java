@@ -13,11 +13,11 @@ public enum BaselineType {
     TCP_BLOCKING,
     /** Non-blocking {@code SocketChannel}s. Both sides busy-poll. */
     TCP_NIO,
-    /** Aeron over UDP, an INVOKER driver in each process: one thread sends, polls and invokes. */
+    /** Aeron over UDP with an INVOKER driver in each process: one thread sends, polls and invokes the driver. */
     AERON_UDP,
     /** Aeron IPC with a SHARED driver in the server process. Both sides busy-poll. */
     AERON_IPC,
-    /** Two ring buffers between threads of this JVM: the lower bound for all others. Round trips only. */
+    /** Two ring buffers between threads of this JVM: the lower bound for all other baselines. Round trips only. */
     INPROC;
 
     private static final int MTU_BYTES = 1408;
@@ -35,7 +35,7 @@ public enum BaselineType {
      */
     public static BaselineType parse(final String text) {
         return Arrays.stream(values())
-                .filter(loop -> loop.label().equals(text))
+                .filter(type -> type.label().equals(text))
                 .findFirst()
                 .orElseThrow(() -> TransportException.badRequest("loop=" + text + " must be one of "
                         + Arrays.stream(values()).map(BaselineType::label).collect(Collectors.joining(", "))));
@@ -53,7 +53,7 @@ public enum BaselineType {
         return isOneWay ? TrialTransport.LOOPBACK_BATCH_BYTES : MTU_BYTES;
     }
 
-    /** Returns the max length of an unfragmented Aeron message. The baselines do not reassemble fragments. */
+    /** Returns the maximum length of an unfragmented Aeron message. The baselines do not reassemble fragments. */
     int maxPayloadBytes(final boolean isOneWay) {
         return mtuBytes(isOneWay) - DataHeaderFlyweight.HEADER_LENGTH;
     }

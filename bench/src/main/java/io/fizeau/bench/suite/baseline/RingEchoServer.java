@@ -18,14 +18,14 @@ final class RingEchoServer implements BaselineServerLoop {
     private static final int MIN_RING_BYTES = 64 << 10;
     private static final int READ_LIMIT = 16;
 
-    final RingBuffer in;
-    final RingBuffer out;
+    final RingBuffer inboundRing;
+    final RingBuffer outboundRing;
     private final BaselineFrames frames;
     private long nextSequence;
 
     RingEchoServer(final BaselineSettings settings) {
-        this.in = newRing(settings.messageBytes());
-        this.out = newRing(settings.messageBytes());
+        this.inboundRing = newRing(settings.messageBytes());
+        this.outboundRing = newRing(settings.messageBytes());
         this.frames = new BaselineFrames(settings.messageBytes());
     }
 
@@ -38,13 +38,13 @@ final class RingEchoServer implements BaselineServerLoop {
     public void serve(final BaselineServerContext context) {
         final MessageHandler onMessage = (type, buffer, offset, length) -> {
             frames.validate(buffer, offset, length, nextSequence);
-            while (!out.write(MESSAGE_TYPE, buffer, offset, length) && context.isRunning()) {
+            while (!outboundRing.write(MESSAGE_TYPE, buffer, offset, length) && context.isRunning()) {
                 Thread.onSpinWait();
             }
             context.setReceivedCount(++nextSequence);
         };
         while (context.isRunning()) {
-            if (in.read(onMessage, READ_LIMIT) == 0) {
+            if (inboundRing.read(onMessage, READ_LIMIT) == 0) {
                 Thread.onSpinWait();
             }
         }
@@ -56,7 +56,7 @@ final class RingEchoServer implements BaselineServerLoop {
     }
 
     private static RingBuffer newRing(final int messageBytes) {
-        // The max message length is an eighth of the ring's capacity.
+        // The maximum message length is an eighth of the ring's capacity.
         final int bytes = Math.max(
                 MIN_RING_BYTES,
                 BitUtil.findNextPositivePowerOfTwo(Byte.SIZE * (messageBytes + RecordDescriptor.HEADER_LENGTH)));

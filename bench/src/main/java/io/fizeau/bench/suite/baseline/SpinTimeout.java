@@ -1,7 +1,7 @@
 package io.fizeau.bench.suite.baseline;
 
 import io.fizeau.bench.protocol.PeerMonitor;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class SpinTimeout {
     }
 
     TransportException failure(final String message, final @Nullable Throwable cause) {
-        return new TransportException(NextStep.FAIL_RUN, server.explain(message), cause);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, server.appendServerError(message), cause);
     }
 
     private void checkProgress(final long progress) {

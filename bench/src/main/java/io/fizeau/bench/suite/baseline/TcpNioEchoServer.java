@@ -22,8 +22,8 @@ final class TcpNioEchoServer {
         final BaselineFrames frames = new BaselineFrames(messageBytes);
         long nextSequence = 0;
         while (context.isRunning()) {
-            final int count = channel.read(frame);
-            if (count < 0) {
+            final int bytesRead = channel.read(frame);
+            if (bytesRead < 0) {
                 return;
             }
             if (frame.hasRemaining()) {

@@ -33,10 +33,10 @@ final class TcpNioRoundTripClient extends BaselineClient implements RoundTripCli
             }
             frame.clear();
             while (frame.hasRemaining()) {
-                final int count = channel.read(frame);
-                if (count == 0) {
+                final int bytesRead = channel.read(frame);
+                if (bytesRead == 0) {
                     timeout.idle(sequence);
-                } else if (count < 0) {
+                } else if (bytesRead < 0) {
                     throw new EOFException("the server has closed the connection");
                 }
             }

@@ -15,8 +15,8 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
     private static final int MAX_CREDITS_PER_READ = 64;
 
     private final SocketChannel channel;
-    private final int window;
-    private final int burst;
+    private final int windowSize;
+    private final int burstSize;
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final ByteBuffer batch;
@@ -24,28 +24,29 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
     private final ByteBuffer credits =
             ByteBuffer.allocateDirect(MAX_CREDITS_PER_READ * TcpNioThroughputServer.CREDIT_BYTES);
     private final UnsafeBuffer creditsView = new UnsafeBuffer(credits);
-    private long sent;
-    private long acknowledged;
-    private long target;
+    private long sentCount;
+    private long acknowledgedCount;
+    private long targetCount;
 
     TcpNioThroughputClient(final BaselineSettings settings, final SocketChannel channel, final SpinTimeout timeout) {
         super(settings, channel, timeout);
         this.channel = channel;
-        this.window = settings.window();
+        this.windowSize = settings.windowSize();
         final int frameBytes = BaselineFrames.PREFIX_BYTES + messageBytes;
-        this.burst = settings.burst(Math.max(1, TrialTransport.LOOPBACK_BATCH_BYTES / frameBytes));
+        this.burstSize = settings.burstSize(Math.max(1, TrialTransport.LOOPBACK_BATCH_BYTES / frameBytes));
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
-        this.batch = ByteBuffer.allocateDirect(burst * frameBytes).limit(0);
+        this.batch = ByteBuffer.allocateDirect(burstSize * frameBytes).limit(0);
         this.batchView = new UnsafeBuffer(batch);
     }
 
     @Override
-    public long advance(final long messages) {
-        target += messages;
+    public long advance(final long messageCount) {
+        targetCount += messageCount;
         try {
-            while (acknowledged < target) {
-                final boolean canWrite = batch.hasRemaining() || sent + burst <= acknowledged + window;
+            while (acknowledgedCount < targetCount) {
+                final boolean canWrite =
+                        batch.hasRemaining() || sentCount + burstSize <= acknowledgedCount + windowSize;
                 if (!canWrite || !write()) {
                     readCredits();
                 }
@@ -53,13 +54,13 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
         } catch (final IOException e) {
             throw timeout.failure("the connection failed: " + e.getMessage(), e);
         }
-        return acknowledged;
+        return acknowledgedCount;
     }
 
     @Override
     public void drain() {
         try {
-            while (acknowledged < sent) {
+            while (acknowledgedCount < sentCount) {
                 if (batch.hasRemaining()) {
                     channel.write(batch);
                 }
@@ -68,7 +69,7 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
         } catch (final IOException e) {
             throw timeout.failure("the connection failed: " + e.getMessage(), e);
         }
-        target = acknowledged;
+        targetCount = acknowledgedCount;
     }
 
     private boolean write() throws IOException {
@@ -81,30 +82,31 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
 
     private void fillBatch() {
         int position = 0;
-        for (long sequence = sent, end = sent + burst; sequence < end; sequence++) {
+        for (long sequence = sentCount, endSequence = sentCount + burstSize; sequence < endSequence; sequence++) {
             randomMessage.refresh();
             frames.write(message, 0, sequence);
             batchView.putInt(position, messageBytes, ByteOrder.LITTLE_ENDIAN);
             batchView.putBytes(position + BaselineFrames.PREFIX_BYTES, message, 0, messageBytes);
             position += BaselineFrames.PREFIX_BYTES + messageBytes;
         }
-        sent += burst;
+        sentCount += burstSize;
         batch.clear();
     }
 
     private void readCredits() throws IOException {
-        final int count = channel.read(credits);
-        if (count < 0) {
+        final int bytesRead = channel.read(credits);
+        if (bytesRead < 0) {
             throw new EOFException("the server has closed the connection");
         }
-        if (count == 0) {
-            timeout.idle(acknowledged);
+        if (bytesRead == 0) {
+            timeout.idle(acknowledgedCount);
             return;
         }
         final int completeCredits = credits.position() / TcpNioThroughputServer.CREDIT_BYTES;
         if (completeCredits > 0) {
-            final int last = (completeCredits - 1) * TcpNioThroughputServer.CREDIT_BYTES + BaselineFrames.PREFIX_BYTES;
-            acknowledged = BenchmarkFrame.sequence(creditsView, last);
+            final int lastCreditOffset =
+                    (completeCredits - 1) * TcpNioThroughputServer.CREDIT_BYTES + BaselineFrames.PREFIX_BYTES;
+            acknowledgedCount = BenchmarkFrame.sequence(creditsView, lastCreditOffset);
             credits.flip().position(completeCredits * TcpNioThroughputServer.CREDIT_BYTES);
             credits.compact();
         }

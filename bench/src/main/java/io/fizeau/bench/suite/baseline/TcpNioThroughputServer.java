@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * serving thread.
  */
 final class TcpNioThroughputServer {
-    private static final int RECEIVE_BYTES = 256 << 10;
+    private static final int RECEIVE_BUFFER_BYTES = 256 << 10;
     static final int CREDIT_BYTES = BaselineFrames.PREFIX_BYTES + BenchmarkFrame.HEADER_BYTES;
 
     /** After this many empty reads, the sender is presumably blocked, so the server acknowledges a partial batch. */
@@ -24,12 +24,12 @@ final class TcpNioThroughputServer {
     private final BaselineFrames frames;
     private final int frameBytes;
     private final int creditInterval;
-    private final ByteBuffer bytes;
+    private final ByteBuffer receiveBuffer;
     private final UnsafeBuffer view;
     private final ByteBuffer credit = ByteBuffer.allocateDirect(CREDIT_BYTES);
     private final UnsafeBuffer creditView = new UnsafeBuffer(credit);
-    private long received;
-    private long credited;
+    private long receivedCount;
+    private long creditedCount;
 
     private TcpNioThroughputServer(
             final BaselineSettings settings, final SocketChannel channel, final BaselineServerContext context) {
@@ -38,8 +38,8 @@ final class TcpNioThroughputServer {
         this.frames = new BaselineFrames(settings.messageBytes());
         this.frameBytes = BaselineFrames.PREFIX_BYTES + settings.messageBytes();
         this.creditInterval = settings.creditInterval();
-        this.bytes = ByteBuffer.allocateDirect(Math.max(RECEIVE_BYTES, 2 * frameBytes));
-        this.view = new UnsafeBuffer(bytes);
+        this.receiveBuffer = ByteBuffer.allocateDirect(Math.max(RECEIVE_BUFFER_BYTES, 2 * frameBytes));
+        this.view = new UnsafeBuffer(receiveBuffer);
     }
 
     /** Opens the listening socket. */
@@ -51,18 +51,18 @@ final class TcpNioThroughputServer {
     private void receive() throws IOException {
         int idleReads = 0;
         while (context.isRunning()) {
-            final int count = channel.read(bytes);
-            if (count > 0) {
+            final int bytesRead = channel.read(receiveBuffer);
+            if (bytesRead > 0) {
                 idleReads = 0;
                 validateFrames();
-                if (received - credited >= creditInterval) {
+                if (receivedCount - creditedCount >= creditInterval) {
                     sendCredit();
                 }
-            } else if (count < 0) {
+            } else if (bytesRead < 0) {
                 return;
             } else {
                 Thread.onSpinWait();
-                if (++idleReads == MAX_IDLE_READS && received > credited) {
+                if (++idleReads == MAX_IDLE_READS && receivedCount > creditedCount) {
                     sendCredit();
                 }
             }
@@ -70,29 +70,29 @@ final class TcpNioThroughputServer {
     }
 
     private void validateFrames() {
-        final int end = bytes.position();
+        final int end = receiveBuffer.position();
         int position = 0;
-        long sequence = received;
+        long sequence = receivedCount;
         while (end - position >= frameBytes) {
             final int length = view.getInt(position, ByteOrder.LITTLE_ENDIAN);
             frames.validate(view, position + BaselineFrames.PREFIX_BYTES, length, sequence);
             sequence++;
             position += frameBytes;
         }
-        received = sequence;
-        bytes.flip().position(position);
-        bytes.compact();
+        receivedCount = sequence;
+        receiveBuffer.flip().position(position);
+        receiveBuffer.compact();
     }
 
     private void sendCredit() throws IOException {
         creditView.putInt(0, BenchmarkFrame.HEADER_BYTES, ByteOrder.LITTLE_ENDIAN);
         BenchmarkFrame.writeHeader(
-                creditView, BaselineFrames.PREFIX_BYTES, 0, 0, received, 0, BenchmarkFrame.HEADER_BYTES);
+                creditView, BaselineFrames.PREFIX_BYTES, 0, 0, receivedCount, 0, BenchmarkFrame.HEADER_BYTES);
         credit.clear();
         while (credit.hasRemaining() && context.isRunning()) {
             channel.write(credit);
         }
-        credited = received;
-        context.setReceivedCount(received);
+        creditedCount = receivedCount;
+        context.setReceivedCount(receivedCount);
     }
 }

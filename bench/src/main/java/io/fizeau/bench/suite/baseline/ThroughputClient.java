@@ -3,11 +3,11 @@ package io.fizeau.bench.suite.baseline;
 /** The client of a throughput baseline. A fork loads only one implementation, so calls are monomorphic. */
 public interface ThroughputClient extends AutoCloseable {
     /**
-     * Raises the target by the given number of messages, and sends until the server has acknowledged it.
+     * Raises the target count by the given number of messages, and sends until the server has acknowledged that many.
      *
      * @return the total number of acknowledged messages.
      */
-    long advance(long messages);
+    long advance(long messageCount);
 
     /** Waits until all sent messages are acknowledged, and resets the target of {@link #advance} to that count. */
     void drain();

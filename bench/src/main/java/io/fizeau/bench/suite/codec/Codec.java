@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite.codec;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -52,16 +52,16 @@ public interface Codec {
      * @throws TransportException if the name is unknown.
      */
     static Codec named(final String name) {
-        final List<Codec> all = installed();
-        return all.stream()
+        final List<Codec> codecs = installed();
+        return codecs.stream()
                 .filter(codec -> codec.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> TransportException.badRequest("codec=" + name + " is unknown: use one of "
-                        + String.join(", ", all.stream().map(Codec::name).toList())));
+                        + String.join(", ", codecs.stream().map(Codec::name).toList())));
     }
 
     /** Returns the exception that a codec throws for malformed input. */
-    static TransportException malformed(final String codec, final String reason) {
-        return new TransportException(NextStep.CONTINUE, codec + ": malformed order: " + reason);
+    static TransportException malformed(final String codecName, final String reason) {
+        return new TransportException(RecoveryAction.CONTINUE, codecName + ": malformed order: " + reason);
     }
 }

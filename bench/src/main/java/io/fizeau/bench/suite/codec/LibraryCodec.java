@@ -43,9 +43,9 @@ public abstract class LibraryCodec implements Codec {
     @Override
     public final int encode(final Order order, final MutableDirectBuffer destination, final int offset) {
         try {
-            final int bytes = write(order, scratch);
-            destination.putBytes(offset, scratch, 0, bytes);
-            return bytes;
+            final int length = write(order, scratch);
+            destination.putBytes(offset, scratch, 0, length);
+            return length;
         } catch (final IOException e) {
             throw new IllegalStateException(name, e);
         }
@@ -205,12 +205,12 @@ public abstract class LibraryCodec implements Codec {
                 final long price = source.readVarLong(true);
                 final int account = source.readVarInt(true);
                 final int quantity = source.readVarInt(true);
-                final int count = source.readVarInt(true);
-                if (count < 0 || count > Order.MAX_FILLS) {
-                    throw new KryoException(count + " fills");
+                final int fillCount = source.readVarInt(true);
+                if (fillCount < 0 || fillCount > Order.MAX_FILLS) {
+                    throw new KryoException(fillCount + " fills");
                 }
-                final List<Fill> fills = new ArrayList<>(count);
-                for (int i = 0; i < count; i++) {
+                final List<Fill> fills = new ArrayList<>(fillCount);
+                for (int i = 0; i < fillCount; i++) {
                     fills.add(new Fill(
                             source.readVarLong(true),
                             source.readLong(),

@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * A hand-written codec with little-endian fields at fixed offsets in the transport's buffer. It is the baseline for all
- * others.
+ * other codecs.
  */
 public final class ManualCodec implements Codec {
     private static final String NAME = "hand-written";
@@ -41,10 +41,10 @@ public final class ManualCodec implements Codec {
 
     @Override
     public int encode(final Order order, final MutableDirectBuffer buffer, final int offset) {
-        final int fills = order.fills().size();
+        final int fillCount = order.fills().size();
         buffer.putByte(offset, VERSION);
         buffer.putByte(offset + BUY_OFFSET, (byte) (order.buy() ? 1 : 0));
-        buffer.putShort(offset + FILL_COUNT_OFFSET, (short) fills, BYTE_ORDER);
+        buffer.putShort(offset + FILL_COUNT_OFFSET, (short) fillCount, BYTE_ORDER);
         buffer.putInt(offset + ACCOUNT_OFFSET, order.account(), BYTE_ORDER);
         buffer.putInt(offset + QUANTITY_OFFSET, order.quantity(), BYTE_ORDER);
         buffer.putLong(offset + ID_OFFSET, order.id(), BYTE_ORDER);
@@ -52,7 +52,7 @@ public final class ManualCodec implements Codec {
         buffer.putLong(offset + SYMBOL_OFFSET, Order.packSymbol(order.symbol()), BYTE_ORDER);
         buffer.putLong(offset + PRICE_OFFSET, order.price(), BYTE_ORDER);
         int position = offset + HEADER_BYTES;
-        for (int i = 0; i < fills; i++) {
+        for (int i = 0; i < fillCount; i++) {
             final Fill fill = order.fills().get(i);
             buffer.putLong(position, fill.id(), BYTE_ORDER);
             buffer.putLong(position + FILL_TIME_NS_OFFSET, fill.timeNs(), BYTE_ORDER);
@@ -67,18 +67,18 @@ public final class ManualCodec implements Codec {
         if (length < HEADER_BYTES || buffer.getByte(offset) != VERSION) {
             throw Codec.malformed(NAME, "length " + length + " is too short, or the version is unknown");
         }
-        final int fills = buffer.getShort(offset + FILL_COUNT_OFFSET, BYTE_ORDER);
-        if (fills < 0 || length != HEADER_BYTES + fills * FILL_BYTES) {
-            throw Codec.malformed(NAME, length + " bytes do not hold " + fills + " fills");
+        final int fillCount = buffer.getShort(offset + FILL_COUNT_OFFSET, BYTE_ORDER);
+        if (fillCount < 0 || length != HEADER_BYTES + fillCount * FILL_BYTES) {
+            throw Codec.malformed(NAME, length + " bytes do not hold " + fillCount + " fills");
         }
-        return fills;
+        return fillCount;
     }
 
     @Override
     public Order decode(final DirectBuffer buffer, final int offset, final int length) {
-        final int count = readFillCount(buffer, offset, length);
-        final List<Fill> fills = new ArrayList<>(count);
-        for (int i = 0, position = offset + HEADER_BYTES; i < count; i++, position += FILL_BYTES) {
+        final int fillCount = readFillCount(buffer, offset, length);
+        final List<Fill> fills = new ArrayList<>(fillCount);
+        for (int i = 0, position = offset + HEADER_BYTES; i < fillCount; i++, position += FILL_BYTES) {
             fills.add(new Fill(
                     buffer.getLong(position, BYTE_ORDER),
                     buffer.getLong(position + FILL_TIME_NS_OFFSET, BYTE_ORDER),
@@ -98,7 +98,7 @@ public final class ManualCodec implements Codec {
 
     @Override
     public long digest(final DirectBuffer buffer, final int offset, final int length) {
-        final int count = readFillCount(buffer, offset, length);
+        final int fillCount = readFillCount(buffer, offset, length);
         long digest = Order.digest(
                 buffer.getLong(offset + ID_OFFSET, BYTE_ORDER),
                 buffer.getLong(offset + TIME_NS_OFFSET, BYTE_ORDER),
@@ -107,7 +107,7 @@ public final class ManualCodec implements Codec {
                 buffer.getLong(offset + PRICE_OFFSET, BYTE_ORDER),
                 buffer.getInt(offset + ACCOUNT_OFFSET, BYTE_ORDER),
                 buffer.getInt(offset + QUANTITY_OFFSET, BYTE_ORDER));
-        for (int i = 0, position = offset + HEADER_BYTES; i < count; i++, position += FILL_BYTES) {
+        for (int i = 0, position = offset + HEADER_BYTES; i < fillCount; i++, position += FILL_BYTES) {
             digest = Order.digest(
                     digest,
                     buffer.getLong(position, BYTE_ORDER),

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 public record Order(
         long id, long timeNs, String symbol, boolean buy, long price, int account, int quantity, List<Fill> fills)
         implements Serializable {
-    /** The max number of fills that a decoder accepts. */
+    /** The maximum number of fills that a decoder accepts. */
     public static final int MAX_FILLS = 1_000;
 
     private static final int FILLS_PER_ORDER = 7;
@@ -86,8 +86,8 @@ public record Order(
 
     /** Returns the digest updated with one fill. */
     public static long digest(
-            final long previous, final long id, final long timeNs, final long price, final int quantity) {
-        return 31 * (31 * (31 * (31 * previous + id) + timeNs) + price) + quantity;
+            final long previousDigest, final long id, final long timeNs, final long price, final int quantity) {
+        return 31 * (31 * (31 * (31 * previousDigest + id) + timeNs) + price) + quantity;
     }
 
     /** Packs a symbol into a long, with the first character in the lowest byte. */

@@ -41,9 +41,9 @@ public final class SbeCodec implements Codec {
                 .account(order.account())
                 .quantity(order.quantity())
                 .buy((short) (order.buy() ? 1 : 0));
-        final int count = order.fills().size();
-        final FillsEncoder fills = encoder.fillsCount(count);
-        for (int i = 0; i < count; i++) {
+        final int fillCount = order.fills().size();
+        final FillsEncoder fills = encoder.fillsCount(fillCount);
+        for (int i = 0; i < fillCount; i++) {
             final Fill fill = order.fills().get(i);
             fills.next().id(fill.id()).timeNs(fill.timeNs()).price(fill.price()).quantity(fill.quantity());
         }
@@ -64,10 +64,10 @@ public final class SbeCodec implements Codec {
             throw Codec.malformed(NAME, "the message is truncated");
         }
         final int fillBytes = buffer.getShort(groupOffset, ByteOrder.LITTLE_ENDIAN) & 0xffff;
-        final int count = buffer.getShort(groupOffset + Short.BYTES, ByteOrder.LITTLE_ENDIAN) & 0xffff;
+        final int fillCount = buffer.getShort(groupOffset + Short.BYTES, ByteOrder.LITTLE_ENDIAN) & 0xffff;
         if (fillBytes < FillsDecoder.sbeBlockLength()
-                || groupOffset + GROUP_HEADER_BYTES + (long) fillBytes * count > offset + length) {
-            throw Codec.malformed(NAME, length + " bytes do not hold " + count + " fills");
+                || groupOffset + GROUP_HEADER_BYTES + (long) fillBytes * fillCount > offset + length) {
+            throw Codec.malformed(NAME, length + " bytes do not hold " + fillCount + " fills");
         }
         decoder.wrap(buffer, bodyOffset, blockBytes, headerDecoder.version());
         return decoder.fills();

@@ -1,6 +1,6 @@
 package example;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
@@ -35,7 +35,7 @@ final class UdpNode implements Node {
         } catch (IOException e) {
             closeQuietly(channel);
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                     e);
         }

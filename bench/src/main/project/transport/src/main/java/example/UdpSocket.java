@@ -93,7 +93,7 @@ final class UdpSocket implements Listener {
         } catch (ClosedChannelException e) {
             return SendStatus.CLOSED;
         } catch (IOException e) {
-            return SendStatus.ACCEPTED; // the kernel did not send it, which counts as a lost datagram
+            return SendStatus.ACCEPTED; // the kernel did not send the message, which counts as a lost datagram
         }
     }
 

@@ -88,7 +88,7 @@ class HostManifestTest {
                 .containsKeys(
                         "kernel", "cpuModel", "congestionControl", "tcpSocketBuffers", "hostName", "offloads", "qdisc");
         // A file in /proc/sys returns data only on the first read.
-        if (HostFiles.isKnown(metadata.get("tcpReceiveBuffer"))) {
+        if (HostFiles.isAvailable(metadata.get("tcpReceiveBuffer"))) {
             assertThat(metadata.get("tcpReceiveBuffer").split("\\s+")).hasSize(3);
         }
     }

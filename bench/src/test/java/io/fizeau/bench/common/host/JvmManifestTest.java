@@ -50,7 +50,7 @@ class JvmManifestTest {
         reply.putInt(20).putShort((short) 3);
         List<String> found = new ArrayList<>();
 
-        boolean isLast = QueueDisciplines.parseReply(found, reply.position(0).slice(), Map.of(1, "lo"));
+        boolean isLast = QueueDisciplines.parseResponse(found, reply.position(0).slice(), Map.of(1, "lo"));
 
         assertThat(isLast).isTrue();
         assertThat(found).containsExactly("lo noqueue", "interface 2 fq_codel");

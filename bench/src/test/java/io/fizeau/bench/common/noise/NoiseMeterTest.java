@@ -24,7 +24,7 @@ class NoiseMeterTest {
             NoiseReport report = meter.end();
 
             assertThat(report.values()).containsOnlyKeys(NoiseMetric.values());
-            assertThat(report.of(NoiseScope.HOST).values()).isNotEmpty().noneMatch(NoiseValue::isKnown);
+            assertThat(report.valuesIn(NoiseScope.HOST).values()).isNotEmpty().noneMatch(NoiseValue::isKnown);
             assertThat(report.value(NoiseMetric.SAFEPOINT_TIME).text())
                     .startsWith("unavailable: this JVM has no counter");
             assertThat(report.value(NoiseMetric.GC_COUNT).isKnown()).isTrue();

@@ -51,7 +51,7 @@ class DriverCpusTest {
         for (int i = 0; i < 2; i++) {
             final Thread thread = context.threads(SENDER)
                     .newThread(() -> affinities.add(CpuSet.parse(
-                            HostFiles.ofThisHost().field("/proc/thread-self/status", "Cpus_allowed_list"))));
+                            HostFiles.ofThisHost().readField("/proc/thread-self/status", "Cpus_allowed_list"))));
             thread.start();
             thread.join();
         }

@@ -186,7 +186,7 @@ class DocumentedCommandsTest {
     /** Returns the parse errors. A command that is only mentioned in a sentence may lack required arguments. */
     private Stream<String> errors(List<String> arguments, boolean isComplete) {
         if (!Commands.names().contains(arguments.get(0)) && !arguments.get(0).startsWith("-")) {
-            return Stream.of(Commands.unknown(arguments.get(0)));
+            return Stream.of(Commands.unknownCommandMessage(arguments.get(0)));
         }
         root.getCommandSpec().parser().collectErrors(true);
         root.getSubcommands()

@@ -140,7 +140,7 @@ class OptionPairsIT {
         if (params.containsKey("messageBytes")) {
             lines.add("sizes: 256");
         }
-        if (suite.plan().isOverLink()
+        if (suite.plan().usesEmulatedLink()
                 && !suite.plan().has(SuiteTrait.REPLACES_IMPAIRMENT)
                 && combination.get(0).isEmpty()) {
             lines.add("impair: delay=2ms");

@@ -69,7 +69,7 @@ class PluginsTest {
         assertThatThrownBy(() -> load(jars).resolve("inproc+mark").open(CONTEXT))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("needs the class " + PluginsTest.class.getName() + "$Missing")
-                .hasMessageContaining("pass --plugin a directory");
+                .hasMessageContaining("set --plugin to a directory");
     }
 
     @Test

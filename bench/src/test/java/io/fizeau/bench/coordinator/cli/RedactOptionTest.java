@@ -21,7 +21,7 @@ class RedactOptionTest {
                 new ServerLocation(server),
                 "{\"schema\": \"fizeau.remote/1\", \"host\": {\"hostName\": \"atlas.example.org\"}}",
                 NO_USER);
-        assertThat(redaction.input("atlas, atlas.example.org at 127.0.0.1, and here, here.example.net"))
+        assertThat(redaction.redactText("atlas, atlas.example.org at 127.0.0.1, and here, here.example.net"))
                 .isEqualTo("<host>, <host> at <host>, and <host>, <host>");
     }
 
@@ -30,7 +30,7 @@ class RedactOptionTest {
     void shouldRedactOnlyLocalHostWithoutRemoteServer(final String server) {
         final Redaction redaction =
                 PreparedRun.redaction(List.of("here", "unavailable: why"), new ServerLocation(server), "", NO_USER);
-        assertThat(redaction.input("here, 10.1, unavailable")).isEqualTo("<host>, 10.1, unavailable");
+        assertThat(redaction.redactText("here, 10.1, unavailable")).isEqualTo("<host>, 10.1, unavailable");
     }
 
     @Test
@@ -41,7 +41,7 @@ class RedactOptionTest {
                 """;
         final Redaction redaction =
                 PreparedRun.redaction(List.of(), new ServerLocation("process", List.of(manifest)), "", NO_USER);
-        assertThat(redaction.input("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
+        assertThat(redaction.redactText("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
                 .isEqualTo("<user>@<host> [<host>]:80 <host> <host> ~/jdk");
     }
 }

@@ -117,7 +117,7 @@ class ShowTraceCommandTest {
                         "11.000 ms    11.000 ms  client  retransmitted datagram 1",
                         "11.500 ms     0.500 ms  server  received datagram 1",
                         "server  delivered",
-                        "It took 11.5 ms: one datagram was lost, retransmitted after 11.0 ms.");
+                        "The message took 11.5 ms: one datagram was lost, retransmitted after 11.0 ms.");
     }
 
     @Test

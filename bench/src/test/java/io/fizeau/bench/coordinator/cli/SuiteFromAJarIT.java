@@ -42,7 +42,7 @@ class SuiteFromAJarIT {
         // The reader of the folder does not have the jar: the manifest describes the suite.
         Path folder = runFolder();
         assertThat(Files.readString(folder.resolve("report.html"))).contains("Reading a spec string");
-        assertThat(OutputFormat.CSV.write(RunTable.of(RunReader.read(folder)), false))
+        assertThat(OutputFormat.CSV.render(RunTable.of(RunReader.read(folder)), false))
                 .containsPattern("specs,.*inproc,.*,time,")
                 .contains(",characters,");
     }

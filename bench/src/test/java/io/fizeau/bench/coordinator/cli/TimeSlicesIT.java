@@ -60,11 +60,11 @@ class TimeSlicesIT {
         // On an overloaded machine, a fork may mistake scheduling delays for timers and run unsliced.
         List<ForkResult> sliced = forks().filter(Slices::isSliced).toList();
         assertThat(sliced).isNotEmpty().allSatisfy(fork -> {
-            assertThat(fork.iterations()).isEqualTo(8);
+            assertThat(fork.iterationCount()).isEqualTo(8);
             assertThat(Slices.values(fork, Slices.DURATION)).hasSize(8).doesNotHaveDuplicates();
             assertThat(fork.secondary("server:cpu.norm").orElseThrow().iterations())
                     .hasSize(1);
-            assertThat(ForkMetrics.merged(fork, "server:cpu.norm"))
+            assertThat(ForkMetrics.mergedSecondary(fork, "server:cpu.norm"))
                     .isEqualTo(ForkMetrics.secondary(fork, "server:cpu.norm"));
             assertThat(ForkMetrics.count(fork, "noise:gc.count")).isZero();
             if (fork.secondary("service:max").isPresent()) {
@@ -131,7 +131,7 @@ class TimeSlicesIT {
         Row row = runFaulty("action=timer&us=40000&periodUs=100000", "--suites=roundtrip");
 
         assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
-        assertThat(ForkMetrics.merged(row.successfulForks().get(0), "service:max"))
+        assertThat(ForkMetrics.mergedSecondary(row.successfulForks().get(0), "service:max"))
                 .isGreaterThanOrEqualTo(40e6);
     }
 
@@ -181,7 +181,7 @@ class TimeSlicesIT {
         return fizeau.handle()
                 .children()
                 .filter(child -> HostFiles.ofThisHost()
-                        .field("/proc/" + child.pid() + "/status", "State")
+                        .readField("/proc/" + child.pid() + "/status", "State")
                         .startsWith("T"));
     }
 

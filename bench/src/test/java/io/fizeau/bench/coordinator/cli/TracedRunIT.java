@@ -52,7 +52,7 @@ class TracedRunIT {
 
         final String list = run("show", "--trace", run.toString());
         assertThat(list).contains("Connection 1: arq-selective", "client in process", "server in process");
-        assertThat(list).doesNotContain("Note:");
+        assertThat(list).doesNotContain("Warning:");
         // The other connection went over the same link without loss.
         final String lossy = Arrays.stream(list.split("(?m)^(?=Connection )"))
                 .filter(connection ->
@@ -69,7 +69,7 @@ class TracedRunIT {
             isDropFound = timeline.contains("(dropped in transit)");
             assertThat(timeline)
                     .containsSubsequence("client  accepted", "client  sent datagram 1")
-                    .containsSubsequence("server  received datagram 1", "server  delivered", "It took ");
+                    .containsSubsequence("server  received datagram 1", "server  delivered", "The message took ");
         }
         assertThat(isDropFound).as(list).isTrue();
     }

@@ -20,7 +20,7 @@ class LinkGridTest {
     void shouldFitQuickProfileIntoItsBudget() {
         RunPlan plan = plan(Profile.QUICK, List.of(), List.of(), SUITES);
 
-        assertThat(plan.estimate()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(35));
+        assertThat(plan.estimatedDuration()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(35));
         assertThat(plan.forkTime())
                 .isEqualTo(Duration.ofSeconds(6)
                         .plus(JmhArguments.JIT_WARM_UP_ESTIMATE)
@@ -115,7 +115,7 @@ class LinkGridTest {
         assertThat(values(plan, "congestion")).containsExactlyInAnyOrder("reno", "cubic", "bbr");
         assertThat(values(plan, "rtoMin")).containsExactlyInAnyOrder("200ms", "5ms");
         assertThat(plan.rows()).hasSize(18 * 3 * 2);
-        assertThat(plan(Profile.THOROUGH, List.of(), List.of(), SUITES).estimate())
+        assertThat(plan(Profile.THOROUGH, List.of(), List.of(), SUITES).estimatedDuration())
                 .isLessThanOrEqualTo(Duration.ofDays(1));
     }
 

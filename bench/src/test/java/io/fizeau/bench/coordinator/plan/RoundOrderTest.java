@@ -39,7 +39,8 @@ class RoundOrderTest {
     void shouldRunARowInItsNumberOfRoundsStartingWithTheFirst(int rounds, int rowRounds) {
         RunPlan plan = plan(1, rowRounds, rounds, 1, List.of());
 
-        assertThat(IntStream.range(0, rounds).filter(round -> !plan.order(round).isEmpty()))
+        assertThat(IntStream.range(0, rounds)
+                        .filter(round -> !plan.executionOrder(round).isEmpty()))
                 .hasSize(rowRounds)
                 .hasSize(plan.forkCount())
                 .contains(0);
@@ -88,6 +89,6 @@ class RoundOrderTest {
     }
 
     private static List<PlannedRow> rows(RunPlan plan, int round) {
-        return plan.order(round).stream().flatMap(List::stream).toList();
+        return plan.executionOrder(round).stream().flatMap(List::stream).toList();
     }
 }

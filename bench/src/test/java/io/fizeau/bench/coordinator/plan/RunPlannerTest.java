@@ -79,7 +79,7 @@ class RunPlannerTest {
     void shouldCompareTwoTransportsEvenIfTheyExceedTheBudget() {
         RunPlan plan = plan(experiment(Profile.QUICK, List.of(), List.of(32, 64, 128, 256), List.of(), List.of(), 0));
 
-        assertThat(plan.estimate()).isGreaterThan(Profile.QUICK.budget());
+        assertThat(plan.estimatedDuration()).isGreaterThan(Profile.QUICK.budget());
         assertThat(plan.hasComparison()).isTrue();
     }
 

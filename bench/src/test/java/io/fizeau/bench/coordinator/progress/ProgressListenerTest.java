@@ -27,13 +27,13 @@ class ProgressListenerTest {
     @Test
     void shouldPrintCurrentForkAndRemainingTime() {
         try (ProgressListener progress = new PlainProgress(out, PLAN, nowNs::get)) {
-            progress.onFork(0, 0, TCP);
+            progress.onForkStart(0, 0, TCP);
             nowNs.addAndGet(Duration.ofSeconds(4).toNanos());
             progress.onResult(TCP, "p50", 8_120, "ns/op");
-            progress.onFork(1, 0, UDP);
+            progress.onForkStart(1, 0, UDP);
             nowNs.addAndGet(Duration.ofSeconds(4).toNanos());
             progress.onFailure(UDP, "the wire is cut");
-            progress.onRound(0);
+            progress.onRoundEnd(0);
         }
 
         assertThat(text())
@@ -73,9 +73,9 @@ class ProgressListenerTest {
     @Test
     void shouldRedrawInPlaceOnTerminal() {
         try (ProgressListener progress = new LiveProgress(new Terminal(out, true, 60), PLAN)) {
-            progress.onFork(0, 0, TCP);
+            progress.onForkStart(0, 0, TCP);
             progress.onResult(TCP, "p50", 8_120, "ns/op");
-            progress.onNote("a note that stays");
+            progress.onMessage("a note that stays");
         }
 
         assertThat(text()).contains("\033[4A").contains("8.12 us").contains("a note that stays\n");

@@ -27,35 +27,36 @@ class RedactionTest {
 
     @Test
     void shouldRedactNamesOnlyAsWholeWords() {
-        assertThat(REDACTION.input("alice@lab.example.org:/home/alice/fizeau ran on lab, not in the runner of malice"))
+        assertThat(REDACTION.redactText(
+                        "alice@lab.example.org:/home/alice/fizeau ran on lab, not in the runner of malice"))
                 .isEqualTo("<user>@<host>:~/fizeau ran on <host>, not in the runner of malice");
-        assertThat(REDACTION.input("localhost /home/alicent")).isEqualTo("localhost /home/alicent");
-        assertThat(Redaction.of(List.of(), new UserIdentity("root", "/root")).input("root=/dev/vda /root/x"))
+        assertThat(REDACTION.redactText("localhost /home/alicent")).isEqualTo("localhost /home/alicent");
+        assertThat(Redaction.of(List.of(), new UserIdentity("root", "/root")).redactText("root=/dev/vda /root/x"))
                 .isEqualTo("root=/dev/vda ~/x");
     }
 
     @Test
     void shouldRedactWorkingDirectory() {
         final Path here = Path.of("").toAbsolutePath();
-        assertThat(REDACTION.input("-Dplugins=" + here + "/wire:/opt" + here))
+        assertThat(REDACTION.redactText("-Dplugins=" + here + "/wire:/opt" + here))
                 .isEqualTo("-Dplugins=./wire:/opt" + here);
     }
 
     @Test
     void shouldPreserveKeysNumbersAndIdentifiers() {
-        final String json = REDACTION.json(
+        final String json = REDACTION.redactJson(
                 "{\"lab\": \"lab\", \"transport\": \"tcp-nio?dir=/home/alice/x\", \"score\": 0.12345678901234567890, \"n\": [\"x lab\"]}");
         assertThat(json.replaceAll("\\s", ""))
                 .isEqualTo(
                         "{\"lab\":\"<host>\",\"transport\":\"tcp-nio?dir=~/x\",\"score\":0.1234567890123456789,\"n\":[\"x<host>\"]}");
-        assertThat(Redaction.NONE.json("{ }")).isEqualTo("{ }");
+        assertThat(Redaction.NONE.redactJson("{ }")).isEqualTo("{ }");
     }
 
     @Test
     void shouldRedactContainerIdAndInitArguments() {
         final String id = "0123456789abcdef".repeat(4);
-        final String json = REDACTION.json("{\"cgroup\": \"3:cpuset:/; 0::/docker/" + id + "\", \"jarSha256\": \"" + id
-                + "\", \"kernelCommandLine\": \"quiet rdinit=/boot/agent init=/x psi=1 -- --token 7\"}");
+        final String json = REDACTION.redactJson("{\"cgroup\": \"3:cpuset:/; 0::/docker/" + id + "\", \"jarSha256\": \""
+                + id + "\", \"kernelCommandLine\": \"quiet rdinit=/boot/agent init=/x psi=1 -- --token 7\"}");
         assertThat(json)
                 .contains("\"3:cpuset:/; 0::/<id>\"", "\"jarSha256\" : \"" + id, "\"quiet psi=1\"")
                 .doesNotContain("docker", "agent", "token");
@@ -81,8 +82,8 @@ class RedactionTest {
                 NoiseFile.SCHEMA,
                 List.of(new NoiseForkEntry(
                         0, "a.B.c", Map.of("server", "lab:4000"), JsonNodeFactory.instance.arrayNode()))));
-        Files.createDirectories(folder.histograms());
-        Files.writeString(folder.histograms().resolve("000-response.hlog"), "#server=lab:4000\n1,2,3,H+lab/\n");
+        Files.createDirectories(folder.histogramDirectory());
+        Files.writeString(folder.histogramDirectory().resolve("000-response.hlog"), "#server=lab:4000\n1,2,3,H+lab/\n");
         folder.redactHistograms(0);
 
         try (Stream<Path> files = Files.walk(folder.path())) {
@@ -94,12 +95,14 @@ class RedactionTest {
                             .doesNotContain("lab:")
                             .doesNotContain("\"lab\""));
         }
-        assertThat(folder.histograms().resolve("000-response.hlog")).content().contains("1,2,3,H+lab/");
+        assertThat(folder.histogramDirectory().resolve("000-response.hlog"))
+                .content()
+                .contains("1,2,3,H+lab/");
     }
 
     @Test
     void shouldRedactTheNameOfAHostButNotOfATransport() {
-        assertThat(REDACTION.json("{\"name\": \"lab\", \"transports\": [{\"name\": \"tcp\"}]}"))
+        assertThat(REDACTION.redactJson("{\"name\": \"lab\", \"transports\": [{\"name\": \"tcp\"}]}"))
                 .contains("tcp")
                 .doesNotContain("lab");
     }

@@ -33,7 +33,7 @@ class RunFolderTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a/b", "..", "a b", "-x"})
     void shouldRejectLabelThatIsUnsafeInFileName(String label) {
-        assertThatThrownBy(() -> RunFolder.checkedLabel(label))
+        assertThatThrownBy(() -> RunFolder.validateLabel(label))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("--label");
     }

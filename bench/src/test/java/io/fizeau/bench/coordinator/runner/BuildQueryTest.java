@@ -51,7 +51,7 @@ class BuildQueryTest {
                 public static void main(String[] question) throws Exception {
                     Process child = new ProcessBuilder("sleep", "%d").inheritIO().start();
                     System.out.write("fizeau-test \\u00e9t\\u00e9\\n".getBytes("UTF-8"));
-                    System.out.println("fizeau-answer {\\"child\\":" + child.pid() + "}");
+                    System.out.println("fizeau-response {\\"child\\":" + child.pid() + "}");
                     System.out.flush();
                     %s;
                 }

@@ -42,7 +42,7 @@ class ForkRunnerIT {
         try (ForkRunner runner = new ForkRunner(Profile.QUICK, jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {
             runner.archiveClasses(row);
             assertThat(Files.readString(folder.jmhLog())).doesNotContain("TcpNioTransport source: shared");
-            assertThat(folder.histograms())
+            assertThat(folder.histogramDirectory())
                     .as("the training fork leaves no histograms")
                     .satisfiesAnyOf(
                             path -> assertThat(path).doesNotExist(),
@@ -56,6 +56,8 @@ class ForkRunnerIT {
                     .as("recorded JVM options are reproducible")
                     .noneMatch(argument -> argument.contains("classes.jsa"));
         }
-        assertThat(folder.histograms()).as("histograms of the measured fork").isDirectoryContaining("glob:**/000*");
+        assertThat(folder.histogramDirectory())
+                .as("histograms of the measured fork")
+                .isDirectoryContaining("glob:**/000*");
     }
 }

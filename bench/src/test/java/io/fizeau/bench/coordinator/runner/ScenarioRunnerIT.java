@@ -86,7 +86,7 @@ class ScenarioRunnerIT {
         Map<PlannedRow, Slicing> sliced =
                 rows.stream().collect(Collectors.toMap(row -> row, row -> Slicing.of(row, Profile.QUICK, jmh)));
         RunPlan plan = new RunPlan(rows, 1, 1, List.of(), Duration.ZERO)
-                .with(new SlicePlan(sliced, Map.of(), ""), Duration.ZERO);
+                .withSlices(new SlicePlan(sliced, Map.of(), ""), Duration.ZERO);
         List<ForkOutcome> outcomes = new ArrayList<>();
         try (ForkRunner runner = new ForkRunner(
                 Profile.QUICK,

@@ -28,7 +28,7 @@ class ExpectationTest {
     @CsvSource({"1.93, FAILED", "1.95, OK", "2.05, OK", "2.12, OK", "2.15, FAILED"})
     void shouldApplyRelativeToleranceToBothBounds(final double measured, final SelfTestVerdict verdict) {
         final SelfTestOutcome outcome =
-                Expectation.betweenWithPercent(2.0, 2.08, 3, "ms").evaluate("e", "mean", measured, "");
+                Expectation.betweenWithinPercent(2.0, 2.08, 3, "ms").evaluate("e", "mean", measured, "");
         assertThat(outcome.verdict()).isEqualTo(verdict);
         assertThat(outcome.expected()).isEqualTo("2 to 2.08 ms");
     }

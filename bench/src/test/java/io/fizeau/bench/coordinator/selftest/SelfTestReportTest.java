@@ -43,7 +43,7 @@ class SelfTestReportTest {
     @Test
     void shouldPassWithUndeterminedOutcome() {
         final SelfTestReport report =
-                new SelfTestReport(Map.of(), List.of(PASSED, FAILED.undetermined("the host stopped the server")));
+                new SelfTestReport(Map.of(), List.of(PASSED, FAILED.asUndetermined("the host stopped the server")));
         assertThat(report.isOk()).isTrue();
         assertThat(report.text())
                 .contains("UNDETERMINED stall, open p99: why; the host stopped the server")
@@ -76,7 +76,7 @@ class SelfTestReportTest {
                         new Expectation("at most 5 %", 5, Double.NEGATIVE_INFINITY, 5, "%", "")
                                 .evaluate("e", "share", 4, "")));
         final JsonNode json = new ObjectMapper().readTree(report.json());
-        assertThat(json.get("schema").asText()).isEqualTo("fizeau.instrument/1");
+        assertThat(json.get("schema").asText()).isEqualTo("fizeau.selftest/1");
         assertThat(json.get("ok").asBoolean()).isFalse();
         assertThat(json.get("machine").get("java").asText()).isEqualTo("17");
         final JsonNode values = json.get("outcomes").get(0).get("values");

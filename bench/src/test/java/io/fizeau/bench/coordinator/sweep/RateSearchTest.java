@@ -95,7 +95,7 @@ class RateSearchTest {
     @Test
     void shouldReportUnfinishedDuringSearch() {
         RateSearch search = search();
-        search.onOutcome(search.next().orElseThrow(), ProbeOutcome.PASS);
+        search.onOutcome(search.nextRate().orElseThrow(), ProbeOutcome.PASS);
 
         assertThat(search.bracket())
                 .isEqualTo(new RateBracket(INITIAL_RATE, Double.NaN, RateBracket.SearchState.UNFINISHED));
@@ -140,8 +140,8 @@ class RateSearchTest {
     }
 
     private static RateBracket run(RateSearch search, DoubleFunction<ProbeOutcome> transport, List<Double> probed) {
-        while (search.next().isPresent()) {
-            double rate = search.next().getAsDouble();
+        while (search.nextRate().isPresent()) {
+            double rate = search.nextRate().getAsDouble();
             probed.add(rate);
             search.onOutcome(rate, transport.apply(rate));
             assertThat(probed).hasSizeLessThanOrEqualTo(RateSearch.MAX_PROBES);

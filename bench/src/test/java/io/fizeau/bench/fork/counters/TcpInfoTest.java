@@ -20,11 +20,11 @@ class TcpInfoTest {
     void shouldParseTcpInfoFields() {
         TcpInfo connection = TcpInfo.findByRemote(parse(), "10.88.1.2", 44422).orElseThrow();
 
-        assertThat(connection.congestion()).isEqualTo("cubic");
-        assertThat(connection.number("rtt")).isEqualTo(20.5);
-        assertThat(connection.number("rto")).isEqualTo(224);
-        assertThat(connection.number("cwnd")).isEqualTo(7);
-        assertThat(connection.number("mss")).isEqualTo(1448);
+        assertThat(connection.congestionControl()).isEqualTo("cubic");
+        assertThat(connection.numericField("rtt")).isEqualTo(20.5);
+        assertThat(connection.numericField("rto")).isEqualTo(224);
+        assertThat(connection.numericField("cwnd")).isEqualTo(7);
+        assertThat(connection.numericField("mss")).isEqualTo(1448);
         assertThat(connection.retransmissions()).isEqualTo(17);
         assertThat(connection.fields()).containsEntry("pacing_rate", "7910984bps");
     }
@@ -34,9 +34,9 @@ class TcpInfoTest {
         assertThat(parse()).hasSize(3);
         assertThat(TcpInfo.findByLocal(parse(), "127.0.0.1", 44422)
                         .orElseThrow()
-                        .congestion())
+                        .congestionControl())
                 .isEqualTo("bbr");
-        assertThat(TcpInfo.findByRemote(parse(), "10.0.0.2", 22).orElseThrow().congestion())
+        assertThat(TcpInfo.findByRemote(parse(), "10.0.0.2", 22).orElseThrow().congestionControl())
                 .isEqualTo("reno");
         assertThat(TcpInfo.findByRemote(parse(), "10.88.1.2", 44421)).isEmpty();
         assertThat(TcpInfo.findByRemote(parse(), "10.88.1.1", 44422)).isEmpty();

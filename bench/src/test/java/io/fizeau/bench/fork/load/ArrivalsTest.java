@@ -54,9 +54,9 @@ class ArrivalsTest {
         final Arrivals offered = Arrivals.parse(arrivals, rate, 0);
         final SendSchedule schedule = offered.newSchedule();
         // An iteration ends with the first message after its time has elapsed, which is the first of a burst.
-        for (long messages = 1; messages <= 10L * offered.burst() + 1; messages++) {
+        for (long messages = 1; messages <= 10L * offered.burstSize() + 1; messages++) {
             final double seconds = schedule.nextOffsetNs() / 1e9;
-            if (messages % offered.burst() == 1 % offered.burst()) {
+            if (messages % offered.burstSize() == 1 % offered.burstSize()) {
                 assertThat(messages / seconds)
                         .as("%d messages", messages)
                         .isCloseTo(rate, Percentage.withPercentage(0.1));

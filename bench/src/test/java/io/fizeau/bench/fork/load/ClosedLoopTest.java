@@ -167,7 +167,13 @@ class ClosedLoopTest {
                 final long sequence = BenchmarkFrame.sequence(buffer, offset);
                 copy.putBytes(0, buffer, offset, length);
                 BenchmarkFrame.writeHeader(
-                        copy, 0, BenchmarkFrame.run(copy, 0), BenchmarkFrame.phase(copy, 0), sequence - 1, 0, length);
+                        copy,
+                        0,
+                        BenchmarkFrame.runId(copy, 0),
+                        BenchmarkFrame.phaseId(copy, 0),
+                        sequence - 1,
+                        0,
+                        length);
                 connection.send(copy, 0, length);
                 lastSequence = sequence;
             }

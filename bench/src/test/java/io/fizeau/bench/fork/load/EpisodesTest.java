@@ -26,11 +26,12 @@ class EpisodesTest {
     @CsvSource({"1, 1", "1, 4", "4, 4", "1, 64"})
     void shouldCountStallOnceAcrossTrackersAndConnections(final int trackers, final int connections) {
         final PhaseReport report = run(trackers, connections, 9, 0);
-        assertThat(report.response().episodesAbove(50 * MS)).isEqualTo(9);
-        assertThat(report.response().isSupported(90))
+        assertThat(report.responseTime().episodesAbove(50 * MS)).isEqualTo(9);
+        assertThat(report.responseTime().isSupported(90))
                 .as("300 messages beyond it, and nine events")
                 .isFalse();
-        assertThat(run(trackers, connections, 10, 0).response().isSupported(90)).isTrue();
+        assertThat(run(trackers, connections, 10, 0).responseTime().isSupported(90))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -38,8 +39,8 @@ class EpisodesTest {
     void shouldCountLossBurstOnce(final int trackers, final int connections) {
         final PhaseReport report = run(trackers, connections, 0, 9);
         assertThat(report.counts().lost()).isEqualTo(9 * STALL_MS);
-        assertThat(report.response().episodesAbove(500 * MS)).isEqualTo(9);
-        assertThat(report.response().isSupported(90)).isFalse();
+        assertThat(report.responseTime().episodesAbove(500 * MS)).isEqualTo(9);
+        assertThat(report.responseTime().isSupported(90)).isFalse();
     }
 
     /**

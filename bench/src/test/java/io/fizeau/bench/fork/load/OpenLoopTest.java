@@ -54,8 +54,8 @@ class OpenLoopTest {
                 assertThat(counts.onTime() + counts.late()).isEqualTo(counts.accepted());
                 assertThat(counts.duplicated() + counts.reordered() + counts.corrupt() + counts.stale())
                         .isZero();
-                assertThat(report.response().count()).isEqualTo(counts.scheduled());
-                assertThat(report.service().count()).isEqualTo(counts.accepted());
+                assertThat(report.responseTime().count()).isEqualTo(counts.scheduled());
+                assertThat(report.serviceTime().count()).isEqualTo(counts.accepted());
             }
         }
     }
@@ -89,7 +89,7 @@ class OpenLoopTest {
                 OpenLoop loop = rig.openLoop(settings("constant", 1, ResponseThread.SENDER))) {
             loop.reserve(60); // also covers messages scheduled while a thread is preempted
             run(loop);
-            // Take the min of several rounds: one round of interpreted code on a busy host allocated 19 kB.
+            // Take the minimum of several rounds: one round of interpreted code on a busy host allocated 19 kB.
             long minBytes = Long.MAX_VALUE;
             for (int round = 0; round < 20 && minBytes >= 4L * MESSAGES; round++) {
                 final long beforeBytes = bean.getThreadAllocatedBytes(threadId);
@@ -146,8 +146,8 @@ class OpenLoopTest {
                         .as("each happened")
                         .isPositive();
                 // Missing messages are recorded with the deadline as their latency.
-                assertThat(report.response().count()).isEqualTo(counts.scheduled());
-                assertThat(report.response().maxNs()).isGreaterThanOrEqualTo(DEADLINE_NS);
+                assertThat(report.responseTime().count()).isEqualTo(counts.scheduled());
+                assertThat(report.responseTime().maxNs()).isGreaterThanOrEqualTo(DEADLINE_NS);
                 delayedBefore = faults.delayed;
             }
         }
@@ -301,7 +301,7 @@ class OpenLoopTest {
         }
 
         @Override
-        public String diagnosis() {
+        public String serverError() {
             return isAlive ? "" : "killed";
         }
 

@@ -16,20 +16,20 @@ class SampleDataTest {
     @ParameterizedTest
     @CsvSource({"text, 2.4, 0.3", "ticks, 2.8, 0.3", "1, 1, 0.01", "2, 2, 0.1", "10, 10, 2"})
     void shouldHaveRealisticCompressionRatio(final String kind, final double ratio, final double tolerance) {
-        assertThat(ratio(SampleData.of(kind, BYTES, 7))).isCloseTo(ratio, within(tolerance));
+        assertThat(ratio(SampleData.generate(kind, BYTES, 7))).isCloseTo(ratio, within(tolerance));
     }
 
     @Test
     void shouldBeDeterministicForSeed() {
-        assertThat(SampleData.of("text", BYTES, 1))
-                .isEqualTo(SampleData.of("text", BYTES, 1))
-                .isNotEqualTo(SampleData.of("text", BYTES, 2));
+        assertThat(SampleData.generate("text", BYTES, 1))
+                .isEqualTo(SampleData.generate("text", BYTES, 1))
+                .isNotEqualTo(SampleData.generate("text", BYTES, 2));
     }
 
     @Test
     void shouldListValidKindsInError() {
-        assertThatThrownBy(() -> SampleData.of("music", BYTES, 1)).hasMessageContaining("text, ticks");
-        assertThatThrownBy(() -> SampleData.of("0.5", BYTES, 1)).hasMessageContaining("from 1 to 100");
+        assertThatThrownBy(() -> SampleData.generate("music", BYTES, 1)).hasMessageContaining("text, ticks");
+        assertThatThrownBy(() -> SampleData.generate("0.5", BYTES, 1)).hasMessageContaining("from 1 to 100");
     }
 
     private static double ratio(final byte[] data) {

@@ -27,15 +27,15 @@ class VirtualTimeTest {
         // A stall of 200 ms every 1.2 s delays a sixth of the messages, uniformly by 0 to 200 ms.
         final VirtualServer server = new VirtualServer(sequence -> 0).startingAt(VirtualTimeTest::afterStall);
         final PhaseReport report = run(server, Arrivals.parse("constant", 2_000, SEED), 2_400 * 20, DEADLINE_NS);
-        assertThat(report.response().percentileNs(90)).isCloseTo(80 * MS, within(MS / 2));
-        assertThat(report.response().percentileNs(99)).isCloseTo(188 * MS, within(MS / 2));
-        assertThat(report.response().percentileNs(99.9)).isCloseTo(198_800_000L, within(MS / 2));
+        assertThat(report.responseTime().percentileNs(90)).isCloseTo(80 * MS, within(MS / 2));
+        assertThat(report.responseTime().percentileNs(99)).isCloseTo(188 * MS, within(MS / 2));
+        assertThat(report.responseTime().percentileNs(99.9)).isCloseTo(198_800_000L, within(MS / 2));
         assertThat(report.scheduleLag().maxNs())
                 .as("the generator is not to blame")
                 .isZero();
         assertThat(report.counts().onTime()).isEqualTo(2_400 * 20);
         // Each stall is one episode, regardless of how many messages it delayed.
-        assertThat(report.response().episodesAbove(100 * MS)).isEqualTo(20);
+        assertThat(report.responseTime().episodesAbove(100 * MS)).isEqualTo(20);
     }
 
     @Test
@@ -46,8 +46,8 @@ class VirtualTimeTest {
         assertThat(report.counts().late()).isEqualTo(200 * 20);
         assertThat(report.counts().onTime()).isEqualTo(2_200 * 20);
         assertThat(report.counts().lost()).isZero();
-        assertThat(report.response().count()).isEqualTo(2_400 * 20);
-        assertThat(report.response().maxNs()).as("they keep their own time").isCloseTo(200 * MS, within(MS / 2));
+        assertThat(report.responseTime().count()).isEqualTo(2_400 * 20);
+        assertThat(report.responseTime().maxNs()).as("they keep their own time").isCloseTo(200 * MS, within(MS / 2));
     }
 
     @Test
@@ -55,16 +55,16 @@ class VirtualTimeTest {
         // Pollaczek-Khinchine: at 50% utilisation, the mean wait is half the service time.
         final PhaseReport report =
                 run(new VirtualServer(sequence -> MS), Arrivals.parse("poisson", 500, SEED), 400_000, DEADLINE_NS);
-        assertThat(report.response().meanNs()).isCloseTo(1.5 * MS, Percentage.withPercentage(1));
+        assertThat(report.responseTime().meanNs()).isCloseTo(1.5 * MS, Percentage.withPercentage(1));
     }
 
     @Test
     void shouldMatchMeanAndTailOfMM1Queue() {
         final PhaseReport report =
                 run(new VirtualServer(exponential(1e6)), Arrivals.parse("poisson", 500, SEED), 400_000, DEADLINE_NS);
-        assertThat(report.response().meanNs()).isCloseTo(2.0 * MS, Percentage.withPercentage(2));
+        assertThat(report.responseTime().meanNs()).isCloseTo(2.0 * MS, Percentage.withPercentage(2));
         // The response time of M/M/1 is exponential: p99 = mean * ln 100.
-        assertThat((double) report.response().percentileNs(99))
+        assertThat((double) report.responseTime().percentileNs(99))
                 .isCloseTo(2.0 * Math.log(100) * MS, Percentage.withPercentage(3));
     }
 
@@ -84,7 +84,7 @@ class VirtualTimeTest {
             assertThat(server.completionNs().get(i)).as("message %d", i).isEqualTo(freeNs);
             expected.record(freeNs - intendedNs);
         }
-        assertThat(report.response().histogram())
+        assertThat(report.responseTime().histogram())
                 .as("what was recorded")
                 .isEqualTo(expected.drain().histogram());
     }
@@ -113,7 +113,7 @@ class VirtualTimeTest {
         tracker.close();
         final long elapsedNs = server.nanoTime();
         final LatencyDistribution response =
-                PhaseReport.of(sender, 0, List.of(tracker), 0, 0, elapsedNs).response();
+                PhaseReport.of(sender, 0, List.of(tracker), 0, 0, elapsedNs).responseTime();
         assertThat(messages * response.meanNs() / elapsedNs).isCloseTo(window, Percentage.withPercentage(0.3));
     }
 
@@ -149,7 +149,7 @@ class VirtualTimeTest {
         final VirtualServer server = new VirtualServer(sequence -> 0).withSendCost(1_000);
         final PhaseReport report = run(server, Arrivals.parse("constant", 2_000, SEED), 4_000, DEADLINE_NS, MS);
         final double scheduleLagNs = report.scheduleLag().meanNs();
-        assertThat(scheduleLagNs).isCloseTo(report.response().meanNs(), Percentage.withPercentage(1));
+        assertThat(scheduleLagNs).isCloseTo(report.responseTime().meanNs(), Percentage.withPercentage(1));
         assertThat(report.sendLag().meanNs()).isLessThan(scheduleLagNs / 100);
     }
 
@@ -157,7 +157,8 @@ class VirtualTimeTest {
     void shouldAttributeLagToSlowSend() {
         final VirtualServer server = new VirtualServer(sequence -> 0).withSendCost(MS);
         final PhaseReport report = run(server, Arrivals.parse("constant", 2_000, SEED), 4_000, DEADLINE_NS, 1_000);
-        assertThat(report.scheduleLag().meanNs()).isLessThan(report.response().meanNs() / 100);
+        assertThat(report.scheduleLag().meanNs())
+                .isLessThan(report.responseTime().meanNs() / 100);
     }
 
     @ParameterizedTest
@@ -167,13 +168,13 @@ class VirtualTimeTest {
         final PhaseReport report = run(server, Arrivals.parse(arrivals, 2_500, SEED), 20_000, DEADLINE_NS, 50_000);
         final double parts = report.scheduleLag().meanNs()
                 + report.sendLag().meanNs()
-                + report.flight().meanNs();
-        assertThat(parts).isCloseTo(report.response().meanNs(), HISTOGRAM_RESOLUTION);
+                + report.flightTime().meanNs();
+        assertThat(parts).isCloseTo(report.responseTime().meanNs(), HISTOGRAM_RESOLUTION);
         assertThat(report.scheduleLag().meanNs() > 0)
                 .as("only constant intervals of 400 us absorb a pause of 50 us")
                 .isEqualTo(!arrivals.equals("constant"));
-        assertThat(report.service().meanNs())
-                .isLessThanOrEqualTo(report.response().meanNs());
+        assertThat(report.serviceTime().meanNs())
+                .isLessThanOrEqualTo(report.responseTime().meanNs());
     }
 
     @Test
@@ -182,10 +183,11 @@ class VirtualTimeTest {
                 run(new VirtualServer(exponential(1e6)), Arrivals.parse("poisson", 500, 7), 10_000, DEADLINE_NS);
         final PhaseReport two =
                 run(new VirtualServer(exponential(1e6)), Arrivals.parse("poisson", 500, 7), 10_000, DEADLINE_NS);
-        assertThat(two.response().histogram()).isEqualTo(one.response().histogram());
+        assertThat(two.responseTime().histogram()).isEqualTo(one.responseTime().histogram());
         final PhaseReport other =
                 run(new VirtualServer(exponential(1e6)), Arrivals.parse("poisson", 500, 8), 10_000, DEADLINE_NS);
-        assertThat(other.response().histogram()).isNotEqualTo(one.response().histogram());
+        assertThat(other.responseTime().histogram())
+                .isNotEqualTo(one.responseTime().histogram());
     }
 
     private static PhaseReport run(

@@ -45,7 +45,7 @@ class MessageTimelineTest {
     }
 
     private static List<String> texts(final MessageTimeline timeline) {
-        return timeline.steps().stream().map(TimelineEvent::text).toList();
+        return timeline.events().stream().map(TimelineEvent::text).toList();
     }
 
     @Test
@@ -63,12 +63,13 @@ class MessageTimelineTest {
                         "received datagram 1",
                         "delivered",
                         "received ACK for datagram 1");
-        assertThat(timeline.steps())
-                .map(TimelineEvent::ns)
+        assertThat(timeline.events())
+                .map(TimelineEvent::elapsedNs)
                 .startsWith(0L, 0L, 2_500_000L)
                 .isSorted();
         assertThat(timeline.summary())
-                .isEqualTo("took 3.5 ms: one datagram was lost, detected by 3 later ACKs, retransmitted after 2.5 ms.");
+                .isEqualTo(
+                        "The message took 3.5 ms: one datagram was lost, detected by 3 later ACKs, retransmitted after 2.5 ms.");
     }
 
     @Test
@@ -78,7 +79,7 @@ class MessageTimelineTest {
 
         assertThat(direction.isLossAffected(message)).isFalse();
         assertThat(MessageTimeline.of(direction, message).summary())
-                .isEqualTo("took 3.3 ms: no loss or retransmission;" + " head-of-line blocked for 2.3 ms.");
+                .isEqualTo("The message took 3.3 ms: no loss or retransmission;" + " head-of-line blocked for 2.3 ms.");
     }
 
     /** Each node gets a copy. The copy for node 1 is lost and retransmitted after the commit. */
@@ -102,9 +103,9 @@ class MessageTimelineTest {
         assertThat(texts(timeline))
                 .startsWith("accepted from the client", "sent the copy for node 1, 100 bytes")
                 .contains("received the copy for node 2", "committed by a quorum");
-        assertThat(timeline.steps()).map(TimelineEvent::side).containsOnly("leader", "node");
+        assertThat(timeline.events()).map(TimelineEvent::side).containsOnly("leader", "node");
         assertThat(timeline.summary())
-                .startsWith("took 3.1 ms: ")
+                .startsWith("The message took 3.1 ms: ")
                 .endsWith("; the longest step took 2.0 ms, until the node received the copy for node 2.");
     }
 
@@ -116,7 +117,7 @@ class MessageTimelineTest {
         assertThat(direction.messages().stream().filter(direction::isLossAffected))
                 .map(TracedMessage::index)
                 .containsExactly(1L);
-        assertThat(direction.droppedDatagrams()).isEqualTo(1);
+        assertThat(direction.droppedDatagramCount()).isEqualTo(1);
     }
 
     @Test
@@ -129,7 +130,7 @@ class MessageTimelineTest {
 
         assertThat(direction.latencyNs(direction.messages().get(1))).isEmpty();
         assertThat(timeline.summary()).contains("no common clock");
-        assertThat(timeline.steps().get(timeline.steps().size() - 2).ns())
+        assertThat(timeline.events().get(timeline.events().size() - 2).elapsedNs())
                 .as("counted from the receiver's own first step")
                 .isZero();
         assertThat(new TracedConnection("000", Optional.of(sender().trace()), Optional.of(remote.trace())).warnings())
@@ -159,9 +160,10 @@ class MessageTimelineTest {
         final TracedDirection direction = TracedDirection.of(client.trace(), Optional.of(server.trace()));
 
         assertThat(MessageTimeline.of(direction, direction.messages().get(1)).summary())
-                .isEqualTo("took 1.2 ms: one datagram was lost, FEC recovered it.");
+                .isEqualTo("The message took 1.2 ms: one datagram was lost, FEC recovered it.");
         assertThat(MessageTimeline.of(direction, direction.messages().get(2)).summary())
-                .isEqualTo("took 6.8 ms: one datagram was lost, NAKed by the receiver, retransmitted after 5.8 ms.");
+                .isEqualTo(
+                        "The message took 6.8 ms: one datagram was lost, NAKed by the receiver, retransmitted after 5.8 ms.");
         assertThat(texts(MessageTimeline.of(direction, direction.messages().get(2))))
                 .contains("sent NAK for datagram 1");
         assertThat(direction.messages().stream().filter(direction::isLossAffected))
@@ -186,9 +188,9 @@ class MessageTimelineTest {
         final MessageTimeline timeline =
                 MessageTimeline.of(direction, direction.messages().get(1));
 
-        assertThat(direction.droppedDatagrams()).isZero();
+        assertThat(direction.droppedDatagramCount()).isZero();
         assertThat(timeline.summary())
-                .isEqualTo("took 1.8 ms: no loss, but the RTO expired before the ACK arrived,"
+                .isEqualTo("The message took 1.8 ms: no loss, but the RTO expired before the ACK arrived,"
                         + " causing a spurious retransmission after 1.4 ms.");
         assertThat(texts(timeline)).contains("received duplicate of datagram 1");
     }
@@ -201,7 +203,7 @@ class MessageTimelineTest {
         final TracedDirection direction = TracedDirection.of(client.trace(), Optional.of(server.trace()));
 
         assertThat(direction.latencyNs(direction.messages().get(0))).isEmpty();
-        assertThat(direction.droppedDatagrams()).isZero();
+        assertThat(direction.droppedDatagramCount()).isZero();
         assertThat(new TracedConnection("", Optional.of(client.trace()), Optional.of(server.trace())).warnings())
                 .anyMatch(warning -> warning.contains("have no sequence numbers"));
     }

@@ -203,7 +203,7 @@ class BalancingQueueingModelTest {
                 for (final ServerQueue server : servers) {
                     server.advance((long) nowNs);
                 }
-                balancer.sendDueDuplicates((long) nowNs);
+                balancer.sendExpiredDuplicates((long) nowNs);
             }
         }
 

@@ -40,7 +40,7 @@ class LoadBalancingLoopIT {
             assertThat(outcome.latencies().count()).isEqualTo(REQUESTS);
             assertThat(outcome.latencies().percentileNs(1)).isGreaterThanOrEqualTo(100_000);
             assertThat(outcome.lost()).isZero();
-            assertThat(loop.load()).isPositive();
+            assertThat(loop.utilization()).isPositive();
         }
         assertThat(errors).isEmpty();
     }

@@ -45,8 +45,8 @@ class BaselineSettingsTest {
     void shouldAcknowledgeBeforeTheWindowIsFull(final SendMode sends) {
         for (int messageBytes = 32; messageBytes <= 64 << 10; messageBytes *= 2) {
             final BaselineSettings settings = new BaselineSettings(BaselineType.TCP_NIO, true, sends, messageBytes);
-            assertThat(settings.creditInterval()).isBetween(1, settings.window() / 2);
-            assertThat(settings.burst(1_820)).isBetween(1, settings.window());
+            assertThat(settings.creditInterval()).isBetween(1, settings.windowSize() / 2);
+            assertThat(settings.burstSize(1_820)).isBetween(1, settings.windowSize());
         }
     }
 }

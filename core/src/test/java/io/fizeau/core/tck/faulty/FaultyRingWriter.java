@@ -9,7 +9,7 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 
 /** The producer side of a ring buffer, which injects the send faults. Used by the sending thread. */
 final class FaultyRingWriter {
-    /** The max message length, which is one eighth of the ring buffer's capacity. */
+    /** The maximum message length, which is one eighth of the ring buffer's capacity. */
     static final int MAX_MESSAGE_BYTES = 8 << 10;
 
     private static final int MESSAGE_TYPE_ID = 1;

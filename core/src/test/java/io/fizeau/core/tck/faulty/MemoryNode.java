@@ -2,7 +2,7 @@ package io.fizeau.core.tck.faulty;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
@@ -72,7 +72,7 @@ final class MemoryNode implements Node {
         if (network.putIfAbsent(boundAddress.text(), listener) != null) {
             if (fault != Fault.STEAL_ADDRESS) {
                 throw new TransportException(
-                        NextStep.RETRY, "address " + address.text() + " is in use: choose another");
+                        RecoveryAction.RETRY, "address " + address.text() + " is in use: choose another");
             }
             network.put(boundAddress.text(), listener);
         }

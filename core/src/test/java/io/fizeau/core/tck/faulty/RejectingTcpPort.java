@@ -1,7 +1,7 @@
 package io.fizeau.core.tck.faulty;
 
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class RejectingTcpPort {
             return port;
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.RETRY, "address " + requested.text() + " is in use: choose another", e);
+                    RecoveryAction.RETRY, "address " + requested.text() + " is in use: choose another", e);
         }
     }
 

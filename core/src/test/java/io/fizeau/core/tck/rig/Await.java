@@ -40,7 +40,7 @@ public final class Await {
      * Runs a duty cycle until a condition is true, and fails the test if progress stops.
      *
      * @param description the awaited event, for the failure message.
-     * @param timeoutNs the max time without progress.
+     * @param timeoutNs the maximum time without progress.
      * @param work the duty cycle, which returns its work count.
      * @param progress a counter whose every change restarts the timeout.
      * @param details additional text for the failure message, evaluated only on failure.

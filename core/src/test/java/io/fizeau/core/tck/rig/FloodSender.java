@@ -33,7 +33,7 @@ public final class FloodSender {
      *
      * @param fixture creates the sending thread.
      * @param length the length of each message.
-     * @param maxBufferedBytes the max number of bytes that may be accepted while the peer does not read.
+     * @param maxBufferedBytes the maximum number of bytes that may be accepted while the peer does not read.
      */
     public FloodSender(
             final TckFixture fixture,

@@ -44,7 +44,7 @@ final class MessageVerifier {
         if (!messages.isIntact(buffer, offset, length)) {
             violations.report(name + ": a message of " + length + " bytes is corrupt or incorrectly framed");
         } else if (TckMessages.isFramed(length)) {
-            checkRun(BenchmarkFrame.run(buffer, offset));
+            checkRun(BenchmarkFrame.runId(buffer, offset));
             checkSequence(BenchmarkFrame.sequence(buffer, offset));
         }
         return true;

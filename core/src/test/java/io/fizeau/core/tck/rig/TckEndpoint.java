@@ -229,7 +229,7 @@ public final class TckEndpoint implements ConnectionHandler {
         if (!isServer) {
             return receiveCommand;
         }
-        return TckMessages.isFramed(length) ? TckCommand.of(BenchmarkFrame.phase(buffer, offset)) : TckCommand.ECHO;
+        return TckMessages.isFramed(length) ? TckCommand.of(BenchmarkFrame.phaseId(buffer, offset)) : TckCommand.ECHO;
     }
 
     private Delivery execute(

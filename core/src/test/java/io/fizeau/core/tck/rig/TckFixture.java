@@ -68,7 +68,7 @@ public final class TckFixture implements AutoCloseable {
         return guarantees(mode, SendMode.EACH);
     }
 
-    /** Subtracts the length prefix from the max message length if the TCK adds its own framing. */
+    /** Subtracts the length prefix from the maximum message length if the TCK adds its own framing. */
     private Guarantees guarantees(final ThreadingMode mode, final SendMode sendMode) {
         final Guarantees declared = configured(mode, sendMode).guarantees();
         return declared.has(Guarantee.KEEPS_BOUNDARIES)

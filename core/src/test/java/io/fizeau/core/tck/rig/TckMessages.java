@@ -63,7 +63,7 @@ public final class TckMessages {
     }
 
     /**
-     * Returns the lengths to test in ascending order, from 0 to the max. They cluster around powers of two, packet
+     * Returns the lengths to test in ascending order, from 0 to the maximum. They cluster around powers of two, packet
      * sizes and the page size.
      */
     public static int[] sizes(final int maxMessageBytes) {

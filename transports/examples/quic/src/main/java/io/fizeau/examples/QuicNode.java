@@ -1,6 +1,6 @@
 package io.fizeau.examples;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
@@ -48,11 +48,11 @@ final class QuicNode extends CallbackNode {
     private static final String PROTOCOL = "fizeau";
     private static final int IDLE_TIMEOUT_MS = 3_000;
     private static final int CLOSE_TIMEOUT_MS = 2_000;
-    private static final int KEEP_ALIVE_S = 24 * 3_600;
+    private static final int KEEP_ALIVE_SECONDS = 24 * 3_600;
 
     /**
-     * Far larger than the data in flight. The library does not retransmit a lost flow control update, so a sender that
-     * exhausts a small window stalls forever.
+     * The flow control window, which is far larger than the data in flight. The library does not retransmit a lost flow
+     * control update, so a sender that exhausts a small window stalls forever.
      */
     private static final long WINDOW_BYTES = 4 << 20;
 
@@ -65,8 +65,8 @@ final class QuicNode extends CallbackNode {
     /** The length value that marks the end of the stream. */
     private static final int CLOSE_MARKER = -2;
 
-    private final List<QuicChannel> channels = new CopyOnWriteArrayList<>();
-    private final List<QuicListener> servers = new CopyOnWriteArrayList<>();
+    private final List<StreamConnection> streamConnections = new CopyOnWriteArrayList<>();
+    private final List<QuicListener> listeners = new CopyOnWriteArrayList<>();
     private final Path keyDirectory;
     private final NodeContext context;
 
@@ -77,15 +77,15 @@ final class QuicNode extends CallbackNode {
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final HostPort requested = hostPort(address);
+        final HostPort requestedAddress = hostPort(address);
         try {
-            final DatagramSocket socket = new DatagramSocket(requested.resolve());
-            final QuicListener server = new QuicListener(socket, handler);
-            servers.add(server);
-            return server;
+            final DatagramSocket socket = new DatagramSocket(requestedAddress.resolve());
+            final QuicListener listener = new QuicListener(socket, handler);
+            listeners.add(listener);
+            return listener;
         } catch (final IOException | GeneralSecurityException e) {
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                     e);
         }
@@ -93,15 +93,15 @@ final class QuicNode extends CallbackNode {
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final QuicChannel channel = new QuicChannel(hostPort(address), handler, false);
-        channel.start(channel::connect);
-        return add(channel);
+        final StreamConnection streamConnection = new StreamConnection(hostPort(address), handler, false);
+        streamConnection.start(streamConnection::connect);
+        return add(streamConnection);
     }
 
     @Override
     protected void closeLibrary() {
-        channels.forEach(QuicChannel::joinThreads);
-        servers.forEach(QuicListener::shutdown);
+        streamConnections.forEach(StreamConnection::joinThreads);
+        listeners.forEach(QuicListener::shutdown);
     }
 
     private static HostPort hostPort(final Address address) {
@@ -112,7 +112,7 @@ final class QuicNode extends CallbackNode {
     }
 
     /** A connection over one QUIC stream, with its threads. */
-    private final class QuicChannel extends CallbackConnection {
+    private final class StreamConnection extends CallbackConnection {
         private static final int MAX_QUEUED_MESSAGES = 64;
 
         /**
@@ -122,19 +122,19 @@ final class QuicNode extends CallbackNode {
         private static final int CHUNK_BYTES = 1_000;
 
         private static final int MAX_WAIT_MS = 1_024;
-        private static final byte[] CLOSE_SENTINEL = {};
+        private static final byte[] CLOSE_SENTINEL = {}; // compared by identity
 
-        private final BlockingQueue<byte[]> outgoing = new ArrayBlockingQueue<>(2 * MAX_QUEUED_MESSAGES);
+        private final BlockingQueue<byte[]> sendQueue = new ArrayBlockingQueue<>(2 * MAX_QUEUED_MESSAGES);
         private final List<Thread> threads = new CopyOnWriteArrayList<>();
-        private final HostPort peer;
+        private final HostPort remoteAddress;
         private volatile boolean isOpenReceived; // written by the reader thread
         private volatile boolean isReaderDone; // written by the reader thread
-        private volatile @Nullable QuicConnection quic; // written by the connecting or accepting thread
+        private volatile @Nullable QuicConnection quicConnection; // written by the connecting or accepting thread
 
-        QuicChannel(final HostPort peer, final ConnectionHandler handler, final boolean isAccepted) {
-            super(peer, QuicTransport.MAX_MESSAGE_BYTES, handler, context.errors(), isAccepted);
-            this.peer = peer;
-            channels.add(this);
+        StreamConnection(final HostPort remoteAddress, final ConnectionHandler handler, final boolean isAccepted) {
+            super(remoteAddress, QuicTransport.MAX_MESSAGE_BYTES, handler, context.errors(), isAccepted);
+            this.remoteAddress = remoteAddress;
+            streamConnections.add(this);
         }
 
         void start(final Runnable task) {
@@ -146,17 +146,17 @@ final class QuicNode extends CallbackNode {
         void connect() {
             try {
                 final QuicClientConnection client = QuicClientConnection.newBuilder()
-                        .host(peer.host())
-                        .port(peer.port())
+                        .host(remoteAddress.host())
+                        .port(remoteAddress.port())
                         .applicationProtocol(PROTOCOL)
                         .connectTimeout(Duration.ofMillis(IDLE_TIMEOUT_MS))
                         .maxIdleTimeout(Duration.ofMillis(IDLE_TIMEOUT_MS))
                         .defaultStreamReceiveBufferSize(WINDOW_BYTES)
                         .noServerCertificateCheck()
                         .build();
-                quic = client;
+                quicConnection = client;
                 client.connect();
-                client.keepAlive(KEEP_ALIVE_S);
+                client.keepAlive(KEEP_ALIVE_SECONDS);
                 final QuicStream stream = client.createStream(true);
                 final DataOutputStream out = new DataOutputStream(stream.getOutputStream());
                 start(() -> write(out));
@@ -167,7 +167,7 @@ final class QuicNode extends CallbackNode {
         }
 
         void accept(final QuicConnection connection, final QuicStream stream) {
-            quic = connection;
+            quicConnection = connection;
             start(() -> write(new DataOutputStream(stream.getOutputStream())));
             start(() -> read(stream));
         }
@@ -192,7 +192,7 @@ final class QuicNode extends CallbackNode {
                     }
                 }
                 enqueueClose(CloseReason.PEER_CLOSED);
-                outgoing.offer(CLOSE_SENTINEL); // acknowledge the close
+                sendQueue.offer(CLOSE_SENTINEL); // acknowledge the close
             } catch (final IOException e) {
                 enqueueClose(isOpenReceived ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             } finally {
@@ -221,7 +221,7 @@ final class QuicNode extends CallbackNode {
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            final QuicConnection connection = quic;
+            final QuicConnection connection = quicConnection;
             if (connection != null) {
                 connection.close();
             }
@@ -230,13 +230,13 @@ final class QuicNode extends CallbackNode {
         /** Blocks for the next message. Meanwhile, empty writes with backoff make the library send any stalled data. */
         private byte[] takeNext(final DataOutputStream out) throws IOException, InterruptedException {
             for (int waitMs = 1; waitMs <= MAX_WAIT_MS; waitMs *= 2) {
-                final byte[] message = outgoing.poll(waitMs, TimeUnit.MILLISECONDS);
+                final byte[] message = sendQueue.poll(waitMs, TimeUnit.MILLISECONDS);
                 if (message != null) {
                     return message;
                 }
-                out.write(CLOSE_SENTINEL);
+                out.write(new byte[0]);
             }
-            return outgoing.take();
+            return sendQueue.take();
         }
 
         void joinThreads() {
@@ -253,23 +253,23 @@ final class QuicNode extends CallbackNode {
 
         @Override
         protected SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
-            if (outgoing.size() >= MAX_QUEUED_MESSAGES) {
+            if (sendQueue.size() >= MAX_QUEUED_MESSAGES) {
                 return SendStatus.BACK_PRESSURED;
             }
             final byte[] message = new byte[length];
             buffer.getBytes(offset, message);
-            return outgoing.offer(message) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+            return sendQueue.offer(message) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
         }
 
         @Override
         protected void disconnect() {
-            outgoing.offer(CLOSE_SENTINEL); // the queue always has spare capacity for it
+            sendQueue.offer(CLOSE_SENTINEL); // the queue always has spare capacity for it
         }
     }
 
     /** A listener over the library's server connector. */
     private final class QuicListener implements Listener, ApplicationProtocolConnectionFactory {
-        private final AtomicLong accepted = new AtomicLong();
+        private final AtomicLong acceptedCount = new AtomicLong();
         private final ServerConnector connector;
         private final DatagramSocket socket;
         private final HostPort address;
@@ -283,14 +283,14 @@ final class QuicNode extends CallbackNode {
             this.socket = socket;
             final char[] password =
                     Files.readString(keyDirectory.resolve("password")).strip().toCharArray();
-            final KeyStore identity = KeyStore.getInstance("PKCS12");
+            final KeyStore keyStore = KeyStore.getInstance("PKCS12");
             try (InputStream in = Files.newInputStream(keyDirectory.resolve("identity.p12"))) {
-                identity.load(in, password);
+                keyStore.load(in, password);
             }
             connector = ServerConnector.builder()
                     .withSocket(socket)
                     .withLogger(new NullLogger())
-                    .withKeyStore(identity, identity.aliases().nextElement(), password)
+                    .withKeyStore(keyStore, keyStore.aliases().nextElement(), password)
                     .withConfiguration(ServerConnectionConfig.builder()
                             .maxIdleTimeout(IDLE_TIMEOUT_MS)
                             .maxConnectionBufferSize(WINDOW_BYTES)
@@ -308,8 +308,8 @@ final class QuicNode extends CallbackNode {
                 @Override
                 public void acceptPeerInitiatedStream(final QuicStream stream) {
                     if (isAccepting) {
-                        accepted.incrementAndGet();
-                        add(new QuicChannel(address, handler, true)).accept(connection, stream);
+                        acceptedCount.incrementAndGet();
+                        add(new StreamConnection(address, handler, true)).accept(connection, stream);
                     } else {
                         connection.close();
                     }
@@ -334,7 +334,7 @@ final class QuicNode extends CallbackNode {
 
         @Override
         public long acceptedCount() {
-            return accepted.get();
+            return acceptedCount.get();
         }
 
         @Override

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** QUIC (RFC 9000) over kwik, with one stream per connection. The client does not verify the server's certificate. */
 public final class QuicTransport implements Transport {
     static final int MAX_MESSAGE_BYTES = 64 << 10;
-    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Creates the transport. Called by the service loader. */
     public QuicTransport() {}
@@ -44,7 +44,7 @@ public final class QuicTransport implements Transport {
     public Guarantees guarantees(final Settings settings) {
         return Guarantees.connected(
                 MAX_MESSAGE_BYTES,
-                LIVENESS_NS,
+                LIVENESS_TIMEOUT_NS,
                 Guarantee.RELIABLE,
                 Guarantee.ORDERED,
                 Guarantee.KEEPS_BOUNDARIES,

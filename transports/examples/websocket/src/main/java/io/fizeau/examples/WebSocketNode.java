@@ -1,6 +1,6 @@
 package io.fizeau.examples;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
@@ -41,10 +41,10 @@ final class WebSocketNode extends CallbackNode {
 
     private final Queue<WebSocketClientAdapter> clients = new ConcurrentLinkedQueue<>();
     private final Queue<WebSocketServerAdapter> servers = new ConcurrentLinkedQueue<>();
-    private final ErrorHandler errors;
+    private final ErrorHandler errorHandler;
 
-    WebSocketNode(final ErrorHandler errors) {
-        this.errors = errors;
+    WebSocketNode(final ErrorHandler errorHandler) {
+        this.errorHandler = errorHandler;
     }
 
     @Override
@@ -63,7 +63,7 @@ final class WebSocketNode extends CallbackNode {
             return server.listener;
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.RETRY,
+                    RecoveryAction.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                     e);
         }
@@ -111,7 +111,7 @@ final class WebSocketNode extends CallbackNode {
 
     /** A connection over one WebSocket. */
     private static final class WebSocketConnection extends CallbackConnection {
-        /** The max number of messages in the library's send queue. */
+        /** The maximum number of messages in the library's send queue. */
         private static final int MAX_QUEUED_MESSAGES = 64;
 
         private final WebSocketImpl socket;
@@ -120,10 +120,10 @@ final class WebSocketNode extends CallbackNode {
         WebSocketConnection(
                 final WebSocket socket,
                 final WebSocketListener socketListener,
-                final Address peer,
+                final Address remoteAddress,
                 final ConnectionHandler handler,
-                final ErrorHandler errors, final boolean isAccepted) {
-            super(peer, WebSocketTransport.MAX_MESSAGE_BYTES, handler, errors, isAccepted);
+                final ErrorHandler errorHandler, final boolean isAccepted) {
+            super(remoteAddress, WebSocketTransport.MAX_MESSAGE_BYTES, handler, errorHandler, isAccepted);
             this.socket = (WebSocketImpl) socket;
             this.socketListener = socketListener;
         }
@@ -170,7 +170,7 @@ final class WebSocketNode extends CallbackNode {
             setDaemon(true);
             setTcpNoDelay(true);
             setConnectionLostTimeout(0);
-            connection = new WebSocketConnection(getConnection(), this, address, handler, errors, false);
+            connection = new WebSocketConnection(getConnection(), this, address, handler, errorHandler, false);
         }
 
         @Override
@@ -214,7 +214,7 @@ final class WebSocketNode extends CallbackNode {
 
     /** The library's server, which has one selector thread and several decoder threads. */
     private final class WebSocketServerAdapter extends WebSocketServer {
-        private final AtomicLong accepted = new AtomicLong();
+        private final AtomicLong acceptedCount = new AtomicLong();
         private final ServerSocketChannel channel;
         private final InetSocketAddress address;
         private final ConnectionHandler handler;
@@ -238,9 +238,9 @@ final class WebSocketNode extends CallbackNode {
         @Override
         public void onOpen(final WebSocket socket, final ClientHandshake handshake) {
             final WebSocketConnection connection = new WebSocketConnection(
-                    socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, errors, true);
+                    socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, errorHandler, true);
             socket.setAttachment(connection);
-            accepted.incrementAndGet();
+            acceptedCount.incrementAndGet();
             connection.enqueueOpen();
             add(connection);
         }
@@ -268,7 +268,7 @@ final class WebSocketNode extends CallbackNode {
         @Override
         public void onError(final WebSocket socket, final Exception error) {
             if (socket == null) {
-                errors.onError(error); // a server error; connection errors lead to onClose
+                errorHandler.onError(error); // a server error; connection errors lead to onClose
             }
         }
 
@@ -289,7 +289,7 @@ final class WebSocketNode extends CallbackNode {
 
             @Override
             public long acceptedCount() {
-                return accepted.get();
+                return acceptedCount.get();
             }
 
             @Override
@@ -302,7 +302,7 @@ final class WebSocketNode extends CallbackNode {
                 try {
                     channel.close();
                 } catch (final IOException e) {
-                    errors.onError(e);
+                    errorHandler.onError(e);
                 }
             }
         }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class WebSocketTransport implements Transport {
     static final int MAX_MESSAGE_BYTES = 1 << 20;
-    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** Creates the transport. Called by the service loader. */
     public WebSocketTransport() {}
@@ -38,7 +38,7 @@ public final class WebSocketTransport implements Transport {
     public Guarantees guarantees(final Settings settings) {
         return Guarantees.connected(
                 MAX_MESSAGE_BYTES,
-                LIVENESS_NS,
+                LIVENESS_TIMEOUT_NS,
                 Guarantee.RELIABLE,
                 Guarantee.ORDERED,
                 Guarantee.KEEPS_BOUNDARIES,

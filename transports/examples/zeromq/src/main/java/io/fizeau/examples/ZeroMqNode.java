@@ -1,6 +1,6 @@
 package io.fizeau.examples;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
@@ -37,37 +37,39 @@ final class ZeroMqNode extends CallbackNode {
     /** JeroMQ 0.6.0 occasionally stalls while connecting, and by default retries only after 30 s. */
     private static final int HANDSHAKE_TIMEOUT_MS = 200;
 
-    /** More than the library queues per connection, which is 1,000 messages on each side. */
+    /**
+     * The read-ahead limit. It exceeds what the library queues per connection, which is 1,000 messages on each side.
+     */
     private static final int MAX_QUEUED_MESSAGES = 4_096;
 
     private final ZContext zmqContext = new ZContext();
     private final List<Router> routers = new ArrayList<>(); // guarded by zmqContext
-    private final ErrorHandler errors;
+    private final ErrorHandler errorHandler;
 
-    ZeroMqNode(final ErrorHandler errors) {
-        this.errors = errors;
+    ZeroMqNode(final ErrorHandler errorHandler) {
+        this.errorHandler = errorHandler;
         zmqContext.setLinger(LINGER_MS);
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final HostPort requested = hostPort(address);
+        final HostPort requestedAddress = hostPort(address);
         synchronized (zmqContext) {
             final ZMQ.Socket socket = zmqContext.createSocket(SocketType.ROUTER);
             // Otherwise the socket silently drops messages to a peer whose queue is full.
             socket.setRouterMandatory(true);
             try {
-                socket.bind("tcp://" + requested.host() + ':' + (requested.port() == 0 ? "*" : requested.port()));
+                socket.bind("tcp://" + requestedAddress.host() + ':' + (requestedAddress.port() == 0 ? "*" : requestedAddress.port()));
             } catch (final ZMQException e) {
                 socket.close();
                 throw new TransportException(
-                        NextStep.RETRY,
+                        RecoveryAction.RETRY,
                         "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                         e);
             }
             final String endpoint = socket.getLastEndpoint();
             final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
-            final Router router = new Router(socket, new HostPort(requested.host(), port), handler);
+            final Router router = new Router(socket, new HostPort(requestedAddress.host(), port), handler);
             routers.add(router);
             return router;
         }
@@ -118,7 +120,7 @@ final class ZeroMqNode extends CallbackNode {
         private final HostPort address;
         private final ConnectionHandler handler;
         private volatile boolean isAccepting = true; // written by the closing thread
-        private volatile long accepted; // guarded by zmqContext
+        private volatile long acceptedCount; // guarded by zmqContext
 
         Router(final ZMQ.Socket socket, final HostPort address, final ConnectionHandler handler) {
             this.socket = socket;
@@ -127,11 +129,11 @@ final class ZeroMqNode extends CallbackNode {
         }
 
         void receive() {
-            int queued = 0;
+            int queuedCount = 0;
             for (final ZeroMqConnection connection : connections.values()) {
-                queued += connection.state() == ConnectionState.CLOSED ? 0 : connection.queuedMessages();
+                queuedCount += connection.state() == ConnectionState.CLOSED ? 0 : connection.queuedMessages();
             }
-            while (queued < MAX_QUEUED_MESSAGES) {
+            while (queuedCount < MAX_QUEUED_MESSAGES) {
                 final byte[] identity = socket.recv(ZMQ.DONTWAIT);
                 if (identity == null) {
                     return;
@@ -142,13 +144,13 @@ final class ZeroMqNode extends CallbackNode {
                 if (connection == null && isAccepting) {
                     connection = new ZeroMqConnection(socket, identity, address, handler);
                     connections.put(key, connection);
-                    accepted = connections.size();
+                    acceptedCount = connections.size();
                     connection.enqueueOpen();
                     add(connection);
                 }
                 if (connection != null && message != null) {
                     connection.enqueueMessage(message);
-                    queued++;
+                    queuedCount++;
                 }
             }
         }
@@ -170,7 +172,7 @@ final class ZeroMqNode extends CallbackNode {
 
         @Override
         public long acceptedCount() {
-            return accepted;
+            return acceptedCount;
         }
 
         @Override
@@ -187,9 +189,9 @@ final class ZeroMqNode extends CallbackNode {
         ZeroMqConnection(
                 final ZMQ.Socket socket,
                 final byte @Nullable [] identity,
-                final Address peer,
+                final Address remoteAddress,
                 final ConnectionHandler handler) {
-            super(peer, ZeroMqTransport.MAX_MESSAGE_BYTES, handler, errors, identity != null);
+            super(remoteAddress, ZeroMqTransport.MAX_MESSAGE_BYTES, handler, errorHandler, identity != null);
             this.socket = socket;
             this.identity = identity;
         }

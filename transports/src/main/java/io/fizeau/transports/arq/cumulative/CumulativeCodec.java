@@ -28,15 +28,15 @@ final class CumulativeCodec {
     private CumulativeCodec() {}
 
     /** Returns whether the datagram's length is consistent with its type and its length field. */
-    static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int payloadBytes) {
-        final int bytes = length - OVERHEAD_BYTES;
+    static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int maxPayloadBytes) {
+        final int payloadLength = length - OVERHEAD_BYTES;
         return switch (DatagramHeaderCodec.type(buffer, offset)) {
             case DATA ->
-                bytes > 0
-                        && bytes <= payloadBytes
+                payloadLength > 0
+                        && payloadLength <= maxPayloadBytes
                         && DatagramHeaderCodec.getUnsignedShort(
                                         buffer, offset + DatagramHeaderCodec.HEADER_BYTES + LENGTH_OFFSET)
-                                == bytes;
+                                == payloadLength;
             case ACK, PROBE -> length == DatagramHeaderCodec.HEADER_BYTES + AckHeader.BYTES_WITH_ECHO;
             default -> false;
         };

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Options of {@link StopAndWait} and {@link GoBackN}.
  *
- * @param rtoMinNs the min retransmission timeout (RTO). RFC 6298 rule 2.4 recommends 1 s for the Internet.
- * @param rtoMaxNs the max RTO, which caps the exponential backoff. RFC 6298 rule 2.5 allows a cap of 60 s or more.
+ * @param rtoMinNs the minimum retransmission timeout (RTO). RFC 6298 rule 2.4 recommends 1 s for the Internet.
+ * @param rtoMaxNs the maximum RTO, which caps the exponential backoff. RFC 6298 rule 2.5 allows a cap of 60 s or more.
  */
 public record CumulativeOptions(long rtoMinNs, long rtoMaxNs) {
     private static final Option<Duration> RTO_MIN = Option.duration(
@@ -35,8 +35,8 @@ public record CumulativeOptions(long rtoMinNs, long rtoMaxNs) {
      * @throws TransportException if a value is out of range.
      */
     public CumulativeOptions {
-        TransportException.requireWithin("rtoMinNs", rtoMinNs, 1, MAX_RTO_NS);
-        TransportException.requireWithin("rtoMaxNs", rtoMaxNs, rtoMinNs, MAX_RTO_NS);
+        TransportException.requireInRange("rtoMinNs", rtoMinNs, 1, MAX_RTO_NS);
+        TransportException.requireInRange("rtoMaxNs", rtoMaxNs, rtoMinNs, MAX_RTO_NS);
     }
 
     static Option<?>[] all() {

@@ -14,27 +14,28 @@ import org.agrona.DirectBuffer;
  */
 final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, CumulativeReceiver> {
     private final int payloadBytes;
-    private final int capacity;
+    private final int receiveCapacitySegments;
     private final ArqCounters counters;
 
     private CumulativeProtocol(
-            final ProtocolEnvironment context, final CumulativeSender sender, final CumulativeReceiver receiver) {
+            final ProtocolEnvironment environment, final CumulativeSender sender, final CumulativeReceiver receiver) {
         super(sender, receiver);
-        this.payloadBytes = payloadBytes(context);
-        this.capacity = context.settings().receiveCapacitySegments();
-        this.counters = context.counters();
+        this.payloadBytes = payloadBytes(environment);
+        this.receiveCapacitySegments = environment.settings().receiveCapacitySegments();
+        this.counters = environment.counters();
     }
 
     /** Creates an endpoint with a send window of {@code window} segments. */
     static CumulativeProtocol create(
-            final ProtocolEnvironment context, final int window, final CumulativeOptions options) {
-        final CumulativeReceiver receiver = new CumulativeReceiver(context, payloadBytes(context));
-        final CumulativeSender sender = new CumulativeSender(context, payloadBytes(context), window, options, receiver);
-        return new CumulativeProtocol(context, sender, receiver);
+            final ProtocolEnvironment environment, final int window, final CumulativeOptions options) {
+        final CumulativeReceiver receiver = new CumulativeReceiver(environment, payloadBytes(environment));
+        final CumulativeSender sender =
+                new CumulativeSender(environment, payloadBytes(environment), window, options, receiver);
+        return new CumulativeProtocol(environment, sender, receiver);
     }
 
-    private static int payloadBytes(final ProtocolEnvironment context) {
-        return context.settings().maxDatagramBytes() - CumulativeCodec.OVERHEAD_BYTES;
+    private static int payloadBytes(final ProtocolEnvironment environment) {
+        return environment.settings().maxDatagramBytes() - CumulativeCodec.OVERHEAD_BYTES;
     }
 
     @Override
@@ -46,7 +47,7 @@ final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, Cumulat
         final long ackNumber =
                 SequenceNumbers.read(buffer, bodyOffset + AckHeader.ACK_NUMBER_OFFSET, sender.firstUnacked());
         final long credit = SequenceNumbers.read(buffer, bodyOffset + AckHeader.CREDIT_OFFSET, ackNumber);
-        if (credit < ackNumber || credit > ackNumber + capacity) {
+        if (credit < ackNumber || credit > ackNumber + receiveCapacitySegments) {
             return false;
         }
         final boolean isData = DatagramHeaderCodec.type(buffer, offset) == CumulativeCodec.DATA;

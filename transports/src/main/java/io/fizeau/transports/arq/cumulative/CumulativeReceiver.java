@@ -16,9 +16,10 @@ final class CumulativeReceiver extends SegmentReceiver {
     private boolean isEchoPending;
     private int latestTransmissionId;
 
-    CumulativeReceiver(final ProtocolEnvironment context, final int payloadBytes) {
-        super(context, payloadBytes, AckHeader.BYTES_WITH_ECHO);
-        this.duplicates = new SpuriousRetransmissionDetector(context.settings().windowDatagrams());
+    CumulativeReceiver(final ProtocolEnvironment environment, final int payloadBytes) {
+        super(environment, payloadBytes, AckHeader.BYTES_WITH_ECHO);
+        this.duplicates =
+                new SpuriousRetransmissionDetector(environment.settings().windowDatagrams());
     }
 
     /** Handles a segment within the receive window. May deliver messages, whose handler may send re-entrantly. */

@@ -21,59 +21,59 @@ final class CumulativeSender extends SegmentSender {
 
     private final int window;
     private final CumulativeReceiver receiver;
-    private final RetransmissionCounter retransmissions;
+    private final RetransmissionCounter retransmissionCounter;
     private final RetransmissionTimeout timeout;
-    private final long[] sentNs; // last send time of each segment in flight
+    private final long[] lastSendTimesNs; // last send time of each segment in flight
     private final long[] transmissionTimesNs; // send times of recent transmissions, by transmission ID
 
-    private long next; // next segment to send
+    private long nextToSend; // next segment to send
     private long retransmittedEnd; // earlier segments may have been retransmitted
     private int transmissionCount;
-    private long retransmitStart; // first segment of the current retransmission run
+    private long retransmitStartSequence; // first segment of the current retransmission run
     private long retransmitStartNs;
     private boolean isZeroWindow; // no credit, and nothing in flight that would elicit an ACK
-    private long probeBaseNs;
+    private long probeTimerStartNs;
     private int backoffBeforeProbes;
 
     CumulativeSender(
-            final ProtocolEnvironment context,
+            final ProtocolEnvironment environment,
             final int payloadBytes,
             final int window,
             final CumulativeOptions options,
             final CumulativeReceiver receiver) {
-        super(context, CumulativeCodec.OVERHEAD_BYTES, payloadBytes);
-        final ProtocolSettings settings = context.settings();
+        super(environment, CumulativeCodec.OVERHEAD_BYTES, payloadBytes);
+        final ProtocolSettings settings = environment.settings();
         this.window = window;
         this.receiver = receiver;
-        this.retransmissions = new RetransmissionCounter(context.counters());
+        this.retransmissionCounter = new RetransmissionCounter(environment.counters());
         this.timeout = new RetransmissionTimeout(settings.initialRttNs(), options);
-        this.sentNs = new long[queue.capacity()];
+        this.lastSendTimesNs = new long[queue.capacity()];
         this.transmissionTimesNs =
                 new long[Math.max(MIN_TRANSMISSION_HISTORY, 2 * BitUtil.findNextPositivePowerOfTwo(window))];
-        this.next = nextUnsent;
+        this.nextToSend = nextUnsent;
         this.retransmittedEnd = nextUnsent;
     }
 
     /**
-     * Takes an RTT sample from an ACK that echoes a transmission ID and covers the oldest segment. The sample starts at
-     * the echoed transmission, or at the last transmission of the oldest segment if that is earlier. In that case ACKs
-     * were lost, and the RTO must allow for it.
+     * Takes an RTT sample from an ACK that echoes a transmission ID and covers the oldest segment. The sample is
+     * measured from the echoed transmission, or from the last transmission of the oldest segment if that was earlier.
+     * The second case means that ACKs were lost, and the RTO must allow for such losses.
      */
     void onEcho(final int transmissionId, final long ackNumber, final long nowNs) {
         final int age = transmissionCount - transmissionId;
         if (age > 0 && age <= transmissionTimesNs.length) {
             final long echoedSendNs = transmissionTimesNs[transmissionId & (transmissionTimesNs.length - 1)];
-            final long sampleNs = Math.max(nowNs - echoedSendNs, nowNs - sentNs[index(queue.first())]);
+            final long sampleNs = Math.max(nowNs - echoedSendNs, nowNs - lastSendTimesNs[index(queue.first())]);
             timeout.onSample(sampleNs, ackNumber <= retransmittedEnd);
         }
     }
 
     /** Processes a cumulative ACK without sending anything. */
-    void onAck(final long ackNumber, final long peerCredit, final short peerDuplicates, final long nowNs) {
-        retransmissions.onSpuriousCount(peerDuplicates);
+    void onAck(final long ackNumber, final long peerCredit, final short peerSpuriousCount, final long nowNs) {
+        retransmissionCounter.onSpuriousCount(peerSpuriousCount);
         credit = Math.max(credit, peerCredit);
         if (release(ackNumber, nowNs)) {
-            next = Math.max(next, ackNumber);
+            nextToSend = Math.max(nextToSend, ackNumber);
         }
     }
 
@@ -81,18 +81,18 @@ final class CumulativeSender extends SegmentSender {
     public void transmit(final long nowNs) {
         socketBlockedNs = ReliabilityProtocol.NEVER;
         final long end = Math.min(queue.end(), Math.min(queue.first() + window, credit));
-        while (next < end && !isPacingLimited(nowNs)) {
-            if (!send(next, nowNs)) {
+        while (nextToSend < end && !isPacingLimited(nowNs)) {
+            if (!send(nextToSend, nowNs)) {
                 socketBlockedNs = nowNs;
                 break;
             }
-            next++;
-            nextUnsent = Math.max(nextUnsent, next);
+            nextToSend++;
+            nextUnsent = Math.max(nextUnsent, nextToSend);
         }
         final boolean wasZeroWindow = isZeroWindow;
-        isZeroWindow = next == queue.first() && next < queue.end() && next >= credit;
+        isZeroWindow = nextToSend == queue.first() && nextToSend < queue.end() && nextToSend >= credit;
         if (isZeroWindow && !wasZeroWindow) {
-            probeBaseNs = nowNs;
+            probeTimerStartNs = nowNs;
             backoffBeforeProbes = timeout.backoffCount();
         } else if (wasZeroWindow && !isZeroWindow) {
             timeout.restoreBackoff(backoffBeforeProbes);
@@ -111,11 +111,11 @@ final class CumulativeSender extends SegmentSender {
             return false;
         }
         receiver.onAckSent();
-        sentNs[slot] = nowNs;
+        lastSendTimesNs[slot] = nowNs;
         transmissionTimesNs[transmissionCount & (transmissionTimesNs.length - 1)] = nowNs;
         transmissionCount++;
         if (sequence < nextUnsent) {
-            retransmissions.onSent();
+            retransmissionCounter.onRetransmit();
             trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, -1, sequence, length);
         } else {
             counters.sent++;
@@ -125,27 +125,27 @@ final class CumulativeSender extends SegmentSender {
     }
 
     @Override
-    protected void onTime(final long nowNs) {
-        if (next > queue.first()) {
+    protected void onTimer(final long nowNs) {
+        if (nextToSend > queue.first()) {
             if (nowNs - retransmitDeadlineNs() >= 0) {
                 onTimeout(nowNs);
             }
-        } else if (isZeroWindow && nowNs - probeBaseNs - timeout.timeoutNs() >= 0) {
-            probe(nowNs);
+        } else if (isZeroWindow && nowNs - probeTimerStartNs - timeout.timeoutNs() >= 0) {
+            sendProbe(nowNs);
             return;
         }
         transmit(nowNs);
     }
 
     private void onTimeout(final long nowNs) {
-        final long first = queue.first();
+        final long firstUnacked = queue.first();
         timeout.onTimeout();
         counters.timeouts++;
-        trace.record(nowNs, DatagramTraceEvent.TIMEOUT, -1, first, timeout.backoffCount());
-        trace.record(nowNs, DatagramTraceEvent.LOST, -1, first, queue.length(first));
+        trace.record(nowNs, DatagramTraceEvent.TIMEOUT, -1, firstUnacked, timeout.backoffCount());
+        trace.record(nowNs, DatagramTraceEvent.LOST, -1, firstUnacked, queue.length(firstUnacked));
         retransmittedEnd = nextUnsent;
-        next = first;
-        retransmitStart = first;
+        nextToSend = firstUnacked;
+        retransmitStartSequence = firstUnacked;
         retransmitStartNs = nowNs;
     }
 
@@ -154,45 +154,47 @@ final class CumulativeSender extends SegmentSender {
      * window would wait in network queues for longer than their RTO.
      */
     private boolean isPacingLimited(final long nowNs) {
-        return next < nextUnsent && nowNs - pacingDeadlineNs() < 0;
+        return nextToSend < nextUnsent && nowNs - pacingDeadlineNs() < 0;
     }
 
     private long pacingDeadlineNs() {
-        final long spreadNs = Math.min(timeout.smoothedRttNs(), timeout.timeoutNs());
-        return retransmitStartNs + (next - retransmitStart) * spreadNs / window;
+        final long pacingPeriodNs = Math.min(timeout.smoothedRttNs(), timeout.timeoutNs());
+        return retransmitStartNs + (nextToSend - retransmitStartSequence) * pacingPeriodNs / window;
     }
 
-    private void probe(final long nowNs) {
+    private void sendProbe(final long nowNs) {
         if (receiver.send(CumulativeCodec.PROBE)) {
             counters.probesSent++;
             timeout.onTimeout();
-            probeBaseNs = nowNs;
+            probeTimerStartNs = nowNs;
         }
         // Otherwise the deadline stays expired and the next poll retries.
     }
 
     private long retransmitDeadlineNs() {
-        return sentNs[index(queue.first())] + timeout.timeoutNs();
+        return lastSendTimesNs[index(queue.first())] + timeout.timeoutNs();
     }
 
     @Override
     protected long timerDeadlineNs() {
         if (isZeroWindow) {
-            return probeBaseNs + timeout.timeoutNs();
+            return probeTimerStartNs + timeout.timeoutNs();
         }
-        final long retransmit = next > queue.first() ? retransmitDeadlineNs() : ReliabilityProtocol.NEVER;
-        final boolean isPaced = next < nextUnsent && next < queue.first() + window;
-        return isPaced ? Deadlines.earlier(retransmit, pacingDeadlineNs()) : retransmit;
+        final long retransmitDeadlineNs =
+                nextToSend > queue.first() ? retransmitDeadlineNs() : ReliabilityProtocol.NEVER;
+        final boolean isPaced = nextToSend < nextUnsent && nextToSend < queue.first() + window;
+        return isPaced ? Deadlines.earlier(retransmitDeadlineNs, pacingDeadlineNs()) : retransmitDeadlineNs;
     }
 
     /**
-     * Retransmission timeout (RTO) per RFC 6298, with capped exponential backoff. The backoff stays until there is a
-     * valid RTT sample (Karn's algorithm). An ACK of a transmission whose send time has been overwritten gives no
-     * sample; resetting the backoff then would keep the RTO below the RTT forever.
+     * The retransmission timeout (RTO) of RFC 6298, with capped exponential backoff. The backoff stays in effect until
+     * there is a valid RTT sample (Karn's algorithm). An ACK of a transmission whose send time has been overwritten
+     * gives no sample; resetting the backoff on such an ACK would keep the RTO below the RTT forever.
      *
      * <p>ACKs echo the transmission ID, so samples of retransmitted segments are unambiguous (RFC 6298 section 3). Such
-     * a sample is used only if it shows that the RTO is too short: a retransmitted window fills the queue of a slow
-     * link, and an RTO no longer than the RTT through that queue would retransmit again before the queue has drained.
+     * a sample is used only if it shows that the RTO is too short. The reason is that a retransmitted window fills the
+     * queue of a slow link. Unless the RTO exceeds the RTT through that queue, the sender would retransmit again before
+     * the queue has drained.
      */
     private static final class RetransmissionTimeout {
         /** Timer granularity (RFC 9002 section 6.1.2). Keeps the RTO above a constant RTT. */
@@ -223,7 +225,7 @@ final class CumulativeSender extends SegmentSender {
             updateTimeout();
         }
 
-        /** Takes a valid RTT sample and resets the back-off. */
+        /** Takes a valid RTT sample and resets the backoff. */
         void onSample(final long sampleNs, final boolean isRetransmitted) {
             if (!isRetransmitted || sampleNs >= baseTimeoutNs()) {
                 estimator.onSample(sampleNs, 0, 0);

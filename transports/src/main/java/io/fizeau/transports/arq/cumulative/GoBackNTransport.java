@@ -8,7 +8,7 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 
 /** {@code arq-go-back-n}: sliding window that retransmits everything from the first lost segment. */
 public final class GoBackNTransport extends DatagramTransport {
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public GoBackNTransport() {
         super(
                 "arq-go-back-n",
@@ -29,10 +29,10 @@ public final class GoBackNTransport extends DatagramTransport {
      * <table>
      * <caption>DATA, type 16: a segment with a piggybacked ACK</caption>
      * <tr><th>offset</th><th>bytes</th><th>field</th></tr>
-     * <tr><td>16</td><td>4</td><td>cumulative ACK: the next expected segment (low 32 bits, like all numbers)</td></tr>
+     * <tr><td>16</td><td>4</td><td>cumulative ACK: the next expected segment (low 32 bits, like all sequence numbers)</td></tr>
      * <tr><td>20</td><td>4</td><td>credit: the first segment beyond the receive window</td></tr>
      * <tr><td>24</td><td>2</td><td>count of spurious retransmissions, modulo 65536</td></tr>
-     * <tr><td>26</td><td>4</td><td>with flag 1: echo of the latest transmission ID received</td></tr>
+     * <tr><td>26</td><td>4</td><td>if the ECHO flag (0x01) is set: echo of the latest transmission ID received</td></tr>
      * <tr><td>30</td><td>2</td><td>payload length, at least 1</td></tr>
      * <tr><td>32</td><td>4</td><td>sequence number</td></tr>
      * <tr><td>36</td><td>4</td><td>transmission ID, incremented for each transmission</td></tr>
@@ -44,7 +44,7 @@ public final class GoBackNTransport extends DatagramTransport {
      * <tr><td>16</td><td>4</td><td>cumulative ACK</td></tr>
      * <tr><td>20</td><td>4</td><td>credit</td></tr>
      * <tr><td>24</td><td>2</td><td>count of spurious retransmissions, modulo 65536</td></tr>
-     * <tr><td>26</td><td>4</td><td>with flag 1: echo of the latest transmission ID received</td></tr>
+     * <tr><td>26</td><td>4</td><td>if the ECHO flag (0x01) is set: echo of the latest transmission ID received</td></tr>
      * </table>
      *
      * <p>Every segment, in order or not, is acknowledged immediately: piggybacked if data is sent before the receiver
@@ -81,8 +81,8 @@ public final class GoBackNTransport extends DatagramTransport {
         }
 
         @Override
-        public ReliabilityProtocol create(final ProtocolEnvironment context) {
-            return CumulativeProtocol.create(context, context.settings().windowDatagrams(), options);
+        public ReliabilityProtocol create(final ProtocolEnvironment environment) {
+            return CumulativeProtocol.create(environment, environment.settings().windowDatagrams(), options);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 
 /** {@code arq-stop-and-wait}: one datagram in flight. */
 public final class StopAndWaitTransport extends DatagramTransport {
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public StopAndWaitTransport() {
         super(
                 "arq-stop-and-wait",
@@ -55,8 +55,8 @@ public final class StopAndWaitTransport extends DatagramTransport {
         }
 
         @Override
-        public ReliabilityProtocol create(final ProtocolEnvironment context) {
-            return CumulativeProtocol.create(context, 1, options);
+        public ReliabilityProtocol create(final ProtocolEnvironment environment) {
+            return CumulativeProtocol.create(environment, 1, options);
         }
     }
 }

@@ -36,45 +36,46 @@ final class BlockCode {
     /** The length value that marks a missing datagram. */
     static final int MISSING = -1;
 
-    private static final int MAX_TOTAL = 255;
+    private static final int MAX_BLOCK_DATAGRAMS = 255;
     private static final int FIRST_ROW_ELEMENT = 255;
     private static final int MAX_LENGTH = 0xffff;
 
-    private final int maxData;
-    private final int maxRepair;
+    private final int maxDataCount;
+    private final int maxRepairCount;
     private final int[][] coefficients;
 
-    private final int[] missing;
-    private final int[] rows;
+    private final int[] missingIndices;
+    private final int[] repairRows;
     private final int[][] matrix;
     private final int[][] inverse;
 
     /**
      * Precomputes the coefficients and allocates scratch space.
      *
-     * @param maxData the max data datagrams per block, at least 1.
-     * @param maxRepair the max repair datagrams per block, at least 0. The sum of both is at most 255.
+     * @param maxDataCount the maximum number of data datagrams per block, at least 1.
+     * @param maxRepairCount the maximum number of repair datagrams per block, at least 0. The sum of both counts is at most
+     *     255.
      * @throws TransportException if a count is out of range.
      */
-    BlockCode(final int maxData, final int maxRepair) {
-        if (maxData < 1 || maxRepair < 0 || maxData > MAX_TOTAL - maxRepair) {
-            throw TransportException.badRequest("a block of " + maxData + " data and " + maxRepair
+    BlockCode(final int maxDataCount, final int maxRepairCount) {
+        if (maxDataCount < 1 || maxRepairCount < 0 || maxDataCount > MAX_BLOCK_DATAGRAMS - maxRepairCount) {
+            throw TransportException.badRequest("a block of " + maxDataCount + " data and " + maxRepairCount
                     + " repair datagrams is invalid: it needs at least 1 data and 0 repair datagrams, and a total of at most "
-                    + MAX_TOTAL);
+                    + MAX_BLOCK_DATAGRAMS);
         }
-        this.maxData = maxData;
-        this.maxRepair = maxRepair;
-        this.coefficients = new int[maxRepair][maxData];
-        for (int row = 0; row < maxRepair; row++) {
-            for (int index = 0; index < maxData; index++) {
+        this.maxDataCount = maxDataCount;
+        this.maxRepairCount = maxRepairCount;
+        this.coefficients = new int[maxRepairCount][maxDataCount];
+        for (int row = 0; row < maxRepairCount; row++) {
+            for (int index = 0; index < maxDataCount; index++) {
                 coefficients[row][index] =
                         GaloisField.divide(FIRST_ROW_ELEMENT ^ index, (FIRST_ROW_ELEMENT - row) ^ index);
             }
         }
-        this.missing = new int[maxRepair];
-        this.rows = new int[maxRepair];
-        this.matrix = new int[maxRepair][maxRepair];
-        this.inverse = new int[maxRepair][maxRepair];
+        this.missingIndices = new int[maxRepairCount];
+        this.repairRows = new int[maxRepairCount];
+        this.matrix = new int[maxRepairCount][maxRepairCount];
+        this.inverse = new int[maxRepairCount][maxRepairCount];
     }
 
     /**
@@ -120,14 +121,14 @@ final class BlockCode {
     }
 
     /**
-     * Recovers all missing data of a block, or none. The block is an array of {@code maxData} data slots followed by
+     * Recovers all missing data of a block, or none. The block is an array of {@code maxDataCount} data slots followed by
      * one slot per repair row. Received datagrams start at the beginning of their slots. Recovered datagrams are
      * written in place and get the length of the repair datagrams, including padding. The first available repair rows
      * are used and are not modified.
      *
      * @param slotBytes the slot stride, at least the largest length.
-     * @param lengths the length of each of the {@code maxData + maxRepair} slots, or {@link #MISSING}.
-     * @param dataCount the number of data datagrams in this block, 1 to {@code maxData}. Later data slots are ignored.
+     * @param lengths the length of each of the {@code maxDataCount + maxRepairCount} slots, or {@link #MISSING}.
+     * @param dataCount the number of data datagrams in this block, 1 to {@code maxDataCount}. Later data slots are ignored.
      * @return whether all data is now present. If false, nothing has changed: there are too few repair datagrams, or
      *     their lengths are inconsistent with each other or with the data.
      */
@@ -137,37 +138,37 @@ final class BlockCode {
             final int slotBytes,
             final int[] lengths,
             final int dataCount) {
-        final int count = findMissing(lengths, dataCount);
-        if (count == 0) {
+        final int missingCount = findMissing(lengths, dataCount);
+        if (missingCount == 0) {
             return true;
         }
-        if (count > maxRepair || !findRows(lengths, count)) {
+        if (missingCount > maxRepairCount || !findRepairRows(lengths, missingCount)) {
             return false;
         }
-        final int codedLength = lengths[maxData + rows[0]];
+        final int codedLength = lengths[maxDataCount + repairRows[0]];
         for (int index = 0; index < dataCount; index++) {
             if (lengths[index] > codedLength) {
                 return false;
             }
         }
-        invert(count);
-        for (int i = 0; i < count; i++) {
-            final int target = offset + missing[i] * slotBytes;
-            block.setMemory(target, codedLength, (byte) 0);
+        invert(missingCount);
+        for (int i = 0; i < missingCount; i++) {
+            final int targetOffset = offset + missingIndices[i] * slotBytes;
+            block.setMemory(targetOffset, codedLength, (byte) 0);
             for (int index = 0; index < dataCount; index++) {
                 if (lengths[index] != MISSING) {
-                    final int coefficient = dataCoefficient(i, index, count);
+                    final int coefficient = dataCoefficient(i, index, missingCount);
                     GaloisField.addProduct(
-                            coefficient, block, offset + index * slotBytes, lengths[index], block, target);
+                            coefficient, block, offset + index * slotBytes, lengths[index], block, targetOffset);
                 }
             }
-            for (int j = 0; j < count; j++) {
-                final int source = offset + (maxData + rows[j]) * slotBytes;
-                GaloisField.addProduct(inverse[i][j], block, source, codedLength, block, target);
+            for (int j = 0; j < missingCount; j++) {
+                final int sourceOffset = offset + (maxDataCount + repairRows[j]) * slotBytes;
+                GaloisField.addProduct(inverse[i][j], block, sourceOffset, codedLength, block, targetOffset);
             }
         }
-        for (int i = 0; i < count; i++) {
-            lengths[missing[i]] = codedLength;
+        for (int i = 0; i < missingCount; i++) {
+            lengths[missingIndices[i]] = codedLength;
         }
         return true;
     }
@@ -178,41 +179,41 @@ final class BlockCode {
     }
 
     private int findMissing(final int[] lengths, final int dataCount) {
-        int count = 0;
+        int missingCount = 0;
         for (int index = 0; index < dataCount; index++) {
             if (lengths[index] == MISSING) {
-                if (count < maxRepair) {
-                    missing[count] = index;
+                if (missingCount < maxRepairCount) {
+                    missingIndices[missingCount] = index;
                 }
-                count++;
+                missingCount++;
             }
         }
-        return count;
+        return missingCount;
     }
 
-    private boolean findRows(final int[] lengths, final int required) {
-        int count = 0;
-        for (int row = 0; row < maxRepair && count < required; row++) {
-            final int length = lengths[maxData + row];
+    private boolean findRepairRows(final int[] lengths, final int requiredCount) {
+        int rowCount = 0;
+        for (int row = 0; row < maxRepairCount && rowCount < requiredCount; row++) {
+            final int length = lengths[maxDataCount + row];
             if (length != MISSING) {
-                if (count > 0 && length != lengths[maxData + rows[0]]) {
+                if (rowCount > 0 && length != lengths[maxDataCount + repairRows[0]]) {
                     return false;
                 }
-                rows[count] = row;
-                count++;
+                repairRows[rowCount] = row;
+                rowCount++;
             }
         }
-        return count == required;
+        return rowCount == requiredCount;
     }
 
     /**
-     * Returns the coefficient of a received data datagram in a missing one, which is inverse * (repair + received
-     * data).
+     * Returns the coefficient with which a received data datagram contributes to a missing one. The missing data equals
+     * the inverse matrix times the sum of the repair datagrams and the encoded received data.
      */
-    private int dataCoefficient(final int missingAt, final int index, final int count) {
+    private int dataCoefficient(final int missingIndex, final int index, final int missingCount) {
         int coefficient = 0;
-        for (int j = 0; j < count; j++) {
-            coefficient ^= GaloisField.multiply(inverse[missingAt][j], coefficients[rows[j]][index]);
+        for (int j = 0; j < missingCount; j++) {
+            coefficient ^= GaloisField.multiply(inverse[missingIndex][j], coefficients[repairRows[j]][index]);
         }
         return coefficient;
     }
@@ -220,22 +221,22 @@ final class BlockCode {
     /**
      * Inverts the matrix by Gauss-Jordan elimination. All leading submatrices are invertible, so no pivoting is needed.
      */
-    private void invert(final int count) {
-        for (int i = 0; i < count; i++) {
-            for (int j = 0; j < count; j++) {
-                matrix[i][j] = coefficients[rows[i]][missing[j]];
+    private void invert(final int missingCount) {
+        for (int i = 0; i < missingCount; i++) {
+            for (int j = 0; j < missingCount; j++) {
+                matrix[i][j] = coefficients[repairRows[i]][missingIndices[j]];
                 inverse[i][j] = i == j ? 1 : 0;
             }
         }
-        for (int pivot = 0; pivot < count; pivot++) {
+        for (int pivot = 0; pivot < missingCount; pivot++) {
             final int scale = GaloisField.divide(1, matrix[pivot][pivot]);
-            for (int j = 0; j < count; j++) {
+            for (int j = 0; j < missingCount; j++) {
                 matrix[pivot][j] = GaloisField.multiply(scale, matrix[pivot][j]);
                 inverse[pivot][j] = GaloisField.multiply(scale, inverse[pivot][j]);
             }
-            for (int i = 0; i < count; i++) {
+            for (int i = 0; i < missingCount; i++) {
                 final int coefficient = i == pivot ? 0 : matrix[i][pivot];
-                for (int j = 0; j < count; j++) {
+                for (int j = 0; j < missingCount; j++) {
                     matrix[i][j] ^= GaloisField.multiply(coefficient, matrix[pivot][j]);
                     inverse[i][j] ^= GaloisField.multiply(coefficient, inverse[pivot][j]);
                 }

@@ -13,30 +13,30 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class FecDecoder implements FecReceiveHook {
     private static final int MIN_BUFFERED_REPAIRS = 16;
     private static final int MAX_BUFFERED_REPAIRS = 128;
-    private static final int SLOTS = FecOptions.MAX_SEGMENTS + FecOptions.MAX_REPAIRS;
+    private static final int SLOT_COUNT = FecOptions.MAX_SEGMENTS + FecOptions.MAX_REPAIRS;
 
     private final NakReceiver receiver;
     private final ArqCounters counters;
-    private final BlockCode code = new BlockCode(FecOptions.MAX_SEGMENTS, FecOptions.MAX_REPAIRS);
+    private final BlockCode blockCode = new BlockCode(FecOptions.MAX_SEGMENTS, FecOptions.MAX_REPAIRS);
     private final int payloadBytes;
     private final int slotBytes;
     private final UnsafeBuffer segmentCache; // length-prefixed segments
     private final long[] cachedSequences;
     private final int mask;
-    private final Repair[] repairs; // ring buffer; the oldest is evicted
+    private final BufferedRepair[] repairs; // ring buffer; the oldest is evicted
     private final UnsafeBuffer block;
-    private final int[] lengths = new int[SLOTS];
-    private int oldestRepair;
-    private int usedRepairs;
+    private final int[] lengths = new int[SLOT_COUNT];
+    private int oldestRepairIndex;
+    private int bufferedRepairCount;
 
     FecDecoder(
-            final ProtocolEnvironment context,
+            final ProtocolEnvironment environment,
             final int payloadBytes,
             final FecOptions options,
             final NakReceiver receiver) {
-        final int window = context.settings().windowDatagrams();
+        final int window = environment.settings().windowDatagrams();
         this.receiver = receiver;
-        this.counters = context.counters();
+        this.counters = environment.counters();
         this.payloadBytes = payloadBytes;
         this.slotBytes = BlockCode.LENGTH_BYTES + payloadBytes;
         final int capacity = BitUtil.findNextPositivePowerOfTwo(Math.max(window, 2 * FecOptions.MAX_SEGMENTS));
@@ -44,12 +44,13 @@ final class FecDecoder implements FecReceiveHook {
         this.cachedSequences = new long[capacity];
         this.mask = capacity - 1;
         final int repairsPerWindow = options.repairs() * (window / options.segments());
-        this.repairs = new Repair[Math.max(MIN_BUFFERED_REPAIRS, Math.min(MAX_BUFFERED_REPAIRS, repairsPerWindow))];
-        Arrays.setAll(repairs, slot -> new Repair(slotBytes));
-        this.block = new UnsafeBuffer(new byte[SLOTS * slotBytes]);
+        this.repairs =
+                new BufferedRepair[Math.max(MIN_BUFFERED_REPAIRS, Math.min(MAX_BUFFERED_REPAIRS, repairsPerWindow))];
+        Arrays.setAll(repairs, slot -> new BufferedRepair(slotBytes));
+        this.block = new UnsafeBuffer(new byte[SLOT_COUNT * slotBytes]);
     }
 
-    /** The flags are the segment's index in its block. */
+    /** Caches a segment and tries to decode its block. The flags hold the segment's index in its block. */
     @Override
     public void onSegment(
             final long sequence,
@@ -63,10 +64,10 @@ final class FecDecoder implements FecReceiveHook {
         segmentCache.putBytes(
                 slot * slotBytes, buffer, offset - BlockCode.LENGTH_BYTES, BlockCode.LENGTH_BYTES + length);
         final long first = sequence - flags;
-        if (usedRepairs > 0) {
-            final int segments = blockSize(first);
-            if (segments > 0) {
-                recover(first, segments, nowNs);
+        if (bufferedRepairCount > 0) {
+            final int segmentCount = blockSize(first);
+            if (segmentCount > 0) {
+                recover(first, segmentCount, nowNs);
             }
         }
         // The repair datagrams of all earlier blocks have arrived by now or are lost.
@@ -78,20 +79,20 @@ final class FecDecoder implements FecReceiveHook {
      * repairs of complete blocks.
      */
     private int blockSize(final long first) {
-        int segments = 0;
-        for (final Repair repair : repairs) {
-            if (repair.first != Repair.NONE && repair.first + repair.segments <= receiver.nextExpected()) {
+        int segmentCount = 0;
+        for (final BufferedRepair repair : repairs) {
+            if (repair.first != BufferedRepair.NONE && repair.first + repair.segmentCount <= receiver.nextExpected()) {
                 discard(repair);
-            } else if (repair.first == first && segments == 0) {
-                segments = repair.segments;
+            } else if (repair.first == first && segmentCount == 0) {
+                segmentCount = repair.segmentCount;
             }
         }
-        return segments;
+        return segmentCount;
     }
 
-    private void discard(final Repair repair) {
-        repair.first = Repair.NONE;
-        usedRepairs--;
+    private void discard(final BufferedRepair repair) {
+        repair.first = BufferedRepair.NONE;
+        bufferedRepairCount--;
     }
 
     @Override
@@ -99,7 +100,7 @@ final class FecDecoder implements FecReceiveHook {
         receiver.expediteNaks(end, nowNs);
     }
 
-    /** The flags are the repair row. */
+    /** Handles a repair datagram. The datagram's flags hold the repair row. */
     @Override
     public boolean onDatagram(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (!FecCodec.isValid(buffer, offset, length, payloadBytes)) {
@@ -109,18 +110,24 @@ final class FecDecoder implements FecReceiveHook {
         final int bodyOffset = offset + DatagramHeaderCodec.HEADER_BYTES;
         final long first =
                 SequenceNumbers.read(buffer, bodyOffset + FecCodec.FIRST_SEQUENCE_OFFSET, receiver.nextExpected());
-        final int segments = FecCodec.segments(buffer, bodyOffset);
-        final long end = first + segments;
+        final int segmentCount = FecCodec.segmentCount(buffer, bodyOffset);
+        final long end = first + segmentCount;
         if (end > receiver.credit()) {
             counters.outOfWindow++;
             return true;
         }
         if (isAnyMissing(first, end)) {
-            bufferRepair(first, segments, row, buffer, offset + FecCodec.HEADROOM, length - FecCodec.HEADROOM);
-            recover(first, segments, nowNs);
+            bufferRepair(
+                    first,
+                    segmentCount,
+                    row,
+                    buffer,
+                    offset + FecCodec.REPAIR_HEADER_BYTES,
+                    length - FecCodec.REPAIR_HEADER_BYTES);
+            recover(first, segmentCount, nowNs);
         }
         receiver.onSentUpTo(end, nowNs);
-        receiver.expediteNaks(row == FecCodec.repairs(buffer, bodyOffset) - 1 ? end : first, nowNs);
+        receiver.expediteNaks(row == FecCodec.repairCount(buffer, bodyOffset) - 1 ? end : first, nowNs);
         return true;
     }
 
@@ -134,77 +141,77 @@ final class FecDecoder implements FecReceiveHook {
 
     private void bufferRepair(
             final long first,
-            final int segments,
+            final int segmentCount,
             final int row,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        for (final Repair repair : repairs) {
+        for (final BufferedRepair repair : repairs) {
             if (repair.first == first && repair.row == row) {
                 return;
             }
         }
-        final Repair repair = repairs[oldestRepair];
-        oldestRepair = (oldestRepair + 1) % repairs.length;
-        if (repair.first == Repair.NONE) {
-            usedRepairs++;
+        final BufferedRepair repair = repairs[oldestRepairIndex];
+        oldestRepairIndex = (oldestRepairIndex + 1) % repairs.length;
+        if (repair.first == BufferedRepair.NONE) {
+            bufferedRepairCount++;
         }
         repair.first = first;
-        repair.segments = segments;
+        repair.segmentCount = segmentCount;
         repair.row = row;
         repair.length = length;
         repair.parity.putBytes(0, buffer, offset, length);
     }
 
-    private void recover(final long first, final int segments, final long nowNs) {
-        if (!assembleBlock(first, segments)) {
+    private void recover(final long first, final int segmentCount, final long nowNs) {
+        if (!assembleBlock(first, segmentCount)) {
             return;
         }
-        for (final Repair repair : repairs) {
+        for (final BufferedRepair repair : repairs) {
             if (repair.first == first) {
                 discard(repair);
             }
         }
-        if (!code.recover(block, 0, slotBytes, lengths, segments)) {
+        if (!blockCode.recover(block, 0, slotBytes, lengths, segmentCount)) {
             return;
         }
-        for (int index = 0; index < segments; index++) {
-            final int slot = index * slotBytes;
-            final int length = BlockCode.lengthAt(block, slot, lengths[index]);
+        for (int index = 0; index < segmentCount; index++) {
+            final int slotOffset = index * slotBytes;
+            final int length = BlockCode.lengthAt(block, slotOffset, lengths[index]);
             if (length > 0 && length <= payloadBytes) {
-                receiver.onRecovered(first + index, block, slot + BlockCode.LENGTH_BYTES, length, nowNs);
+                receiver.onRecovered(first + index, block, slotOffset + BlockCode.LENGTH_BYTES, length, nowNs);
             }
         }
     }
 
     /** Copies a block into the decode buffer and returns whether it can be decoded. */
-    private boolean assembleBlock(final long first, final int segments) {
+    private boolean assembleBlock(final long first, final int segmentCount) {
         Arrays.fill(lengths, BlockCode.MISSING);
-        int missing = 0;
-        for (int index = 0; index < segments; index++) {
+        int missingCount = 0;
+        for (int index = 0; index < segmentCount; index++) {
             final long sequence = first + index;
             if (!receiver.contains(sequence)) {
-                missing++;
+                missingCount++;
             } else if (cachedSequences[(int) sequence & mask] != sequence) {
                 return false;
             }
         }
-        int rows = 0;
-        for (final Repair repair : repairs) {
-            rows += repair.belongsTo(first, segments) ? 1 : 0;
+        int repairCount = 0;
+        for (final BufferedRepair repair : repairs) {
+            repairCount += repair.belongsTo(first, segmentCount) ? 1 : 0;
         }
-        if (missing == 0 || rows < missing) {
+        if (missingCount == 0 || repairCount < missingCount) {
             return false;
         }
-        for (int index = 0; index < segments; index++) {
+        for (int index = 0; index < segmentCount; index++) {
             final int from = ((int) (first + index) & mask) * slotBytes;
             if (receiver.contains(first + index)) {
                 lengths[index] = BlockCode.LENGTH_BYTES + BlockCode.lengthAt(segmentCache, from, slotBytes);
                 block.putBytes(index * slotBytes, segmentCache, from, lengths[index]);
             }
         }
-        for (final Repair repair : repairs) {
-            if (repair.belongsTo(first, segments)) {
+        for (final BufferedRepair repair : repairs) {
+            if (repair.belongsTo(first, segmentCount)) {
                 final int slot = FecOptions.MAX_SEGMENTS + repair.row;
                 lengths[slot] = repair.length;
                 block.putBytes(slot * slotBytes, repair.parity, 0, repair.length);
@@ -214,21 +221,21 @@ final class FecDecoder implements FecReceiveHook {
     }
 
     /** A buffered repair datagram whose block cannot be decoded yet. */
-    private static final class Repair {
+    private static final class BufferedRepair {
         private static final long NONE = Long.MIN_VALUE;
 
         private final UnsafeBuffer parity;
         private long first = NONE; // first segment of its block
-        private int segments;
+        private int segmentCount;
         private int row;
         private int length;
 
-        Repair(final int slotBytes) {
+        BufferedRepair(final int slotBytes) {
             parity = new UnsafeBuffer(new byte[slotBytes]);
         }
 
-        boolean belongsTo(final long blockFirst, final int blockSegments) {
-            return first == blockFirst && segments == blockSegments;
+        boolean belongsTo(final long blockFirstSequence, final int blockSegmentCount) {
+            return first == blockFirstSequence && segmentCount == blockSegmentCount;
         }
     }
 }

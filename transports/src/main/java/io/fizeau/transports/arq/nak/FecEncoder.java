@@ -15,37 +15,38 @@ final class FecEncoder implements FecSendHook {
     private final FecOptions options;
     private final ProtocolContext output;
     private final ArqCounters counters;
-    private final BlockCode code;
+    private final BlockCode blockCode;
     private final DatagramBuffer parity;
     private final int slotBytes;
-    private final byte[] blockIndices; // index in its block of each segment that may be retransmitted
+    private final byte[] blockIndices; // for each segment that may be retransmitted, its index in its block
     private final int mask;
 
-    private long next; // next new segment
+    private long nextSequence; // next new segment
     private long first;
     private int count;
     private int codedBytes;
-    private long openedNs;
-    private boolean isClosed;
+    private long blockStartNs;
+    private boolean isBlockClosed;
     private int nextRow;
 
-    FecEncoder(final ProtocolEnvironment context, final int payloadBytes, final FecOptions options) {
-        final ProtocolSettings settings = context.settings();
+    FecEncoder(final ProtocolEnvironment environment, final int payloadBytes, final FecOptions options) {
+        final ProtocolSettings settings = environment.settings();
         this.options = options;
-        this.output = context.sender();
-        this.counters = context.counters();
-        this.code = new BlockCode(options.segments(), options.repairs());
-        this.slotBytes = BitUtil.align(FecCodec.HEADROOM + BlockCode.LENGTH_BYTES + payloadBytes, Long.BYTES);
+        this.output = environment.protocolContext();
+        this.counters = environment.counters();
+        this.blockCode = new BlockCode(options.segments(), options.repairs());
+        this.slotBytes =
+                BitUtil.align(FecCodec.REPAIR_HEADER_BYTES + BlockCode.LENGTH_BYTES + payloadBytes, Long.BYTES);
         this.parity = settings.allocate(options.repairs() * slotBytes);
         this.blockIndices = new byte[settings.receiveCapacitySegments()];
         this.mask = blockIndices.length - 1;
-        this.next = settings.initialSendSequence();
+        this.nextSequence = settings.initialSendSequence();
     }
 
     /** Returns the segment's index in its block. */
     @Override
     public int flags(final long sequence) {
-        return sequence < next ? blockIndices[(int) sequence & mask] : count;
+        return sequence < nextSequence ? blockIndices[(int) sequence & mask] : count;
     }
 
     @Override
@@ -53,35 +54,36 @@ final class FecEncoder implements FecSendHook {
             final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (count == 0) {
             first = sequence;
-            openedNs = nowNs;
+            blockStartNs = nowNs;
             codedBytes = 0;
         }
         final int codedLength = BlockCode.LENGTH_BYTES + length;
         for (int row = 0; row < options.repairs(); row++) {
-            final int parityOffset = row * slotBytes + FecCodec.HEADROOM;
+            final int parityOffset = row * slotBytes + FecCodec.REPAIR_HEADER_BYTES;
             if (codedLength > codedBytes) {
                 parity.view().setMemory(parityOffset + codedBytes, codedLength - codedBytes, (byte) 0);
             }
-            code.addData(row, count, buffer, offset - BlockCode.LENGTH_BYTES, codedLength, parity.view(), parityOffset);
+            blockCode.addData(
+                    row, count, buffer, offset - BlockCode.LENGTH_BYTES, codedLength, parity.view(), parityOffset);
         }
         codedBytes = Math.max(codedBytes, codedLength);
         blockIndices[(int) sequence & mask] = (byte) count;
-        next = sequence + 1;
+        nextSequence = sequence + 1;
         count++;
-        isClosed = count == options.segments();
+        isBlockClosed = count == options.segments();
     }
 
     @Override
     public boolean closeBlockIfDue(final long nowNs) {
-        if (count > 0 && nowNs - openedNs >= options.blockDelayNs()) {
-            isClosed = true;
+        if (count > 0 && nowNs - blockStartNs >= options.blockDelayNs()) {
+            isBlockClosed = true;
         }
-        return isClosed;
+        return isBlockClosed;
     }
 
     @Override
     public boolean sendRepairs() {
-        if (!isClosed) {
+        if (!isBlockClosed) {
             return true;
         }
         while (nextRow < options.repairs()) {
@@ -93,7 +95,7 @@ final class FecEncoder implements FecSendHook {
                     count,
                     options.repairs(),
                     codedBytes);
-            if (!output.send(FecCodec.REPAIR, nextRow, parity, offset, FecCodec.HEADROOM + codedBytes)) {
+            if (!output.send(FecCodec.REPAIR, nextRow, parity, offset, FecCodec.REPAIR_HEADER_BYTES + codedBytes)) {
                 return false;
             }
             counters.repairsSent++;
@@ -101,7 +103,7 @@ final class FecEncoder implements FecSendHook {
         }
         nextRow = 0;
         count = 0;
-        isClosed = false;
+        isBlockClosed = false;
         return true;
     }
 
@@ -112,6 +114,6 @@ final class FecEncoder implements FecSendHook {
 
     @Override
     public long deadlineNs() {
-        return count > 0 ? openedNs + options.blockDelayNs() : ReliabilityProtocol.NEVER;
+        return count > 0 ? blockStartNs + options.blockDelayNs() : ReliabilityProtocol.NEVER;
     }
 }

@@ -6,18 +6,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * Options of {@link ForwardErrorCorrection}. Client and server may use different values.
  *
- * @param segments the segments per block, k, 1 to 32.
- * @param repairs the repair datagrams per block, m, 1 to 8.
- * @param blockDelayNs the time after its first segment at which a partial block closes. 0 closes it as soon as the
- *     sender is polled and has nothing to send.
- * @param nakOptions the NAK options. {@link NakOptions#nakDelayNs()} should exceed the duration of a block: it is how
- *     long a gap waits for a repair datagram if nothing from a later block arrives.
+ * @param segments the number of segments per block (k), 1 to 32.
+ * @param repairs the number of repair datagrams per block (m), 1 to 8.
+ * @param blockDelayNs the time from the first segment of a partial block until the block closes. 0 closes the block as
+ *     soon as the sender is polled and has nothing to send.
+ * @param nakOptions the NAK options. {@link NakOptions#nakDelayNs()} should exceed the duration of a block, because the
+ *     receiver waits that long for a repair datagram before it NAKs a gap, unless a datagram of a later block arrives
+ *     first.
  */
 public record FecOptions(int segments, int repairs, long blockDelayNs, NakOptions nakOptions) {
-    /** The max number of segments per block. */
+    /** The maximum number of segments per block. */
     public static final int MAX_SEGMENTS = 32;
 
-    /** The max number of repair datagrams per block. */
+    /** The maximum number of repair datagrams per block. */
     public static final int MAX_REPAIRS = 8;
 
     private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -28,9 +29,9 @@ public record FecOptions(int segments, int repairs, long blockDelayNs, NakOption
      * @throws TransportException if a value is out of range.
      */
     public FecOptions {
-        TransportException.requireWithin("segments", segments, 1, MAX_SEGMENTS);
-        TransportException.requireWithin("repairs", repairs, 1, MAX_REPAIRS);
-        TransportException.requireWithin("blockDelayNs", blockDelayNs, 0, MAX_DELAY_NS);
+        TransportException.requireInRange("segments", segments, 1, MAX_SEGMENTS);
+        TransportException.requireInRange("repairs", repairs, 1, MAX_REPAIRS);
+        TransportException.requireInRange("blockDelayNs", blockDelayNs, 0, MAX_DELAY_NS);
     }
 
     /** Returns the default options. */

@@ -9,28 +9,28 @@ import java.time.Duration;
 /** {@code arq-fec}: forward error correction, with NAKs for the residual loss. */
 public final class FecTransport extends DatagramTransport {
     private static final FecOptions DEFAULTS = FecOptions.defaults();
-    private static final Option<Integer> DATA =
-            Option.integer("k", DEFAULTS.segments(), 1, FecOptions.MAX_SEGMENTS, "data datagrams per full block");
-    private static final Option<Integer> REPAIRS =
-            Option.integer("m", DEFAULTS.repairs(), 1, FecOptions.MAX_REPAIRS, "repair datagrams per block");
+    private static final Option<Integer> DATA_COUNT = Option.integer(
+            "k", DEFAULTS.segments(), 1, FecOptions.MAX_SEGMENTS, "number of data datagrams per full block");
+    private static final Option<Integer> REPAIR_COUNT =
+            Option.integer("m", DEFAULTS.repairs(), 1, FecOptions.MAX_REPAIRS, "number of repair datagrams per block");
     private static final Option<Duration> BLOCK_DELAY = Option.duration(
             "blockDelay",
             Duration.ofNanos(DEFAULTS.blockDelayNs()),
             Duration.ZERO,
             Duration.ofSeconds(1),
-            "max wait for a block to fill; 0 closes it as soon as the sender is idle");
-    private static final Option<Duration> DELAY =
-            NakOptions.delay(DEFAULTS.nakOptions().nakDelayNs());
+            "maximum time to wait for a block to fill; 0 closes the block as soon as the sender is idle");
+    private static final Option<Duration> NAK_DELAY =
+            NakOptions.nakDelayOption(DEFAULTS.nakOptions().nakDelayNs());
 
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public FecTransport() {
         super(
                 "arq-fec",
                 "UDP with forward error correction (Reed-Solomon) and NAKs for the residual loss",
-                DATA,
-                REPAIRS,
+                DATA_COUNT,
+                REPAIR_COUNT,
                 BLOCK_DELAY,
-                DELAY,
+                NAK_DELAY,
                 NakOptions.RETRY_MAX,
                 NakOptions.HEARTBEAT_MAX);
     }
@@ -38,9 +38,9 @@ public final class FecTransport extends DatagramTransport {
     @Override
     protected ReliabilityProtocolFactory protocolFactory(final Settings settings) {
         return new ForwardErrorCorrection(new FecOptions(
-                settings.get(DATA),
-                settings.get(REPAIRS),
+                settings.get(DATA_COUNT),
+                settings.get(REPAIR_COUNT),
                 settings.get(BLOCK_DELAY).toNanos(),
-                NakOptions.of(settings, DELAY)));
+                NakOptions.of(settings, NAK_DELAY)));
     }
 }

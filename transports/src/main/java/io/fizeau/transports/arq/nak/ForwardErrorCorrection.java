@@ -33,7 +33,7 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
  * @param options the protocol options.
  */
 public record ForwardErrorCorrection(FecOptions options) implements ReliabilityProtocolFactory {
-    private static final int OVERHEAD_BYTES = FecCodec.HEADROOM + BlockCode.LENGTH_BYTES;
+    private static final int OVERHEAD_BYTES = FecCodec.REPAIR_HEADER_BYTES + BlockCode.LENGTH_BYTES;
 
     /** Returns the protocol with the default options. */
     public static ForwardErrorCorrection withDefaults() {
@@ -45,25 +45,27 @@ public record ForwardErrorCorrection(FecOptions options) implements ReliabilityP
         return 6;
     }
 
-    /** Returns the overhead of a repair datagram, which is four bytes more than that of a data datagram. */
+    /** Returns the overhead of a repair datagram, which exceeds the overhead of a data datagram by four bytes. */
     @Override
     public int overheadBytes() {
         return OVERHEAD_BYTES;
     }
 
-    /** Returns 3: the receive queue, the decoder's segment cache and the repair datagrams. */
+    /**
+     * Returns 3: one window each for the receive queue, the decoder's segment cache and the buffered repair datagrams.
+     */
     @Override
     public int receiveBufferWindows() {
         return 3;
     }
 
     @Override
-    public ReliabilityProtocol create(final ProtocolEnvironment context) {
-        final int payloadBytes = context.settings().maxDatagramBytes() - OVERHEAD_BYTES;
-        final FecEncoder encoder = new FecEncoder(context, payloadBytes, options);
-        final NakSender sender = new NakSender(context, payloadBytes, options.nakOptions(), encoder);
-        final NakReceiver receiver = new NakReceiver(context, payloadBytes, options.nakOptions());
-        final FecDecoder decoder = new FecDecoder(context, payloadBytes, options, receiver);
-        return new NakProtocol(context, payloadBytes, sender, receiver, decoder);
+    public ReliabilityProtocol create(final ProtocolEnvironment environment) {
+        final int payloadBytes = environment.settings().maxDatagramBytes() - OVERHEAD_BYTES;
+        final FecEncoder encoder = new FecEncoder(environment, payloadBytes, options);
+        final NakSender sender = new NakSender(environment, payloadBytes, options.nakOptions(), encoder);
+        final NakReceiver receiver = new NakReceiver(environment, payloadBytes, options.nakOptions());
+        final FecDecoder decoder = new FecDecoder(environment, payloadBytes, options, receiver);
+        return new NakProtocol(environment, payloadBytes, sender, receiver, decoder);
     }
 }

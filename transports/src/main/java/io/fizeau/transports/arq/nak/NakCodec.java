@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes and validates datagram bodies. STATUS and NAK begin with a {@link AckHeader}; see {@link NakBased} for the wire
- * format.
+ * Encodes and validates datagram bodies. STATUS and NAK begin with an {@link AckHeader}; see {@link NakBased} for the
+ * wire format.
  */
 final class NakCodec {
     static final byte DATA = DatagramHeaderCodec.MIN_PROTOCOL_TYPE;
@@ -25,13 +25,13 @@ final class NakCodec {
     static final int RANGE_BYTES = 8;
     static final int HEARTBEAT_BYTES = 8;
 
-    /** The max number of ranges per NAK. */
+    /** The maximum number of ranges per NAK. */
     static final int MAX_RANGES = 16;
 
     /** The DATA flag bits that count retransmissions. The count wraps from 7 to 1. */
     static final int RETRANSMISSION_MASK = 0xe0;
 
-    /** A retransmission count of 1. */
+    /** The flag bits that encode a retransmission count of 1. */
     static final int FIRST_RETRANSMISSION = 0x20;
 
     /** The DATA flag bits reserved for FEC. */
@@ -46,13 +46,13 @@ final class NakCodec {
     private NakCodec() {}
 
     /** Returns whether the datagram's length and flags are consistent with its type. */
-    static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int payloadBytes) {
+    static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int maxPayloadBytes) {
         final int flags = DatagramHeaderCodec.flags(buffer, offset);
         final int bodyLength = length - DatagramHeaderCodec.HEADER_BYTES;
         return switch (DatagramHeaderCodec.type(buffer, offset)) {
             case DATA ->
                 bodyLength > DATA_BYTES
-                        && bodyLength - DATA_BYTES <= payloadBytes
+                        && bodyLength - DATA_BYTES <= maxPayloadBytes
                         && DatagramHeaderCodec.getUnsignedShort(
                                         buffer, offset + DatagramHeaderCodec.HEADER_BYTES + LENGTH_OFFSET)
                                 == bodyLength - DATA_BYTES;
@@ -65,8 +65,8 @@ final class NakCodec {
 
     /** Returns the flag bits of the next retransmission. */
     static int nextRetransmissionBits(final int bits) {
-        final int next = bits + FIRST_RETRANSMISSION & RETRANSMISSION_MASK;
-        return next == 0 ? FIRST_RETRANSMISSION : next;
+        final int nextBits = bits + FIRST_RETRANSMISSION & RETRANSMISSION_MASK;
+        return nextBits == 0 ? FIRST_RETRANSMISSION : nextBits;
     }
 
     static void putSegment(final UnsafeBuffer buffer, final int offset, final long sequence, final int length) {
@@ -74,10 +74,11 @@ final class NakCodec {
         buffer.putShort(offset + LENGTH_OFFSET, (short) length, ByteOrder.LITTLE_ENDIAN);
     }
 
-    static void putRange(final UnsafeBuffer buffer, final int offset, final int index, final long from, final long to) {
-        final int range = offset + AckHeader.BYTES + index * RANGE_BYTES;
-        buffer.putInt(range, (int) from, ByteOrder.LITTLE_ENDIAN);
-        buffer.putInt(range + RANGE_END_OFFSET, (int) to, ByteOrder.LITTLE_ENDIAN);
+    static void putRange(
+            final UnsafeBuffer buffer, final int offset, final int index, final long rangeStart, final long rangeEnd) {
+        final int rangeOffset = offset + AckHeader.BYTES + index * RANGE_BYTES;
+        buffer.putInt(rangeOffset, (int) rangeStart, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(rangeOffset + RANGE_END_OFFSET, (int) rangeEnd, ByteOrder.LITTLE_ENDIAN);
     }
 
     static void putHeartbeat(final UnsafeBuffer buffer, final int offset, final long end, final int count) {

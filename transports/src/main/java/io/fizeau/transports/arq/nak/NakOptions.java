@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
  * Options of {@link NakBased}.
  *
  * @param nakDelayNs the delay before a gap is NAKed, which tolerates reordering. 0 NAKs immediately.
- * @param retryMaxNs the max NAK retry interval, which caps the exponential backoff.
- * @param heartbeatMaxNs the max heartbeat interval, which caps the exponential backoff.
+ * @param retryMaxNs the maximum NAK retry interval, which caps the exponential backoff.
+ * @param heartbeatMaxNs the maximum heartbeat interval, which caps the exponential backoff.
  */
 public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) {
     static final Option<Duration> RETRY_MAX = Option.duration(
@@ -38,13 +38,13 @@ public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) 
      * @throws TransportException if a value is out of range.
      */
     public NakOptions {
-        TransportException.requireWithin("nakDelayNs", nakDelayNs, 0, MAX_DELAY_NS);
-        TransportException.requireWithin("retryMaxNs", retryMaxNs, MIN_INTERVAL_NS, MAX_INTERVAL_NS);
-        TransportException.requireWithin("heartbeatMaxNs", heartbeatMaxNs, MIN_INTERVAL_NS, MAX_INTERVAL_NS);
+        TransportException.requireInRange("nakDelayNs", nakDelayNs, 0, MAX_DELAY_NS);
+        TransportException.requireInRange("retryMaxNs", retryMaxNs, MIN_INTERVAL_NS, MAX_INTERVAL_NS);
+        TransportException.requireInRange("heartbeatMaxNs", heartbeatMaxNs, MIN_INTERVAL_NS, MAX_INTERVAL_NS);
     }
 
     /** Returns the option for {@link #nakDelayNs()}, whose default depends on the protocol. */
-    static Option<Duration> delay(final long defaultNs) {
+    static Option<Duration> nakDelayOption(final long defaultNs) {
         return Option.duration(
                 "nakDelay",
                 Duration.ofNanos(defaultNs),
@@ -53,9 +53,9 @@ public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) 
                 "delay before a gap is NAKed, to tolerate reordering");
     }
 
-    static NakOptions of(final Settings settings, final Option<Duration> delay) {
+    static NakOptions of(final Settings settings, final Option<Duration> delayOption) {
         return new NakOptions(
-                settings.get(delay).toNanos(),
+                settings.get(delayOption).toNanos(),
                 settings.get(RETRY_MAX).toNanos(),
                 settings.get(HEARTBEAT_MAX).toNanos());
     }

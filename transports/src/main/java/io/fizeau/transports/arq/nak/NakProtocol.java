@@ -18,33 +18,33 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
     static final byte FIRST_FEC_TYPE = NakCodec.HEARTBEAT + 1;
 
     private final int payloadBytes;
-    private final int capacity;
+    private final int receiveCapacitySegments;
     private final ArqCounters counters;
-    private final FecReceiveHook fec;
+    private final FecReceiveHook fecHook;
 
     /**
      * Creates an endpoint.
      *
-     * @param payloadBytes the max segment payload. Together with {@link NakCodec#OVERHEAD_BYTES} it must fit in a datagram.
+     * @param payloadBytes the maximum segment payload. Together with {@link NakCodec#OVERHEAD_BYTES} it must fit in a datagram.
      */
     NakProtocol(
-            final ProtocolEnvironment context,
+            final ProtocolEnvironment environment,
             final int payloadBytes,
             final NakSender sender,
             final NakReceiver receiver,
-            final FecReceiveHook fec) {
+            final FecReceiveHook fecHook) {
         super(sender, receiver);
         this.payloadBytes = payloadBytes;
-        this.capacity = context.settings().receiveCapacitySegments();
-        this.counters = context.counters();
-        this.fec = fec;
+        this.receiveCapacitySegments = environment.settings().receiveCapacitySegments();
+        this.counters = environment.counters();
+        this.fecHook = fecHook;
     }
 
     @Override
     public boolean onDatagram(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         final byte type = DatagramHeaderCodec.type(buffer, offset);
         if (type >= FIRST_FEC_TYPE) {
-            return fec.onDatagram(buffer, offset, length, nowNs);
+            return fecHook.onDatagram(buffer, offset, length, nowNs);
         }
         if (!NakCodec.isValid(buffer, offset, length, payloadBytes)) {
             return false;
@@ -55,10 +55,11 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
             case NakCodec.DATA -> {
                 final long sequence =
                         SequenceNumbers.read(buffer, bodyOffset + NakCodec.SEQUENCE_OFFSET, receiver.nextExpected());
-                final int payload = offset + NakCodec.OVERHEAD_BYTES;
-                final int bytes = length - NakCodec.OVERHEAD_BYTES;
-                if (receiver.onSegment(sequence, flags & NakCodec.RETRANSMISSION_MASK, buffer, payload, bytes, nowNs)) {
-                    fec.onSegment(sequence, flags & NakCodec.FEC_MASK, buffer, payload, bytes, nowNs);
+                final int payloadOffset = offset + NakCodec.OVERHEAD_BYTES;
+                final int payloadLength = length - NakCodec.OVERHEAD_BYTES;
+                if (receiver.onSegment(
+                        sequence, flags & NakCodec.RETRANSMISSION_MASK, buffer, payloadOffset, payloadLength, nowNs)) {
+                    fecHook.onSegment(sequence, flags & NakCodec.FEC_MASK, buffer, payloadOffset, payloadLength, nowNs);
                 }
             }
             case NakCodec.HEARTBEAT -> {
@@ -66,7 +67,7 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
                         SequenceNumbers.read(buffer, bodyOffset + NakCodec.END_OFFSET, receiver.nextExpected());
                 if (receiver.onHeartbeat(
                         end, buffer.getInt(bodyOffset + NakCodec.COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN), nowNs)) {
-                    fec.onHeartbeat(end, nowNs);
+                    fecHook.onHeartbeat(end, nowNs);
                 }
             }
             default -> {
@@ -76,25 +77,25 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
         return true;
     }
 
-    /** Handles a STATUS or a NAK. Both begin with a {@link AckHeader}. */
+    /** Handles a STATUS or a NAK. Both begin with an {@link AckHeader}. */
     private boolean onFeedback(
             final byte type, final int flags, final DirectBuffer buffer, final int offset, final long nowNs) {
         final long ackNumber =
                 SequenceNumbers.read(buffer, offset + AckHeader.ACK_NUMBER_OFFSET, sender.firstUnacked());
         final long credit = SequenceNumbers.read(buffer, offset + AckHeader.CREDIT_OFFSET, ackNumber);
-        if (credit < ackNumber || credit > ackNumber + capacity) {
+        if (credit < ackNumber || credit > ackNumber + receiveCapacitySegments) {
             return false;
         }
-        final int ranges = offset + AckHeader.BYTES;
-        final int rangesEnd = ranges + (type == NakCodec.NAK ? flags * NakCodec.RANGE_BYTES : 0);
+        final int rangesOffset = offset + AckHeader.BYTES;
+        final int rangesEndOffset = rangesOffset + (type == NakCodec.NAK ? flags * NakCodec.RANGE_BYTES : 0);
         long end = ackNumber;
-        for (int range = ranges; range < rangesEnd; range += NakCodec.RANGE_BYTES) {
-            final long from = SequenceNumbers.read(buffer, range, ackNumber);
-            final long to = SequenceNumbers.read(buffer, range + NakCodec.RANGE_END_OFFSET, ackNumber);
-            if (from < end || to <= from) {
+        for (int rangeOffset = rangesOffset; rangeOffset < rangesEndOffset; rangeOffset += NakCodec.RANGE_BYTES) {
+            final long rangeStart = SequenceNumbers.read(buffer, rangeOffset, ackNumber);
+            final long rangeEnd = SequenceNumbers.read(buffer, rangeOffset + NakCodec.RANGE_END_OFFSET, ackNumber);
+            if (rangeStart < end || rangeEnd <= rangeStart) {
                 return false;
             }
-            end = to;
+            end = rangeEnd;
         }
         if (end > sender.nextUnsent()) {
             counters.outOfWindow++;
@@ -104,9 +105,12 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
         if (type == NakCodec.STATUS && (flags & AckHeader.ECHO_FLAG) != 0) {
             sender.onEcho(AckHeader.echo(buffer, offset), nowNs);
         }
-        for (int range = ranges; range < rangesEnd; range += NakCodec.RANGE_BYTES) {
-            final long from = SequenceNumbers.read(buffer, range, ackNumber);
-            sender.onNak(from, SequenceNumbers.read(buffer, range + NakCodec.RANGE_END_OFFSET, ackNumber), nowNs);
+        for (int rangeOffset = rangesOffset; rangeOffset < rangesEndOffset; rangeOffset += NakCodec.RANGE_BYTES) {
+            final long rangeStart = SequenceNumbers.read(buffer, rangeOffset, ackNumber);
+            sender.onNak(
+                    rangeStart,
+                    SequenceNumbers.read(buffer, rangeOffset + NakCodec.RANGE_END_OFFSET, ackNumber),
+                    nowNs);
         }
         sender.transmit(nowNs);
         return true;

@@ -20,27 +20,31 @@ final class NakReceiver extends SegmentReceiver {
     private static final int STATUSES_PER_WINDOW = 4;
 
     private final SpuriousRetransmissionDetector duplicates;
-    private final GapTracker gaps;
-    private final int statusInterval;
+    private final GapTracker gapTracker;
+    private final int statusIntervalSegments;
 
     private long lastAckNumber;
     private boolean isEchoPending;
     private int lastHeartbeatCount;
 
-    NakReceiver(final ProtocolEnvironment context, final int payloadBytes, final NakOptions options) {
-        super(context, payloadBytes, AckHeader.BYTES + maxRanges(context) * NakCodec.RANGE_BYTES);
-        final ProtocolSettings settings = context.settings();
+    NakReceiver(final ProtocolEnvironment environment, final int payloadBytes, final NakOptions options) {
+        super(environment, payloadBytes, AckHeader.BYTES + maxRanges(environment) * NakCodec.RANGE_BYTES);
+        final ProtocolSettings settings = environment.settings();
         this.duplicates = new SpuriousRetransmissionDetector(settings.windowDatagrams());
-        this.gaps =
-                new GapTracker(queue, settings.windowDatagrams(), maxRanges(context), settings.initialRttNs(), options);
-        this.statusInterval = Math.max(1, settings.windowDatagrams() / STATUSES_PER_WINDOW);
+        this.gapTracker = new GapTracker(
+                queue, settings.windowDatagrams(), maxRanges(environment), settings.initialRttNs(), options);
+        this.statusIntervalSegments = Math.max(1, settings.windowDatagrams() / STATUSES_PER_WINDOW);
         this.lastAckNumber = queue.nextExpected();
     }
 
-    /** Returns the max ranges per NAK. It is at least 1, so the control buffer also fits a status with its echo. */
-    private static int maxRanges(final ProtocolEnvironment context) {
-        final int room = context.settings().maxDatagramBytes() - DatagramHeaderCodec.HEADER_BYTES - AckHeader.BYTES;
-        return Math.max(1, Math.min(NakCodec.MAX_RANGES, room / NakCodec.RANGE_BYTES));
+    /**
+     * Returns the maximum number of ranges per NAK. The result is at least 1, so the control buffer is also large
+     * enough for a STATUS datagram with its echo.
+     */
+    private static int maxRanges(final ProtocolEnvironment environment) {
+        final int availableBytes =
+                environment.settings().maxDatagramBytes() - DatagramHeaderCodec.HEADER_BYTES - AckHeader.BYTES;
+        return Math.max(1, Math.min(NakCodec.MAX_RANGES, availableBytes / NakCodec.RANGE_BYTES));
     }
 
     /** Returns whether a segment was received or recovered. */
@@ -69,7 +73,7 @@ final class NakReceiver extends SegmentReceiver {
             trace.record(nowNs, DatagramTraceEvent.DUPLICATE, -1, sequence, length);
             return false;
         }
-        gaps.onSegment(sequence, retransmissionBits, nowNs);
+        gapTracker.onSegment(sequence, retransmissionBits, nowNs);
         duplicates.onNew(sequence, retransmissionBits);
         counters.received++;
         trace.record(nowNs, DatagramTraceEvent.RECEIVED, -1, sequence, length);
@@ -81,7 +85,7 @@ final class NakReceiver extends SegmentReceiver {
     void onRecovered(
             final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (sequence < queue.credit() && !queue.contains(sequence)) {
-            gaps.onSegment(sequence, 0, nowNs);
+            gapTracker.onSegment(sequence, 0, nowNs);
             duplicates.onNew(sequence, 0);
             counters.recovered++;
             trace.record(nowNs, DatagramTraceEvent.RECOVERED, -1, sequence, length);
@@ -98,23 +102,24 @@ final class NakReceiver extends SegmentReceiver {
 
     /** Records that the peer has sent all segments before {@code end}, which must not exceed the credit. */
     void onSentUpTo(final long end, final long nowNs) {
-        gaps.onSentUpTo(end, nowNs);
+        gapTracker.onSentUpTo(end, nowNs);
     }
 
     /** Skips the NAK delay for gaps before {@code end}, because FEC can no longer recover them. */
     void expediteNaks(final long end, final long nowNs) {
-        gaps.expediteNaks(end, nowNs);
+        gapTracker.expediteNaks(end, nowNs);
     }
 
     /**
-     * Handles a heartbeat: the peer has sent all segments before {@code end}. Returns false if that exceeds the credit.
+     * Handles a heartbeat, which reports that the peer has sent all segments before {@code end}. Returns false if
+     * {@code end} exceeds the credit.
      */
     boolean onHeartbeat(final long end, final int count, final long nowNs) {
         if (end > queue.credit()) {
             counters.outOfWindow++;
             return false;
         }
-        gaps.onSentUpTo(end, nowNs);
+        gapTracker.onSentUpTo(end, nowNs);
         lastHeartbeatCount = count;
         isEchoPending = true;
         scheduleAck(nowNs);
@@ -123,41 +128,46 @@ final class NakReceiver extends SegmentReceiver {
 
     @Override
     protected void onDelivered(final long nowNs) {
-        if (queue.nextExpected() - lastAckNumber >= statusInterval || needsWindowUpdate(queue.nextExpected())) {
+        if (queue.nextExpected() - lastAckNumber >= statusIntervalSegments || needsWindowUpdate(queue.nextExpected())) {
             scheduleAck(nowNs);
         }
     }
 
     @Override
-    protected void onTime(final long nowNs) {
-        while (Deadlines.isDue(gaps.deadlineNs(), nowNs)) {
-            final int ranges = gaps.findDue(nowNs);
-            if (ranges == 0) {
+    protected void onTimer(final long nowNs) {
+        while (Deadlines.isDue(gapTracker.deadlineNs(), nowNs)) {
+            final int rangeCount = gapTracker.findDueRanges(nowNs);
+            if (rangeCount == 0) {
                 break;
             }
-            if (!sendNak(ranges, nowNs)) {
+            if (!sendNak(rangeCount, nowNs)) {
                 return;
             }
         }
-        super.onTime(nowNs);
+        super.onTimer(nowNs);
     }
 
-    private boolean sendNak(final int ranges, final long nowNs) {
+    private boolean sendNak(final int rangeCount, final long nowNs) {
         putAckHeader();
-        for (int i = 0; i < ranges; i++) {
-            NakCodec.putRange(controlBuffer.view(), DatagramHeaderCodec.HEADER_BYTES, i, gaps.from(i), gaps.to(i));
+        for (int i = 0; i < rangeCount; i++) {
+            NakCodec.putRange(
+                    controlBuffer.view(),
+                    DatagramHeaderCodec.HEADER_BYTES,
+                    i,
+                    gapTracker.rangeStart(i),
+                    gapTracker.rangeEnd(i));
         }
-        final int length = DatagramHeaderCodec.HEADER_BYTES + AckHeader.BYTES + ranges * NakCodec.RANGE_BYTES;
-        if (!output.send(NakCodec.NAK, ranges, controlBuffer, 0, length)) {
+        final int length = DatagramHeaderCodec.HEADER_BYTES + AckHeader.BYTES + rangeCount * NakCodec.RANGE_BYTES;
+        if (!output.send(NakCodec.NAK, rangeCount, controlBuffer, 0, length)) {
             return false;
         }
         onAckSent();
         counters.naksSent++;
-        for (int i = 0; i < ranges; i++) {
-            final int segments = (int) (gaps.to(i) - gaps.from(i));
-            trace.record(nowNs, DatagramTraceEvent.NAK_SENT, -1, gaps.from(i), segments);
+        for (int i = 0; i < rangeCount; i++) {
+            final int segmentCount = (int) (gapTracker.rangeEnd(i) - gapTracker.rangeStart(i));
+            trace.record(nowNs, DatagramTraceEvent.NAK_SENT, -1, gapTracker.rangeStart(i), segmentCount);
         }
-        gaps.onNakSent(nowNs);
+        gapTracker.onNakSent(nowNs);
         return true;
     }
 
@@ -195,7 +205,7 @@ final class NakReceiver extends SegmentReceiver {
 
     @Override
     protected long deadlineNs() {
-        return Deadlines.earlier(gaps.deadlineNs(), super.deadlineNs());
+        return Deadlines.earlier(gapTracker.deadlineNs(), super.deadlineNs());
     }
 
     /**
@@ -210,18 +220,18 @@ final class NakReceiver extends SegmentReceiver {
         private final NakOptions options;
         private final RttEstimator estimator;
         private final int mask;
-        private final long[] dueNs; // NAK deadline of each segment up to knownEnd
+        private final long[] nakDeadlinesNs; // NAK deadline of each segment up to knownEnd
         private final long[] firstNakNs; // time of the first NAK
         private final byte[] nakCounts;
-        private final long[] from;
-        private final long[] to;
+        private final long[] rangeStarts;
+        private final long[] rangeEnds;
 
-        private int ranges;
+        private int rangeCount;
         private long lastSampleNs;
         private long backedOffTimeoutNs; // lower bound of the timeout until the next valid RTT sample
         private long knownEnd; // end (exclusive) of the segments that the peer is known to have sent
         private long expeditedEnd; // earlier gaps skip the NAK delay
-        private long nextDueNs = ReliabilityProtocol.NEVER;
+        private long earliestDeadlineNs = ReliabilityProtocol.NEVER;
 
         GapTracker(
                 final ReceiveQueue queue,
@@ -234,11 +244,11 @@ final class NakReceiver extends SegmentReceiver {
             this.options = options;
             this.estimator = new RttEstimator(initialRttNs);
             this.mask = capacity - 1;
-            this.dueNs = new long[capacity];
+            this.nakDeadlinesNs = new long[capacity];
             this.firstNakNs = new long[capacity];
             this.nakCounts = new byte[capacity];
-            this.from = new long[maxRanges];
-            this.to = new long[maxRanges];
+            this.rangeStarts = new long[maxRanges];
+            this.rangeEnds = new long[maxRanges];
             this.knownEnd = queue.nextExpected();
             this.expeditedEnd = queue.nextExpected();
         }
@@ -248,8 +258,8 @@ final class NakReceiver extends SegmentReceiver {
             for (long sequence = knownEnd; sequence < end; sequence++) {
                 final int slot = index(sequence);
                 nakCounts[slot] = 0;
-                dueNs[slot] = sequence < expeditedEnd ? nowNs : nowNs + options.nakDelayNs();
-                nextDueNs = Deadlines.earlier(nextDueNs, dueNs[slot]);
+                nakDeadlinesNs[slot] = sequence < expeditedEnd ? nowNs : nowNs + options.nakDelayNs();
+                earliestDeadlineNs = Deadlines.earlier(earliestDeadlineNs, nakDeadlinesNs[slot]);
             }
             knownEnd = Math.max(knownEnd, end);
         }
@@ -267,8 +277,8 @@ final class NakReceiver extends SegmentReceiver {
             } else if (retransmissionBits == NakCodec.FIRST_RETRANSMISSION
                     && nakCounts[index(sequence)] > 1
                     && !hasSampleSince(firstNakNs[index(sequence)])) {
-                // Either a NAK was lost or the RTT exceeds the timeout. Without a back-off that outlasts this gap,
-                // a longer RTT would never give a valid sample (Karn's algorithm).
+                // Either a NAK was lost or the RTT exceeds the timeout. The backed-off timeout must also apply to later
+                // gaps, or a longer RTT would never give a valid sample (Karn's algorithm).
                 final long maxRttNs = nowNs - firstNakNs[index(sequence)];
                 backedOffTimeoutNs = maxRttNs + Math.max(GRANULARITY_NS, maxRttNs / 8);
             }
@@ -284,68 +294,68 @@ final class NakReceiver extends SegmentReceiver {
                     sequence < Math.min(end, knownEnd);
                     sequence++) {
                 final int slot = index(sequence);
-                if (nakCounts[slot] == 0 && dueNs[slot] - nowNs > 0 && !queue.contains(sequence)) {
-                    dueNs[slot] = nowNs;
-                    nextDueNs = Deadlines.earlier(nextDueNs, nowNs);
+                if (nakCounts[slot] == 0 && nakDeadlinesNs[slot] - nowNs > 0 && !queue.contains(sequence)) {
+                    nakDeadlinesNs[slot] = nowNs;
+                    earliestDeadlineNs = Deadlines.earlier(earliestDeadlineNs, nowNs);
                 }
             }
             expeditedEnd = Math.max(expeditedEnd, end);
         }
 
         /** Collects the first ranges that are due for a NAK and returns their count. */
-        int findDue(final long nowNs) {
-            ranges = 0;
+        int findDueRanges(final long nowNs) {
+            rangeCount = 0;
             long nextDeadlineNs = ReliabilityProtocol.NEVER;
             boolean isInRange = false;
             for (long sequence = queue.nextExpected(); sequence < knownEnd; sequence++) {
                 final boolean isMissing = !queue.contains(sequence);
-                final boolean isDue = isMissing && nowNs - dueNs[index(sequence)] >= 0;
+                final boolean isDue = isMissing && nowNs - nakDeadlinesNs[index(sequence)] >= 0;
                 if (isMissing && !isDue) {
-                    nextDeadlineNs = Deadlines.earlier(nextDeadlineNs, dueNs[index(sequence)]);
+                    nextDeadlineNs = Deadlines.earlier(nextDeadlineNs, nakDeadlinesNs[index(sequence)]);
                 }
                 if (isDue) {
                     if (!isInRange) {
-                        if (ranges == from.length) {
+                        if (rangeCount == rangeStarts.length) {
                             nextDeadlineNs = nowNs;
                             break;
                         }
-                        from[ranges++] = sequence;
+                        rangeStarts[rangeCount++] = sequence;
                     }
-                    to[ranges - 1] = sequence + 1;
+                    rangeEnds[rangeCount - 1] = sequence + 1;
                 }
                 isInRange = isDue;
             }
-            nextDueNs = ranges > 0 ? nowNs : nextDeadlineNs;
-            return ranges;
+            earliestDeadlineNs = rangeCount > 0 ? nowNs : nextDeadlineNs;
+            return rangeCount;
         }
 
-        long from(final int range) {
-            return from[range];
+        long rangeStart(final int range) {
+            return rangeStarts[range];
         }
 
-        long to(final int range) {
-            return to[range];
+        long rangeEnd(final int range) {
+            return rangeEnds[range];
         }
 
-        /** Records that the ranges collected by {@link #findDue} were NAKed. */
+        /** Records that the ranges collected by {@link #findDueRanges} were NAKed. */
         void onNakSent(final long nowNs) {
             final long timeoutNs = estimator.retransmissionTimeoutNs(GRANULARITY_NS, 1, options.retryMaxNs());
-            for (int range = 0; range < ranges; range++) {
-                for (long sequence = from[range]; sequence < to[range]; sequence++) {
+            for (int range = 0; range < rangeCount; range++) {
+                for (long sequence = rangeStarts[range]; sequence < rangeEnds[range]; sequence++) {
                     final int slot = index(sequence);
                     final long waitNs = Math.max(timeoutNs << nakCounts[slot], backedOffTimeoutNs);
                     if (nakCounts[slot] == 0) {
                         firstNakNs[slot] = nowNs;
                     }
                     nakCounts[slot] = (byte) Math.min(MAX_BACKOFF_COUNT, nakCounts[slot] + 1);
-                    dueNs[slot] = nowNs + Math.min(waitNs, options.retryMaxNs());
+                    nakDeadlinesNs[slot] = nowNs + Math.min(waitNs, options.retryMaxNs());
                 }
             }
         }
 
-        /** Returns the earliest time at which {@link #findDue} may find a range. */
+        /** Returns the earliest time at which {@link #findDueRanges} may find a range. */
         long deadlineNs() {
-            return nextDueNs;
+            return earliestDeadlineNs;
         }
 
         private int index(final long sequence) {

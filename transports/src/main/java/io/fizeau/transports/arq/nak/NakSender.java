@@ -15,113 +15,116 @@ import java.util.concurrent.TimeUnit;
 
 /** NAK sender. Retransmits only on a NAK, and sends heartbeats while it is idle with unacknowledged segments. */
 final class NakSender extends SegmentSender {
-    private final FecSendHook fec;
+    private final FecSendHook fecHook;
     private final int window;
-    private final long[] retransmittedNs; // last retransmission time of each segment, or NEVER
+    private final long[] retransmitTimesNs; // last retransmission time of each segment, or NEVER
     private final byte[] retransmissionBits; // flag bits of each segment's latest transmission
-    private final boolean[] isNaked;
-    private final RetransmissionCounter retransmissions;
-    private final HeartbeatTimer heartbeats;
+    private final boolean[] isRetransmitPending;
+    private final RetransmissionCounter retransmissionCounter;
+    private final HeartbeatTimer heartbeatTimer;
     private final DatagramBuffer controlBuffer;
 
-    private long nakedFrom;
-    private long nakedEnd;
+    private long nakRangeStart;
+    private long nakRangeEnd;
     private boolean isAwaitingAck; // segments are unacknowledged, or the credit is exhausted
 
     NakSender(
-            final ProtocolEnvironment context,
+            final ProtocolEnvironment environment,
             final int payloadBytes,
             final NakOptions options,
-            final FecSendHook fec) {
-        super(context, NakCodec.OVERHEAD_BYTES, payloadBytes);
-        final ProtocolSettings settings = context.settings();
-        this.fec = fec;
+            final FecSendHook fecHook) {
+        super(environment, NakCodec.OVERHEAD_BYTES, payloadBytes);
+        final ProtocolSettings settings = environment.settings();
+        this.fecHook = fecHook;
         this.window = settings.windowDatagrams();
-        this.retransmittedNs = new long[queue.capacity()];
-        Arrays.fill(retransmittedNs, ReliabilityProtocol.NEVER);
+        this.retransmitTimesNs = new long[queue.capacity()];
+        Arrays.fill(retransmitTimesNs, ReliabilityProtocol.NEVER);
         this.retransmissionBits = new byte[queue.capacity()];
-        this.isNaked = new boolean[queue.capacity()];
-        this.retransmissions = new RetransmissionCounter(context.counters());
-        this.heartbeats = new HeartbeatTimer(settings.initialRttNs(), options.heartbeatMaxNs());
+        this.isRetransmitPending = new boolean[queue.capacity()];
+        this.retransmissionCounter = new RetransmissionCounter(environment.counters());
+        this.heartbeatTimer = new HeartbeatTimer(settings.initialRttNs(), options.heartbeatMaxNs());
         this.controlBuffer = settings.allocate(DatagramHeaderCodec.HEADER_BYTES + NakCodec.HEARTBEAT_BYTES);
-        this.nakedFrom = nextUnsent;
-        this.nakedEnd = nextUnsent;
+        this.nakRangeStart = nextUnsent;
+        this.nakRangeEnd = nextUnsent;
     }
 
-    void onEcho(final int heartbeat, final long nowNs) {
-        heartbeats.onEcho(heartbeat, nowNs);
+    void onEcho(final int echoedCount, final long nowNs) {
+        heartbeatTimer.onEcho(echoedCount, nowNs);
     }
 
     /** Processes a cumulative ACK without sending anything. */
-    void onAck(final long ackNumber, final long peerCredit, final short peerDuplicates, final long nowNs) {
-        retransmissions.onSpuriousCount(peerDuplicates);
+    void onAck(final long ackNumber, final long peerCredit, final short peerSpuriousCount, final long nowNs) {
+        retransmissionCounter.onSpuriousCount(peerSpuriousCount);
         credit = Math.max(credit, peerCredit);
         if (release(ackNumber, nowNs)) {
-            heartbeats.onProgress(nowNs);
+            heartbeatTimer.onProgress(nowNs);
         }
     }
 
     /**
-     * Queues NAKed segments for retransmission, except those retransmitted less than half an RTT ago. Such a NAK was
-     * duplicated or crossed the retransmission, because the receiver waits at least one RTT before it retries.
+     * Queues NAKed segments for retransmission, except those that were retransmitted less than half an RTT ago. The
+     * receiver waits at least one RTT before it retries, so a NAK for such a segment is either a duplicate or was sent
+     * while the retransmission was in flight.
      */
-    void onNak(final long from, final long to, final long nowNs) {
-        final long suppressionNs = heartbeats.smoothedRttNs() / 2;
-        for (long sequence = Math.max(from, queue.first()); sequence < Math.min(to, nextUnsent); sequence++) {
+    void onNak(final long rangeStart, final long rangeEnd, final long nowNs) {
+        final long suppressionNs = heartbeatTimer.smoothedRttNs() / 2;
+        for (long sequence = Math.max(rangeStart, queue.first());
+                sequence < Math.min(rangeEnd, nextUnsent);
+                sequence++) {
             final int slot = index(sequence);
-            final boolean isInFlight =
-                    retransmittedNs[slot] != ReliabilityProtocol.NEVER && nowNs - retransmittedNs[slot] < suppressionNs;
-            if (isInFlight || isNaked[slot]) {
+            final boolean isInFlight = retransmitTimesNs[slot] != ReliabilityProtocol.NEVER
+                    && nowNs - retransmitTimesNs[slot] < suppressionNs;
+            if (isInFlight || isRetransmitPending[slot]) {
                 continue;
             }
-            isNaked[slot] = true;
-            nakedFrom = nakedFrom < nakedEnd ? Math.min(nakedFrom, sequence) : sequence;
-            nakedEnd = Math.max(nakedEnd, sequence + 1);
+            isRetransmitPending[slot] = true;
+            nakRangeStart = nakRangeStart < nakRangeEnd ? Math.min(nakRangeStart, sequence) : sequence;
+            nakRangeEnd = Math.max(nakRangeEnd, sequence + 1);
             trace.record(nowNs, DatagramTraceEvent.LOST, -1, sequence, queue.length(sequence));
         }
     }
 
     @Override
     public void transmit(final long nowNs) {
-        final boolean isSent = sendRetransmissions(nowNs) && sendRepairs(nowNs) && sendNew(nowNs);
+        final boolean isSent = sendRetransmissions(nowNs) && sendRepairs(nowNs) && sendNewSegments(nowNs);
         socketBlockedNs = isSent ? ReliabilityProtocol.NEVER : nowNs;
         final boolean wasAwaitingAck = isAwaitingAck;
         isAwaitingAck = queue.first() < nextUnsent || (nextUnsent < queue.end() && nextUnsent >= credit);
         if (isAwaitingAck && !wasAwaitingAck) {
-            heartbeats.restart(nowNs);
+            heartbeatTimer.restart(nowNs);
         }
     }
 
     private boolean sendRetransmissions(final long nowNs) {
-        for (long sequence = Math.max(nakedFrom, queue.first()); sequence < nakedEnd; sequence++) {
+        for (long sequence = Math.max(nakRangeStart, queue.first()); sequence < nakRangeEnd; sequence++) {
             final int slot = index(sequence);
-            if (isNaked[slot]) {
+            if (isRetransmitPending[slot]) {
                 final int bits = NakCodec.nextRetransmissionBits(retransmissionBits[slot]);
                 if (!send(sequence, bits)) {
-                    nakedFrom = sequence;
+                    nakRangeStart = sequence;
                     return false;
                 }
                 retransmissionBits[slot] = (byte) bits;
-                isNaked[slot] = false;
-                retransmittedNs[slot] = nowNs;
-                retransmissions.onSent();
+                isRetransmitPending[slot] = false;
+                retransmitTimesNs[slot] = nowNs;
+                retransmissionCounter.onRetransmit();
                 trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, -1, sequence, queue.length(sequence));
             }
         }
-        nakedFrom = nakedEnd;
+        nakRangeStart = nakRangeEnd;
         return true;
     }
 
     private boolean sendRepairs(final long nowNs) {
-        final boolean wasOpen = fec.isBlockOpen();
-        final boolean isSent = fec.sendRepairs();
-        if (wasOpen && !fec.isBlockOpen()) {
-            heartbeats.restart(nowNs);
+        final boolean wasBlockOpen = fecHook.isBlockOpen();
+        final boolean isSent = fecHook.sendRepairs();
+        if (wasBlockOpen && !fecHook.isBlockOpen()) {
+            heartbeatTimer.restart(nowNs);
         }
         return isSent;
     }
 
-    private boolean sendNew(final long nowNs) {
+    private boolean sendNewSegments(final long nowNs) {
         final long end = Math.min(queue.end(), Math.min(queue.first() + window, credit));
         while (nextUnsent < end) {
             final long sequence = nextUnsent;
@@ -129,14 +132,14 @@ final class NakSender extends SegmentSender {
                 return false;
             }
             nextUnsent++;
-            retransmittedNs[index(sequence)] = ReliabilityProtocol.NEVER;
+            retransmitTimesNs[index(sequence)] = ReliabilityProtocol.NEVER;
             retransmissionBits[index(sequence)] = 0;
-            isNaked[index(sequence)] = false;
+            isRetransmitPending[index(sequence)] = false;
             final int length = queue.length(sequence);
             counters.sent++;
             trace.record(nowNs, DatagramTraceEvent.SENT, -1, sequence, length);
-            heartbeats.restart(nowNs);
-            fec.onSent(
+            heartbeatTimer.restart(nowNs);
+            fecHook.onSent(
                     sequence, queue.memory().view(), queue.offset(sequence) + NakCodec.OVERHEAD_BYTES, length, nowNs);
             if (!sendRepairs(nowNs)) {
                 return false;
@@ -150,40 +153,44 @@ final class NakSender extends SegmentSender {
         final int length = queue.length(sequence);
         NakCodec.putSegment(queue.memory().view(), offset + DatagramHeaderCodec.HEADER_BYTES, sequence, length);
         return output.send(
-                NakCodec.DATA, flags | fec.flags(sequence), queue.memory(), offset, NakCodec.OVERHEAD_BYTES + length);
+                NakCodec.DATA,
+                flags | fecHook.flags(sequence),
+                queue.memory(),
+                offset,
+                NakCodec.OVERHEAD_BYTES + length);
     }
 
     @Override
-    protected void onTime(final long nowNs) {
-        if (isHeartbeatAllowed() && nowNs - heartbeats.deadlineNs() >= 0 && !sendHeartbeat(nowNs)) {
+    protected void onTimer(final long nowNs) {
+        if (isHeartbeatAllowed() && nowNs - heartbeatTimer.deadlineNs() >= 0 && !sendHeartbeat(nowNs)) {
             return; // the deadline stays expired, so the next poll retries
         }
         transmit(nowNs);
-        if (socketBlockedNs == ReliabilityProtocol.NEVER && fec.closeBlockIfDue(nowNs)) {
+        if (socketBlockedNs == ReliabilityProtocol.NEVER && fecHook.closeBlockIfDue(nowNs)) {
             transmit(nowNs);
         }
     }
 
     private boolean sendHeartbeat(final long nowNs) {
         NakCodec.putHeartbeat(
-                controlBuffer.view(), DatagramHeaderCodec.HEADER_BYTES, nextUnsent, heartbeats.nextCount());
+                controlBuffer.view(), DatagramHeaderCodec.HEADER_BYTES, nextUnsent, heartbeatTimer.nextCount());
         if (!output.send(
                 NakCodec.HEARTBEAT, 0, controlBuffer, 0, DatagramHeaderCodec.HEADER_BYTES + NakCodec.HEARTBEAT_BYTES)) {
             return false;
         }
         counters.probesSent++;
-        heartbeats.onSent(nowNs);
+        heartbeatTimer.onSent(nowNs);
         return true;
     }
 
     private boolean isHeartbeatAllowed() {
-        return isAwaitingAck && !fec.isBlockOpen();
+        return isAwaitingAck && !fecHook.isBlockOpen();
     }
 
     @Override
     protected long timerDeadlineNs() {
         return Deadlines.earlier(
-                fec.deadlineNs(), isHeartbeatAllowed() ? heartbeats.deadlineNs() : ReliabilityProtocol.NEVER);
+                fecHook.deadlineNs(), isHeartbeatAllowed() ? heartbeatTimer.deadlineNs() : ReliabilityProtocol.NEVER);
     }
 
     /**
@@ -196,8 +203,8 @@ final class NakSender extends SegmentSender {
         private final RttEstimator estimator;
         private final long maxNs;
         private long intervalNs;
-        private long sinceNs;
-        private int count;
+        private long startNs;
+        private int heartbeatCount;
         private long sentNs;
         private boolean isEchoed = true;
 
@@ -206,9 +213,9 @@ final class NakSender extends SegmentSender {
             this.maxNs = maxNs;
         }
 
-        /** Restarts the timer. The datagram sent last has shown the peer the sender's position. */
+        /** Restarts the timer, because the last datagram already carried the sender's position. */
         void restart(final long nowNs) {
-            sinceNs = nowNs;
+            startNs = nowNs;
             intervalNs = initialIntervalNs();
         }
 
@@ -228,19 +235,19 @@ final class NakSender extends SegmentSender {
 
         /** Returns the count of the next heartbeat. */
         int nextCount() {
-            return count + 1;
+            return heartbeatCount + 1;
         }
 
         void onSent(final long nowNs) {
-            count++;
+            heartbeatCount++;
             sentNs = nowNs;
             isEchoed = false;
-            sinceNs = nowNs;
+            startNs = nowNs;
             intervalNs = Math.min(maxNs, 2 * intervalNs);
         }
 
         void onEcho(final int echoedCount, final long nowNs) {
-            if (echoedCount == count && !isEchoed) {
+            if (echoedCount == heartbeatCount && !isEchoed) {
                 isEchoed = true;
                 estimator.onSample(nowNs - sentNs, 0, 0);
             }
@@ -251,7 +258,7 @@ final class NakSender extends SegmentSender {
         }
 
         long deadlineNs() {
-            return sinceNs + intervalNs;
+            return startNs + intervalNs;
         }
     }
 }

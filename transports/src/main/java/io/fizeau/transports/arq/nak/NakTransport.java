@@ -10,21 +10,21 @@ import java.time.Duration;
 
 /** {@code arq-nak}: the receiver requests missing segments with negative acknowledgements. */
 public final class NakTransport extends DatagramTransport {
-    private static final Option<Duration> DELAY = NakOptions.delay(0);
+    private static final Option<Duration> NAK_DELAY = NakOptions.nakDelayOption(0);
 
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public NakTransport() {
         super(
                 "arq-nak",
                 "UDP with negative acknowledgements (NAKs), and heartbeats to detect tail loss",
-                DELAY,
+                NAK_DELAY,
                 NakOptions.RETRY_MAX,
                 NakOptions.HEARTBEAT_MAX);
     }
 
     @Override
     protected ReliabilityProtocolFactory protocolFactory(final Settings settings) {
-        return new NakBased(NakOptions.of(settings, DELAY));
+        return new NakBased(NakOptions.of(settings, NAK_DELAY));
     }
 
     /**
@@ -35,7 +35,7 @@ public final class NakTransport extends DatagramTransport {
      * <table>
      * <caption>DATA, type 16. Flags: retransmission count (high 3 bits, wraps from 7 to 1), FEC (low 5 bits)</caption>
      * <tr><th>offset</th><th>bytes</th><th>field</th></tr>
-     * <tr><td>16</td><td>4</td><td>sequence number (low 32 bits, like all numbers)</td></tr>
+     * <tr><td>16</td><td>4</td><td>sequence number (low 32 bits, like all sequence numbers)</td></tr>
      * <tr><td>20</td><td>2</td><td>payload length, at least 1</td></tr>
      * <tr><td>22</td><td></td><td>payload</td></tr>
      * </table>
@@ -65,7 +65,7 @@ public final class NakTransport extends DatagramTransport {
      * <p>A later segment or a heartbeat reveals a gap. The gap is NAKed after {@link NakOptions#nakDelayNs()}, and
      * again after an RFC 6298 timeout with exponential backoff. The RTT is sampled from NAK to retransmission, only for
      * segments NAKed once (Karn's algorithm). The sender suppresses a retransmission within half an RTT of the previous
-     * one, because such a NAK was duplicated or crossed the segment.
+     * one, because such a NAK is a duplicate or was sent while the segment was in flight.
      *
      * <p>The receiver sends a status after each quarter of the window, on a heartbeat and as a window update. To detect
      * tail loss, an idle sender with unacknowledged segments sends heartbeats, first after 9/8 RTT and then with
@@ -93,11 +93,11 @@ public final class NakTransport extends DatagramTransport {
         }
 
         @Override
-        public ReliabilityProtocol create(final ProtocolEnvironment context) {
-            final int payloadBytes = context.settings().maxDatagramBytes() - NakCodec.OVERHEAD_BYTES;
-            final NakSender sender = new NakSender(context, payloadBytes, options, FecSendHook.NONE);
-            final NakReceiver receiver = new NakReceiver(context, payloadBytes, options);
-            return new NakProtocol(context, payloadBytes, sender, receiver, FecReceiveHook.NONE);
+        public ReliabilityProtocol create(final ProtocolEnvironment environment) {
+            final int payloadBytes = environment.settings().maxDatagramBytes() - NakCodec.OVERHEAD_BYTES;
+            final NakSender sender = new NakSender(environment, payloadBytes, options, FecSendHook.NONE);
+            final NakReceiver receiver = new NakReceiver(environment, payloadBytes, options);
+            return new NakProtocol(environment, payloadBytes, sender, receiver, FecReceiveHook.NONE);
         }
     }
 }

@@ -15,7 +15,7 @@ public enum CongestionAlgorithm {
     /**
      * Creates the congestion controller for one connection.
      *
-     * @param maxDatagramBytes the max datagram size, 1 to 65535.
+     * @param maxDatagramBytes the maximum datagram size, 1 to 65535.
      * @param fixedWindowBytes the window of {@link #FIXED}, at least 1. The other algorithms ignore it.
      * @param maxWindowBytes the window cap: at least two datagrams, or at least 1 for {@link #FIXED}.
      * @throws TransportException if a value is out of range.
@@ -75,11 +75,11 @@ public enum CongestionAlgorithm {
      */
     static final class NewReno implements CongestionControl {
         private final WindowLimits limits;
-        private final RecoveryPeriod recovery = new RecoveryPeriod();
+        private final RecoveryPeriod recoveryPeriod = new RecoveryPeriod();
         private long windowBytes;
         private long ssthreshBytes = Long.MAX_VALUE;
         /** The remainder of the congestion avoidance increment, in units of 1/cwnd bytes. */
-        private long carry;
+        private long incrementRemainder;
 
         private long undoWindowBytes;
         private long undoSsthreshBytes;
@@ -87,7 +87,7 @@ public enum CongestionAlgorithm {
         /**
          * Starts at the initial window {@code min(10 datagrams, max(2 datagrams, 14720 bytes))}, limited by the cap.
          *
-         * @param maxDatagramBytes the max datagram size, 1 to 65535.
+         * @param maxDatagramBytes the maximum datagram size, 1 to 65535.
          * @param maxWindowBytes the window cap, at least two datagrams.
          * @throws TransportException if a value is out of range.
          */
@@ -108,43 +108,46 @@ public enum CongestionAlgorithm {
                 final long sentNs,
                 final boolean isWindowLimited,
                 final RttEstimator rtt) {
-            if (isWindowLimited && !recovery.covers(sentNs)) {
-                final long growth = isInSlowStart() ? bytes : avoidanceGrowth(bytes);
-                windowBytes += Math.min(growth, limits.maxBytes() - windowBytes);
+            if (isWindowLimited && !recoveryPeriod.covers(sentNs)) {
+                final long incrementBytes = isInSlowStart() ? bytes : congestionAvoidanceIncrement(bytes);
+                windowBytes += Math.min(incrementBytes, limits.maxBytes() - windowBytes);
             }
         }
 
-        /** The product stays below 2^47: a datagram has at most 2^16 bytes. */
-        private long avoidanceGrowth(final int bytes) {
-            final long numerator = (long) limits.datagramBytes() * bytes + carry;
-            carry = numerator % windowBytes;
+        /**
+         * Returns the window increment in bytes. The product cannot overflow, because a datagram has at most 2^16
+         * bytes.
+         */
+        private long congestionAvoidanceIncrement(final int bytes) {
+            final long numerator = (long) limits.datagramBytes() * bytes + incrementRemainder;
+            incrementRemainder = numerator % windowBytes;
             return numerator / windowBytes;
         }
 
         @Override
         public void onLost(final long nowNs, final long bytes, final long latestSentNs) {
-            if (recovery.onLost(nowNs, bytes, latestSentNs)) {
+            if (recoveryPeriod.onLost(nowNs, bytes, latestSentNs)) {
                 undoWindowBytes = windowBytes;
                 undoSsthreshBytes = ssthreshBytes;
                 windowBytes = Math.max(limits.minBytes(), windowBytes / 2);
                 ssthreshBytes = windowBytes;
-                carry = 0;
+                incrementRemainder = 0;
             }
         }
 
         @Override
         public void onPersistentCongestion(final long nowNs) {
-            recovery.end();
+            recoveryPeriod.end();
             windowBytes = limits.minBytes();
-            carry = 0;
+            incrementRemainder = 0;
         }
 
         @Override
         public void onSpuriousLoss(final long nowNs, final long bytes, final long latestSentNs) {
-            if (recovery.onSpuriousLoss(bytes, latestSentNs) && windowBytes < undoWindowBytes) {
+            if (recoveryPeriod.onSpuriousLoss(bytes, latestSentNs) && windowBytes < undoWindowBytes) {
                 windowBytes = undoWindowBytes;
                 ssthreshBytes = undoSsthreshBytes;
-                carry = 0;
+                incrementRemainder = 0;
             }
         }
 

@@ -10,7 +10,10 @@ import io.fizeau.transports.arq.stream.RttEstimator;
  * callbacks do nothing.
  */
 interface CongestionControl {
-    /** Returns the congestion window (cwnd): at least two datagrams, unless it is fixed at less. */
+    /**
+     * Returns the congestion window (cwnd), which is at least two datagrams unless a smaller fixed window is
+     * configured.
+     */
     long windowBytes();
 
     /**
@@ -44,11 +47,11 @@ interface CongestionControl {
             final RttEstimator rtt) {}
 
     /**
-     * Called when datagrams are declared lost. The window is reduced at most once per RTT: not if all of them were sent
-     * before the last reduction.
+     * Called when datagrams are declared lost. The window is reduced at most once per RTT, so it is not reduced if all
+     * of the lost datagrams were sent before the last reduction.
      *
-     * @param bytes their total size.
-     * @param latestSentNs the latest of their send times.
+     * @param bytes the total size of the lost datagrams.
+     * @param latestSentNs the latest send time of the lost datagrams.
      */
     default void onLost(final long nowNs, final long bytes, final long latestSentNs) {}
 
@@ -56,18 +59,19 @@ interface CongestionControl {
     default void onPersistentCongestion(final long nowNs) {}
 
     /**
-     * Called when one or more datagrams that were declared lost are acknowledged. If all losses behind the last
-     * reduction prove spurious, the controller may undo it. Losses behind earlier reductions are ignored.
+     * Called when one or more datagrams that were declared lost are acknowledged. If all losses that caused the last
+     * window reduction prove spurious, the controller may undo that reduction. Losses that caused earlier reductions
+     * are ignored.
      *
-     * @param bytes their total size.
-     * @param latestSentNs the latest of their send times.
+     * @param bytes the total size of the acknowledged datagrams.
+     * @param latestSentNs the latest send time of the acknowledged datagrams.
      */
     default void onSpuriousLoss(final long nowNs, final long bytes, final long latestSentNs) {}
 
     /** Returns ssthresh, or {@link Long#MAX_VALUE} before the first loss. */
     long slowStartThresholdBytes();
 
-    /** Returns whether the controller is in slow start; always false if it has none. */
+    /** Returns whether the controller is in slow start; always false for an algorithm without slow start. */
     default boolean isInSlowStart() {
         return windowBytes() < slowStartThresholdBytes();
     }

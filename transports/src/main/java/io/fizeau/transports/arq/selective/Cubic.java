@@ -20,23 +20,23 @@ import io.fizeau.transports.arq.stream.RttEstimator;
  */
 final class Cubic implements CongestionControl {
     private final WindowLimits limits;
-    private final RecoveryPeriod recovery = new RecoveryPeriod();
+    private final RecoveryPeriod recoveryPeriod = new RecoveryPeriod();
     private final ActiveTime activeTime = new ActiveTime();
     private final CubicState state;
-    private final CubicState beforeReduction;
+    private final CubicState stateBeforeReduction;
 
     /**
      * Starts at the initial window of RFC 9002, {@code min(10 datagrams, max(2 datagrams, 14720 bytes))}, limited by
      * the cap.
      *
-     * @param maxDatagramBytes the max datagram size, 1 to 65535.
+     * @param maxDatagramBytes the maximum datagram size, 1 to 65535.
      * @param maxWindowBytes the window cap, at least two datagrams.
      * @throws TransportException if a value is out of range.
      */
     Cubic(final int maxDatagramBytes, final long maxWindowBytes) {
         limits = WindowLimits.of(maxDatagramBytes, maxWindowBytes);
         state = new CubicState(maxDatagramBytes, limits.initialBytes());
-        beforeReduction = new CubicState(maxDatagramBytes, limits.initialBytes());
+        stateBeforeReduction = new CubicState(maxDatagramBytes, limits.initialBytes());
     }
 
     @Override
@@ -62,8 +62,8 @@ final class Cubic implements CongestionControl {
             activeTime.onIdle(nowNs);
             return;
         }
-        activeTime.onLimited(nowNs);
-        if (recovery.covers(sentNs)) {
+        activeTime.onWindowLimited(nowNs);
+        if (recoveryPeriod.covers(sentNs)) {
             return;
         }
         if (isInSlowStart()) {
@@ -76,22 +76,22 @@ final class Cubic implements CongestionControl {
 
     @Override
     public void onLost(final long nowNs, final long bytes, final long latestSentNs) {
-        if (recovery.onLost(nowNs, bytes, latestSentNs)) {
-            beforeReduction.copyFrom(state);
+        if (recoveryPeriod.onLost(nowNs, bytes, latestSentNs)) {
+            stateBeforeReduction.copyFrom(state);
             state.reduce(limits.minBytes());
         }
     }
 
     @Override
     public void onPersistentCongestion(final long nowNs) {
-        recovery.end();
+        recoveryPeriod.end();
         state.onPersistentCongestion(limits.minBytes());
     }
 
     @Override
     public void onSpuriousLoss(final long nowNs, final long bytes, final long latestSentNs) {
-        if (recovery.onSpuriousLoss(bytes, latestSentNs) && state.cwnd < beforeReduction.cwnd) {
-            state.copyFrom(beforeReduction);
+        if (recoveryPeriod.onSpuriousLoss(bytes, latestSentNs) && state.cwnd < stateBeforeReduction.cwnd) {
+            state.copyFrom(stateBeforeReduction);
         }
     }
 
@@ -109,15 +109,15 @@ final class Cubic implements CongestionControl {
         private long lastEventNs;
         private long activeNs;
 
-        /** Adds the time since the last call. */
-        void onLimited(final long nowNs) {
+        /** Adds the time since the previous event to the total. */
+        void onWindowLimited(final long nowNs) {
             if (hasLastEvent && nowNs - lastEventNs > 0) {
                 activeNs += nowNs - lastEventNs;
             }
             onIdle(nowNs);
         }
 
-        /** Skips the time since the last call. */
+        /** Excludes the time since the previous event from the total. */
         void onIdle(final long nowNs) {
             hasLastEvent = true;
             lastEventNs = nowNs;
@@ -148,7 +148,7 @@ final class Cubic implements CongestionControl {
         /** Seconds from the start of the epoch to the plateau. */
         private double k;
         /** The active time at the start of the epoch (t_epoch). */
-        private long epochNs;
+        private long epochStartNs;
         /** The estimated Reno window. */
         private double wEst;
 
@@ -166,7 +166,7 @@ final class Cubic implements CongestionControl {
             cwndPrior = other.cwndPrior;
             wMax = other.wMax;
             k = other.k;
-            epochNs = other.epochNs;
+            epochStartNs = other.epochStartNs;
             wEst = other.wEst;
             hasEpoch = other.hasEpoch;
             isAfterPersistentCongestion = other.isAfterPersistentCongestion;
@@ -197,7 +197,7 @@ final class Cubic implements CongestionControl {
             final double fraction = bytes / cwnd;
             final double alpha = wEst >= cwndPrior ? 1 : RENO_ALPHA;
             wEst += alpha * datagramBytes * fraction;
-            final double sinceEpochNs = activeNs - epochNs;
+            final double sinceEpochNs = activeNs - epochStartNs;
             if (wCubic(sinceEpochNs) < wEst) {
                 cwnd = Math.max(cwnd, wEst);
             } else {
@@ -212,7 +212,7 @@ final class Cubic implements CongestionControl {
                 wMax = cwnd;
             }
             k = Math.cbrt((wMax - cwnd) / (C * datagramBytes));
-            epochNs = activeNs;
+            epochStartNs = activeNs;
             wEst = cwnd;
             hasEpoch = true;
             isAfterPersistentCongestion = false;

@@ -1,9 +1,9 @@
 package io.fizeau.transports.arq.selective;
 
 /**
- * The recovery period of RFC 9002 section 7.3.2: from a window reduction until a datagram sent after it is
- * acknowledged. Datagrams sent earlier neither reduce nor grow the window. Also tracks whether all losses behind
- * the reduction were spurious.
+ * The recovery period of RFC 9002 section 7.3.2, which lasts from a window reduction until a datagram sent after the
+ * reduction is acknowledged. Datagrams sent before the reduction neither reduce nor grow the window. This class also
+ * tracks whether all losses that caused the reduction were spurious.
  */
 final class RecoveryPeriod {
     private boolean hasStart;
@@ -38,7 +38,7 @@ final class RecoveryPeriod {
     /**
      * Records a spurious loss.
      *
-     * @return true if all losses behind the last reduction were spurious. The period is then cancelled, and the
+     * @return true if all losses that caused the last reduction were spurious. The period is then cancelled, and the
      *     caller must undo the reduction.
      */
     boolean onSpuriousLoss(final long bytes, final long latestSentNs) {

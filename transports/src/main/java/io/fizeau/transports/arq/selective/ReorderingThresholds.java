@@ -10,49 +10,56 @@ import io.fizeau.transports.arq.stream.RttEstimator;
  */
 final class ReorderingThresholds {
     private static final int MIN_PACKET_THRESHOLD = 3; // kPacketThreshold
-    private static final int MAX_QUARTERS = 4;
+    private static final int QUARTERS_PER_RTT = 4;
     private static final int RECOVERIES_UNTIL_RESET = 16;
 
     private long packetThreshold = MIN_PACKET_THRESHOLD;
     private int rttQuarters; // time threshold beyond one RTT, in quarters of an RTT
-    private int recoveriesLeft;
-    private long recoveryNs; // when the latest recovery began
-    private boolean hasRecovered;
+    private int recoveriesUntilReset;
+    private long recoveryStartNs; // when the latest recovery began
+    private boolean hasRecoveryStarted;
     private long largestAcked; // before the ACK being processed
 
-    ReorderingThresholds(final long first) {
-        largestAcked = first - 1;
+    ReorderingThresholds(final long firstPacketNumber) {
+        largestAcked = firstPacketNumber - 1;
     }
 
-    /** Returns the packet threshold: a packet is lost when one this many numbers later is acknowledged. */
+    /**
+     * Returns the packet threshold. A packet is declared lost when the largest acknowledged packet number exceeds its
+     * number by at least this threshold.
+     */
     long packetThreshold() {
         return packetThreshold;
     }
 
-    /** Returns the time threshold: a packet is lost when a later one is acknowledged and it was sent this long ago. */
+    /**
+     * Returns the time threshold. A packet is declared lost when a later packet has been acknowledged and at least this
+     * much time has passed since the earlier packet was sent.
+     */
     long lossDelayNs(final RttEstimator rtt, final long granularityNs) {
         return Math.max(rtt.lossDelayNs(granularityNs), rttQuarters == 0 ? 0 : lossDelayNs(rtt, rttQuarters));
     }
 
     private static long lossDelayNs(final RttEstimator rtt, final int rttQuarters) {
-        return Math.max(rtt.smoothedNs(), rtt.latestNs()) / MAX_QUARTERS * (MAX_QUARTERS + rttQuarters);
+        return Math.max(rtt.smoothedNs(), rtt.latestNs()) / QUARTERS_PER_RTT * (QUARTERS_PER_RTT + rttQuarters);
     }
 
     /** Adapts the thresholds to a packet that is acknowledged {@code elapsedNs} after it was sent. */
-    void onAcknowledged(final long packet, final long elapsedNs, final RttEstimator rtt, final long granularityNs) {
-        final long distance = largestAcked - packet;
+    void onAcknowledged(
+            final long packetNumber, final long elapsedNs, final RttEstimator rtt, final long granularityNs) {
+        final long distance = largestAcked - packetNumber;
         if (distance <= 0) {
             return; // in order
         }
         if (distance >= MIN_PACKET_THRESHOLD) {
             packetThreshold = Math.max(packetThreshold, distance + 1);
-            recoveriesLeft = RECOVERIES_UNTIL_RESET;
+            recoveriesUntilReset = RECOVERIES_UNTIL_RESET;
         }
         if (elapsedNs >= rtt.lossDelayNs(granularityNs)) {
-            while (rttQuarters < MAX_QUARTERS && elapsedNs >= lossDelayNs(rtt, rttQuarters)) {
+            while (rttQuarters < QUARTERS_PER_RTT && elapsedNs >= lossDelayNs(rtt, rttQuarters)) {
                 rttQuarters++;
             }
-            recoveriesLeft = RECOVERIES_UNTIL_RESET;
+            recoveriesUntilReset = RECOVERIES_UNTIL_RESET;
         }
     }
 
@@ -63,12 +70,12 @@ final class ReorderingThresholds {
 
     /** Called when packets are declared lost. All losses within one RTT count as one recovery. */
     void onLost(final long latestSentNs, final long nowNs) {
-        if (hasRecovered && latestSentNs - recoveryNs <= 0) {
+        if (hasRecoveryStarted && latestSentNs - recoveryStartNs <= 0) {
             return;
         }
-        hasRecovered = true;
-        recoveryNs = nowNs;
-        if (recoveriesLeft > 0 && --recoveriesLeft == 0) {
+        hasRecoveryStarted = true;
+        recoveryStartNs = nowNs;
+        if (recoveriesUntilReset > 0 && --recoveriesUntilReset == 0) {
             packetThreshold = MIN_PACKET_THRESHOLD;
             rttQuarters = 0;
         }

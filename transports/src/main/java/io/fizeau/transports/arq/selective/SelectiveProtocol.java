@@ -15,10 +15,10 @@ final class SelectiveProtocol extends SegmentProtocol<SelectiveSender, Selective
         super(sender, receiver);
     }
 
-    static SelectiveProtocol create(final ProtocolEnvironment context, final SelectiveOptions options) {
-        final int payloadBytes = context.settings().maxDatagramBytes() - SelectiveCodec.DATA_HEADER_BYTES;
-        final SelectiveReceiver receiver = new SelectiveReceiver(context, options, payloadBytes);
-        return new SelectiveProtocol(new SelectiveSender(context, options, payloadBytes, receiver), receiver);
+    static SelectiveProtocol create(final ProtocolEnvironment environment, final SelectiveOptions options) {
+        final int payloadBytes = environment.settings().maxDatagramBytes() - SelectiveCodec.DATA_HEADER_BYTES;
+        final SelectiveReceiver receiver = new SelectiveReceiver(environment, options, payloadBytes);
+        return new SelectiveProtocol(new SelectiveSender(environment, options, payloadBytes, receiver), receiver);
     }
 
     @Override
@@ -58,20 +58,20 @@ final class SelectiveProtocol extends SegmentProtocol<SelectiveSender, Selective
     }
 
     private boolean onAck(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        final int ranges = (length - SelectiveCodec.RANGES_OFFSET) / SelectiveCodec.RANGE_BYTES;
+        final int rangeCount = (length - SelectiveCodec.RANGES_OFFSET) / SelectiveCodec.RANGE_BYTES;
         if (length < SelectiveCodec.RANGES_OFFSET
-                || ranges > SelectiveCodec.MAX_RANGES
-                || length != SelectiveCodec.RANGES_OFFSET + ranges * SelectiveCodec.RANGE_BYTES
-                || !areRangesValid(buffer, offset, ranges)) {
+                || rangeCount > SelectiveCodec.MAX_RANGES
+                || length != SelectiveCodec.RANGES_OFFSET + rangeCount * SelectiveCodec.RANGE_BYTES
+                || !areRangesValid(buffer, offset, rangeCount)) {
             return false;
         }
         sender.onCredit(getInt(buffer, offset + SelectiveCodec.ACK_CREDIT_OFFSET));
         final int ackDelayNs = Math.max(0, getInt(buffer, offset + SelectiveCodec.ACK_DELAY_OFFSET));
-        for (int range = 0; range < ranges; range++) {
+        for (int range = 0; range < rangeCount; range++) {
             sender.onAckRange(
-                    low(buffer, offset, range),
-                    high(buffer, offset, range),
-                    high(buffer, offset, 0),
+                    readRangeLow(buffer, offset, range),
+                    readRangeHigh(buffer, offset, range),
+                    readRangeHigh(buffer, offset, 0),
                     ackDelayNs,
                     nowNs);
         }
@@ -80,23 +80,24 @@ final class SelectiveProtocol extends SegmentProtocol<SelectiveSender, Selective
     }
 
     /** Returns whether the ACK ranges are descending and disjoint, and contain no unsent packet. */
-    private boolean areRangesValid(final DirectBuffer buffer, final int offset, final int ranges) {
-        for (int range = 0; range < ranges; range++) {
-            final long high = high(buffer, offset, range);
-            final boolean isBelow = range == 0 ? sender.wasSent(high) : high < low(buffer, offset, range - 1);
-            if (!isBelow || low(buffer, offset, range) > high) {
+    private boolean areRangesValid(final DirectBuffer buffer, final int offset, final int rangeCount) {
+        for (int range = 0; range < rangeCount; range++) {
+            final long high = readRangeHigh(buffer, offset, range);
+            final boolean isBelowPreviousRange =
+                    range == 0 ? sender.wasSent(high) : high < readRangeLow(buffer, offset, range - 1);
+            if (!isBelowPreviousRange || readRangeLow(buffer, offset, range) > high) {
                 return false;
             }
         }
         return true;
     }
 
-    private long low(final DirectBuffer buffer, final int offset, final int range) {
+    private long readRangeLow(final DirectBuffer buffer, final int offset, final int range) {
         return sender.readPacketNumber(
                 buffer, offset + SelectiveCodec.RANGES_OFFSET + range * SelectiveCodec.RANGE_BYTES);
     }
 
-    private long high(final DirectBuffer buffer, final int offset, final int range) {
+    private long readRangeHigh(final DirectBuffer buffer, final int offset, final int range) {
         return sender.readPacketNumber(
                 buffer, offset + SelectiveCodec.RANGES_OFFSET + range * SelectiveCodec.RANGE_BYTES + Integer.BYTES);
     }

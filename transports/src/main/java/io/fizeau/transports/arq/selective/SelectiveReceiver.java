@@ -21,13 +21,13 @@ final class SelectiveReceiver extends SegmentReceiver {
     private long lowestUnacked = Long.MAX_VALUE; // lowest packet number since the last ACK
     private long largestReceivedNs; // arrival time of the largest packet number
 
-    SelectiveReceiver(final ProtocolEnvironment context, final SelectiveOptions options, final int payloadBytes) {
+    SelectiveReceiver(final ProtocolEnvironment environment, final SelectiveOptions options, final int payloadBytes) {
         super(
-                context,
+                environment,
                 payloadBytes,
                 SelectiveCodec.RANGES_OFFSET + SelectiveCodec.MAX_RANGES * SelectiveCodec.RANGE_BYTES);
         this.options = options;
-        this.packets = new ReceivedPackets(context.settings().initialReceiveSequence());
+        this.packets = new ReceivedPackets(environment.settings().initialReceiveSequence());
     }
 
     /** Handles the body of a data datagram. */
@@ -89,17 +89,17 @@ final class SelectiveReceiver extends SegmentReceiver {
 
     @Override
     protected void sendAck(final long nowNs) {
-        final UnsafeBuffer body = controlBuffer.view();
-        final int at = DatagramHeaderCodec.HEADER_BYTES;
+        final UnsafeBuffer buffer = controlBuffer.view();
+        final int bodyOffset = DatagramHeaderCodec.HEADER_BYTES;
         final long credit = queue.credit();
-        body.putInt(at + SelectiveCodec.ACK_CREDIT_OFFSET, (int) credit, ByteOrder.LITTLE_ENDIAN);
-        body.putInt(at + SelectiveCodec.ACK_DELAY_OFFSET, ackDelayNs(nowNs), ByteOrder.LITTLE_ENDIAN);
-        int position = at + SelectiveCodec.RANGES_OFFSET;
-        // Older packet numbers are long resolved, and would be ambiguous in 32 bits.
-        final long oldest = packets.largest() - MAX_ACK_DISTANCE;
-        for (int range = packets.ranges() - 1; range >= 0 && packets.high(range) >= oldest; range--) {
-            body.putInt(position, (int) Math.max(packets.low(range), oldest), ByteOrder.LITTLE_ENDIAN);
-            body.putInt(position + Integer.BYTES, (int) packets.high(range), ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(bodyOffset + SelectiveCodec.ACK_CREDIT_OFFSET, (int) credit, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(bodyOffset + SelectiveCodec.ACK_DELAY_OFFSET, ackDelayNs(nowNs), ByteOrder.LITTLE_ENDIAN);
+        int position = bodyOffset + SelectiveCodec.RANGES_OFFSET;
+        // Older packets were acknowledged or declared lost long ago, and their numbers would be ambiguous in 32 bits.
+        final long oldestPacketNumber = packets.largest() - MAX_ACK_DISTANCE;
+        for (int range = packets.rangeCount() - 1; range >= 0 && packets.high(range) >= oldestPacketNumber; range--) {
+            buffer.putInt(position, (int) Math.max(packets.low(range), oldestPacketNumber), ByteOrder.LITTLE_ENDIAN);
+            buffer.putInt(position + Integer.BYTES, (int) packets.high(range), ByteOrder.LITTLE_ENDIAN);
             position += SelectiveCodec.RANGE_BYTES;
         }
         if (output.send(SelectiveCodec.ACK, 0, controlBuffer, 0, position)) {
@@ -109,31 +109,32 @@ final class SelectiveReceiver extends SegmentReceiver {
     }
 
     /** Writes the credit and a piggybacked ACK, and returns the datagram flags. */
-    int putPiggybackedAck(final UnsafeBuffer view, final int body, final long nowNs) {
-        putCredit(view, body);
-        final int ranges = packets.ranges();
-        if (ranges == 0) {
+    int putPiggybackedAck(final UnsafeBuffer buffer, final int bodyOffset, final long nowNs) {
+        putCredit(buffer, bodyOffset);
+        final int rangeCount = packets.rangeCount();
+        if (rangeCount == 0) {
             return 0;
         }
-        final long high = packets.high(ranges - 1);
-        final long rangeLength = Math.min(high - packets.low(ranges - 1), Integer.MAX_VALUE);
-        view.putInt(body + SelectiveCodec.LARGEST_ACKED_OFFSET, (int) high, ByteOrder.LITTLE_ENDIAN);
-        view.putInt(body + SelectiveCodec.ACK_RANGE_OFFSET, (int) rangeLength, ByteOrder.LITTLE_ENDIAN);
-        view.putInt(body + SelectiveCodec.DATA_ACK_DELAY_OFFSET, ackDelayNs(nowNs), ByteOrder.LITTLE_ENDIAN);
+        final long high = packets.high(rangeCount - 1);
+        final long rangeLength = Math.min(high - packets.low(rangeCount - 1), Integer.MAX_VALUE);
+        buffer.putInt(bodyOffset + SelectiveCodec.LARGEST_ACKED_OFFSET, (int) high, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(bodyOffset + SelectiveCodec.ACK_RANGE_OFFSET, (int) rangeLength, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(bodyOffset + SelectiveCodec.DATA_ACK_DELAY_OFFSET, ackDelayNs(nowNs), ByteOrder.LITTLE_ENDIAN);
         return SelectiveCodec.ACK_FLAG;
     }
 
     /** Writes only the credit. */
-    void putCredit(final UnsafeBuffer view, final int body) {
-        view.putInt(body + SelectiveCodec.CREDIT_OFFSET, (int) queue.credit(), ByteOrder.LITTLE_ENDIAN);
+    void putCredit(final UnsafeBuffer buffer, final int bodyOffset) {
+        buffer.putInt(bodyOffset + SelectiveCodec.CREDIT_OFFSET, (int) queue.credit(), ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
-     * Records a piggybacked ACK. It replaces a pending ACK only if its single range covers all unacknowledged packets.
+     * Records that a piggybacked ACK was sent. It cancels a pending standalone ACK only if its single range covers all
+     * unacknowledged packets.
      */
     void onAckPiggybacked() {
-        final int ranges = packets.ranges();
-        if (ranges > 0 && lowestUnacked >= packets.low(ranges - 1)) {
+        final int rangeCount = packets.rangeCount();
+        if (rangeCount > 0 && lowestUnacked >= packets.low(rangeCount - 1)) {
             onAckSent(queue.credit());
         } else {
             advertisedCredit = queue.credit();
@@ -158,81 +159,81 @@ final class SelectiveReceiver extends SegmentReceiver {
     private static final class ReceivedPackets {
         private final long[] low = new long[SelectiveCodec.MAX_RANGES]; // ascending
         private final long[] high = new long[SelectiveCodec.MAX_RANGES]; // inclusive
-        private int count;
+        private int size;
         private long floor; // lower numbers count as received
 
-        ReceivedPackets(final long first) {
-            floor = first;
+        ReceivedPackets(final long firstPacketNumber) {
+            floor = firstPacketNumber;
         }
 
         /** Adds a packet number. Returns false if it already counts as received. */
-        boolean add(final long number) {
-            if (number < floor) {
+        boolean add(final long packetNumber) {
+            if (packetNumber < floor) {
                 return false;
             }
-            int at = count;
-            while (at > 0 && low[at - 1] > number) {
-                at--;
+            int index = size;
+            while (index > 0 && low[index - 1] > packetNumber) {
+                index--;
             }
-            // Range at - 1 is the last that begins at or below the number.
-            if (at > 0 && number <= high[at - 1]) {
+            // The range at index - 1 is the last range that begins at or below the packet number.
+            if (index > 0 && packetNumber <= high[index - 1]) {
                 return false;
             }
-            final boolean joinsLower = at > 0 && high[at - 1] + 1 == number;
-            final boolean joinsUpper = at < count && low[at] == number + 1;
-            if (joinsLower && joinsUpper) {
-                high[at - 1] = high[at];
-                remove(at);
-            } else if (joinsLower) {
-                high[at - 1] = number;
-            } else if (joinsUpper) {
-                low[at] = number;
+            final boolean isAdjacentToLower = index > 0 && high[index - 1] + 1 == packetNumber;
+            final boolean isAdjacentToUpper = index < size && low[index] == packetNumber + 1;
+            if (isAdjacentToLower && isAdjacentToUpper) {
+                high[index - 1] = high[index];
+                remove(index);
+            } else if (isAdjacentToLower) {
+                high[index - 1] = packetNumber;
+            } else if (isAdjacentToUpper) {
+                low[index] = packetNumber;
             } else {
-                insert(at, number);
+                insert(index, packetNumber);
             }
             return true;
         }
 
-        private void insert(final int insertionIndex, final long number) {
-            int at = insertionIndex;
-            if (count == low.length) {
-                floor = at == 0 ? number + 1 : high[0] + 1;
-                if (at == 0) {
+        private void insert(final int insertionIndex, final long packetNumber) {
+            int index = insertionIndex;
+            if (size == low.length) {
+                floor = index == 0 ? packetNumber + 1 : high[0] + 1;
+                if (index == 0) {
                     return; // older than all retained ranges, so evicted immediately
                 }
                 remove(0);
-                at--;
+                index--;
             }
-            System.arraycopy(low, at, low, at + 1, count - at);
-            System.arraycopy(high, at, high, at + 1, count - at);
-            low[at] = number;
-            high[at] = number;
-            count++;
+            System.arraycopy(low, index, low, index + 1, size - index);
+            System.arraycopy(high, index, high, index + 1, size - index);
+            low[index] = packetNumber;
+            high[index] = packetNumber;
+            size++;
         }
 
-        private void remove(final int at) {
-            count--;
-            System.arraycopy(low, at + 1, low, at, count - at);
-            System.arraycopy(high, at + 1, high, at, count - at);
+        private void remove(final int index) {
+            size--;
+            System.arraycopy(low, index + 1, low, index, size - index);
+            System.arraycopy(high, index + 1, high, index, size - index);
         }
 
-        int ranges() {
-            return count;
+        int rangeCount() {
+            return size;
         }
 
-        /** The lowest number of a range; range 0 is the oldest. */
+        /** Returns the lowest packet number of a range. Range 0 is the oldest. */
         long low(final int range) {
             return low[range];
         }
 
-        /** The highest number of a range. */
+        /** Returns the highest packet number of a range. */
         long high(final int range) {
             return high[range];
         }
 
         /** Returns the largest number received, or the initial number minus 1 if there is none. */
         long largest() {
-            return count == 0 ? floor - 1 : high[count - 1];
+            return size == 0 ? floor - 1 : high[size - 1];
         }
     }
 }

@@ -8,7 +8,7 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
  * Selective-repeat ARQ. Only lost segments are retransmitted, as soon as ACKs of later packets reveal the loss.
  *
  * <p>Each data datagram has a packet number, which is new for every transmission (RFC 9000 section 12.3), and a segment
- * sequence number, which is not. Every ACK therefore gives an unambiguous RTT sample. The receiver acknowledges ranges
+ * sequence number, which stays the same. Every ACK therefore gives an unambiguous RTT sample. The receiver acknowledges ranges
  * of packet numbers and reports its ACK delay. Loss detection follows RFC 9002 sections 5, 6.1 and 6.2: a packet
  * threshold of 3, a time threshold of 9/8 RTT, and a probe timeout (PTO) with exponential backoff. Both thresholds
  * adapt to observed reordering (RFC 9002 section 6.1.1, RFC 8985 section 6.2).
@@ -18,9 +18,9 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
  * <tr><td>16</td><td>4</td><td>packet number</td></tr>
  * <tr><td>20</td><td>4</td><td>segment sequence number</td></tr>
  * <tr><td>24</td><td>4</td><td>credit: the first segment beyond the receive window</td></tr>
- * <tr><td>28</td><td>4</td><td>with flag 1: largest packet number received</td></tr>
- * <tr><td>32</td><td>4</td><td>with flag 1: number of contiguous packets received before it</td></tr>
- * <tr><td>36</td><td>4</td><td>with flag 1: ACK delay in ns</td></tr>
+ * <tr><td>28</td><td>4</td><td>if the ACK flag (0x01) is set: largest packet number received</td></tr>
+ * <tr><td>32</td><td>4</td><td>if the ACK flag (0x01) is set: number of contiguous packets received before it</td></tr>
+ * <tr><td>36</td><td>4</td><td>if the ACK flag (0x01) is set: ACK delay in ns</td></tr>
  * <tr><td>40</td><td></td><td>payload</td></tr>
  * </table>
  * <table>
@@ -52,7 +52,7 @@ public record SelectiveRepeat(SelectiveOptions options) implements ReliabilityPr
     }
 
     @Override
-    public ReliabilityProtocol create(final ProtocolEnvironment context) {
-        return SelectiveProtocol.create(context, options);
+    public ReliabilityProtocol create(final ProtocolEnvironment environment) {
+        return SelectiveProtocol.create(environment, options);
     }
 }

@@ -18,8 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selective-repeat sender: transmission, loss detection and probing, with section numbers from RFC 9002. A segment is
- * unsent, in flight, lost or acknowledged. It is lost when its latest packet is lost.
+ * The selective-repeat sender, which implements transmission, loss detection and probing. Section numbers in this class
+ * refer to RFC 9002. A segment is unsent, in flight, lost or acknowledged. A segment is lost when the latest packet
+ * that carried it is lost.
  */
 final class SelectiveSender extends SegmentSender {
     private static final byte IN_FLIGHT = 1;
@@ -34,48 +35,49 @@ final class SelectiveSender extends SegmentSender {
     private final SelectiveReceiver receiver;
     private final SentPackets packets;
     private final long[] latestPacket; // per queued segment
-    private final byte[] state; // per queued segment
-    private final CongestionControl congestion;
+    private final byte[] segmentStates; // per queued segment
+    private final CongestionControl congestionControl;
     private final RttEstimator rtt;
-    private final ReorderingThresholds reordering;
+    private final ReorderingThresholds reorderingThresholds;
     private final int burstBytes;
-    private final DatagramBuffer probe;
+    private final DatagramBuffer probeBuffer;
 
-    private @Nullable Pacer pacer; // created on the first send, because it needs the time
+    private @Nullable Pacer pacer; // created on the first send, because its constructor needs the current time
     private boolean hasAcked;
-    private int lostSegments;
-    private long lostFrom; // no earlier segment is lost
+    private int lostSegmentCount;
+    private long lostSearchStart; // no earlier segment is lost
     private long bytesInFlight;
     private long largestAcked; // packet number
     private long lastAckedSentNs; // send time of the latest acknowledged packet
     private boolean isWindowLimited;
     private long lossDeadlineNs = ReliabilityProtocol.NEVER;
-    private long probeBaseNs = ReliabilityProtocol.NEVER; // start of the probe timeout
+    private long probeTimerStartNs = ReliabilityProtocol.NEVER; // start of the probe timeout
     private int ptoCount; // consecutive probe timeouts
     private long pacingDeadlineNs = ReliabilityProtocol.NEVER;
 
     SelectiveSender(
-            final ProtocolEnvironment context,
+            final ProtocolEnvironment environment,
             final SelectiveOptions options,
             final int payloadBytes,
             final SelectiveReceiver receiver) {
-        super(context, SelectiveCodec.DATA_HEADER_BYTES, payloadBytes);
-        final ProtocolSettings settings = context.settings();
+        super(environment, SelectiveCodec.DATA_HEADER_BYTES, payloadBytes);
+        final ProtocolSettings settings = environment.settings();
         this.options = options;
         this.receiver = receiver;
         this.packets = new SentPackets(2 * queue.capacity() + 64, settings.initialSendSequence());
         this.latestPacket = new long[queue.capacity()];
-        this.state = new byte[queue.capacity()];
+        this.segmentStates = new byte[queue.capacity()];
         final long windowBytes = (long) settings.receiveCapacitySegments() * settings.maxDatagramBytes();
-        final long fixedBytes = options.inFlightDatagrams() == 0
+        final long fixedWindowBytes = options.inFlightDatagrams() == 0
                 ? windowBytes
                 : (long) options.inFlightDatagrams() * settings.maxDatagramBytes();
-        this.congestion = options.congestion().create(settings.maxDatagramBytes(), fixedBytes, windowBytes);
+        this.congestionControl =
+                options.congestion().create(settings.maxDatagramBytes(), fixedWindowBytes, windowBytes);
         this.rtt = new RttEstimator(settings.initialRttNs());
-        this.reordering = new ReorderingThresholds(settings.initialSendSequence());
+        this.reorderingThresholds = new ReorderingThresholds(settings.initialSendSequence());
         this.burstBytes = BURST_DATAGRAMS * settings.maxDatagramBytes();
-        this.probe = settings.allocate(DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PROBE_BYTES);
-        this.lostFrom = nextUnsent;
+        this.probeBuffer = settings.allocate(DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PROBE_BYTES);
+        this.lostSearchStart = nextUnsent;
         this.largestAcked = nextUnsent - 1;
     }
 
@@ -92,19 +94,19 @@ final class SelectiveSender extends SegmentSender {
         pacingDeadlineNs = ReliabilityProtocol.NEVER;
         boolean hasMore = true;
         while (hasMore) {
-            final boolean isRetransmission = lostSegments > 0;
+            final boolean isRetransmission = lostSegmentCount > 0;
             if (!isRetransmission && nextUnsent >= Math.min(queue.end(), credit)) {
                 break;
             }
             final long segment = isRetransmission ? firstLost() : nextUnsent;
             final int bytes = SelectiveCodec.DATA_HEADER_BYTES + queue.length(segment);
-            if (bytesInFlight > 0 && bytesInFlight + bytes > congestion.windowBytes()) {
+            if (bytesInFlight > 0 && bytesInFlight + bytes > congestionControl.windowBytes()) {
                 isWindowLimited = true;
                 break;
             }
             if (options.isPaced()) {
-                final Pacer currentPacer = pacer(nowNs);
-                currentPacer.setRate(nowNs, congestion.pacingBytesPerSecond(rtt.smoothedNs()));
+                final Pacer currentPacer = getOrCreatePacer(nowNs);
+                currentPacer.setRate(nowNs, congestionControl.pacingBytesPerSecond(rtt.smoothedNs()));
                 final long sendNs = currentPacer.nextSendNs(nowNs, bytes);
                 if (sendNs - nowNs > 0) {
                     pacingDeadlineNs = sendNs;
@@ -117,14 +119,14 @@ final class SelectiveSender extends SegmentSender {
         if (bytesInFlight == 0 && ptoCount == 0) {
             // With nothing in flight, the timer runs only while credit is exhausted, in case the window update is lost.
             if (nextUnsent >= queue.end()) {
-                probeBaseNs = ReliabilityProtocol.NEVER;
-            } else if (probeBaseNs == ReliabilityProtocol.NEVER) {
-                probeBaseNs = nowNs;
+                probeTimerStartNs = ReliabilityProtocol.NEVER;
+            } else if (probeTimerStartNs == ReliabilityProtocol.NEVER) {
+                probeTimerStartNs = nowNs;
             }
         }
     }
 
-    private Pacer pacer(final long nowNs) {
+    private Pacer getOrCreatePacer(final long nowNs) {
         Pacer currentPacer = pacer;
         if (currentPacer == null) {
             currentPacer = new Pacer(nowNs, Pacer.UNLIMITED, burstBytes);
@@ -134,19 +136,19 @@ final class SelectiveSender extends SegmentSender {
     }
 
     private long firstLost() {
-        while (state[index(lostFrom)] != LOST) {
-            lostFrom++;
+        while (segmentStates[index(lostSearchStart)] != LOST) {
+            lostSearchStart++;
         }
-        return lostFrom;
+        return lostSearchStart;
     }
 
     private boolean sendSegment(final long segment, final long nowNs) {
         if (!packets.hasCapacity()) {
-            forceLoss(packets.lowest(), nowNs);
+            declareLost(packets.lowestTracked(), nowNs);
         }
         final int bodyOffset = queue.offset(segment) + DatagramHeaderCodec.HEADER_BYTES;
         final UnsafeBuffer view = queue.memory().view();
-        final long packet = packets.next();
+        final long packet = packets.nextPacketNumber();
         view.putInt(bodyOffset + SelectiveCodec.PACKET_NUMBER_OFFSET, (int) packet, ByteOrder.LITTLE_ENDIAN);
         view.putInt(bodyOffset + SelectiveCodec.SEQUENCE_OFFSET, (int) segment, ByteOrder.LITTLE_ENDIAN);
         final int flags = receiver.putPiggybackedAck(view, bodyOffset, nowNs);
@@ -167,33 +169,33 @@ final class SelectiveSender extends SegmentSender {
         } else {
             counters.retransmitted++;
             trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, packet, segment, payloadBytes);
-            if (state[index(segment)] == LOST) {
-                lostSegments--;
+            if (segmentStates[index(segment)] == LOST) {
+                lostSegmentCount--;
             }
         }
         latestPacket[index(segment)] = packet;
-        state[index(segment)] = IN_FLIGHT;
+        segmentStates[index(segment)] = IN_FLIGHT;
         return true;
     }
 
     private void onSent(final long nowNs, final long segment, final int bytes) {
         packets.add(nowNs, segment, bytes);
         bytesInFlight += bytes;
-        probeBaseNs = nowNs;
-        congestion.onSent(nowNs, bytes, bytesInFlight);
+        probeTimerStartNs = nowNs;
+        congestionControl.onSent(nowNs, bytes, bytesInFlight);
         if (options.isPaced()) {
-            pacer(nowNs).onSent(nowNs, bytes);
+            getOrCreatePacer(nowNs).onSent(nowNs, bytes);
         }
     }
 
     /** Returns whether the packet number has been sent, so that an ACK of it is valid. */
-    boolean wasSent(final long largest) {
-        return largest < packets.next();
+    boolean wasSent(final long packetNumber) {
+        return packetNumber < packets.nextPacketNumber();
     }
 
     /** Reads a truncated packet number and expands it to 64 bits. */
     long readPacketNumber(final DirectBuffer buffer, final int index) {
-        return SequenceNumbers.read(buffer, index, packets.next());
+        return SequenceNumbers.read(buffer, index, packets.nextPacketNumber());
     }
 
     void onCredit(final int truncatedCredit) {
@@ -207,7 +209,7 @@ final class SelectiveSender extends SegmentSender {
     /** Processes one ACK range, with inclusive bounds. */
     void onAckRange(final long low, final long high, final long largest, final long ackDelayNs, final long nowNs) {
         final long lowest = Math.max(low, packets.oldestUnresolved());
-        for (long packet = Math.min(high, packets.next() - 1); packet >= lowest; packet--) {
+        for (long packet = Math.min(high, packets.nextPacketNumber() - 1); packet >= lowest; packet--) {
             final byte previousState = packets.state(packet);
             if (previousState == SentPackets.IN_FLIGHT || previousState == SentPackets.LOST) {
                 onAcknowledged(packet, previousState, packet == largest, ackDelayNs, nowNs);
@@ -222,13 +224,13 @@ final class SelectiveSender extends SegmentSender {
             final boolean isLargest,
             final long ackDelayNs,
             final long nowNs) {
-        packets.state(packet, SentPackets.ACKNOWLEDGED);
+        packets.setState(packet, SentPackets.ACKNOWLEDGED);
         final long sentNs = packets.sentNs(packet);
         final int bytes = packets.bytes(packet);
         if (isLargest) {
             rtt.onSample(nowNs - sentNs, ackDelayNs, options.maxAckDelayNs());
         }
-        reordering.onAcknowledged(packet, nowNs - sentNs, rtt, options.granularityNs());
+        reorderingThresholds.onAcknowledged(packet, nowNs - sentNs, rtt, options.granularityNs());
         if (!hasAcked || sentNs - lastAckedSentNs > 0) {
             hasAcked = true;
             lastAckedSentNs = sentNs;
@@ -236,23 +238,23 @@ final class SelectiveSender extends SegmentSender {
         ptoCount = 0;
         if (previousState == SentPackets.IN_FLIGHT) {
             bytesInFlight -= bytes;
-            congestion.onAcknowledged(nowNs, bytes, sentNs, isWindowLimited, rtt);
+            congestionControl.onAcknowledged(nowNs, bytes, sentNs, isWindowLimited, rtt);
         } else {
-            congestion.onSpuriousLoss(nowNs, bytes, sentNs);
+            congestionControl.onSpuriousLoss(nowNs, bytes, sentNs);
         }
         final long segment = packets.segment(packet);
         if (segment == SentPackets.NO_SEGMENT) {
             return;
         }
         final int slot = index(segment);
-        if (segment < queue.first() || state[slot] == ACKNOWLEDGED) {
+        if (segment < queue.first() || segmentStates[slot] == ACKNOWLEDGED) {
             counters.spurious++; // another packet had already delivered the segment
             return;
         }
-        if (state[slot] == LOST) {
-            lostSegments--;
+        if (segmentStates[slot] == LOST) {
+            lostSegmentCount--;
         }
-        state[slot] = ACKNOWLEDGED;
+        segmentStates[slot] = ACKNOWLEDGED;
         trace.record(nowNs, DatagramTraceEvent.ACKNOWLEDGED, packet, segment, queue.length(segment));
     }
 
@@ -261,12 +263,12 @@ final class SelectiveSender extends SegmentSender {
         final long first = firstUnacknowledged();
         if (first > queue.first()) {
             queue.release(first);
-            lostFrom = Math.max(lostFrom, first);
+            lostSearchStart = Math.max(lostSearchStart, first);
         }
-        reordering.onAckEnd(largestAcked);
+        reorderingThresholds.onAckEnd(largestAcked);
         detectLost(nowNs);
         if (bytesInFlight == 0) {
-            probeBaseNs = ReliabilityProtocol.NEVER;
+            probeTimerStartNs = ReliabilityProtocol.NEVER;
         }
         transmit(nowNs);
     }
@@ -274,18 +276,18 @@ final class SelectiveSender extends SegmentSender {
     /** Detects lost packets (RFC 9002 section 6.1 and appendix A.10). */
     private void detectLost(final long nowNs) {
         lossDeadlineNs = ReliabilityProtocol.NEVER;
-        final long lossDelayNs = reordering.lossDelayNs(rtt, options.granularityNs());
+        final long lossDelayNs = reorderingThresholds.lossDelayNs(rtt, options.granularityNs());
         long lostBytes = 0;
-        long earliestNs = 0;
-        long latestNs = 0;
+        long earliestSentNs = 0;
+        long latestSentNs = 0;
         for (long packet = packets.oldestInFlight(); packet < largestAcked; packet++) {
             if (packets.state(packet) != SentPackets.IN_FLIGHT) {
                 continue;
             }
             final long sentNs = packets.sentNs(packet);
-            if (packet <= largestAcked - reordering.packetThreshold() || nowNs - sentNs >= lossDelayNs) {
-                earliestNs = lostBytes == 0 ? sentNs : earliestNs;
-                latestNs = sentNs;
+            if (packet <= largestAcked - reorderingThresholds.packetThreshold() || nowNs - sentNs >= lossDelayNs) {
+                earliestSentNs = lostBytes == 0 ? sentNs : earliestSentNs;
+                latestSentNs = sentNs;
                 lostBytes += packets.bytes(packet);
                 onLost(packet, nowNs);
             } else if (lossDeadlineNs == ReliabilityProtocol.NEVER) {
@@ -293,24 +295,25 @@ final class SelectiveSender extends SegmentSender {
             }
         }
         if (lostBytes > 0) {
-            reordering.onLost(latestNs, nowNs);
-            congestion.onLost(nowNs, lostBytes, latestNs);
-            final long persistentNs = PERSISTENT_CONGESTION_THRESHOLD
+            reorderingThresholds.onLost(latestSentNs, nowNs);
+            congestionControl.onLost(nowNs, lostBytes, latestSentNs);
+            final long persistentCongestionDurationNs = PERSISTENT_CONGESTION_THRESHOLD
                     * rtt.probeTimeoutNs(options.granularityNs(), options.maxAckDelayNs());
-            if (latestNs - earliestNs > persistentNs && (!hasAcked || lastAckedSentNs - earliestNs <= 0)) {
-                congestion.onPersistentCongestion(nowNs);
+            if (latestSentNs - earliestSentNs > persistentCongestionDurationNs
+                    && (!hasAcked || lastAckedSentNs - earliestSentNs <= 0)) {
+                congestionControl.onPersistentCongestion(nowNs);
                 rtt.resetMinRtt();
             }
         }
     }
 
-    private void forceLoss(final long packet, final long nowNs) {
+    private void declareLost(final long packet, final long nowNs) {
         onLost(packet, nowNs);
-        congestion.onLost(nowNs, packets.bytes(packet), packets.sentNs(packet));
+        congestionControl.onLost(nowNs, packets.bytes(packet), packets.sentNs(packet));
     }
 
     private void onLost(final long packet, final long nowNs) {
-        packets.state(packet, SentPackets.LOST);
+        packets.setState(packet, SentPackets.LOST);
         bytesInFlight -= packets.bytes(packet);
         final long segment = packets.segment(packet);
         if (segment == SentPackets.NO_SEGMENT || segment < queue.first()) {
@@ -318,22 +321,22 @@ final class SelectiveSender extends SegmentSender {
         }
         trace.record(nowNs, DatagramTraceEvent.LOST, packet, segment, queue.length(segment));
         final int slot = index(segment);
-        if (latestPacket[slot] == packet && state[slot] == IN_FLIGHT) {
-            state[slot] = LOST;
-            lostSegments++;
-            lostFrom = Math.min(lostFrom, segment);
+        if (latestPacket[slot] == packet && segmentStates[slot] == IN_FLIGHT) {
+            segmentStates[slot] = LOST;
+            lostSegmentCount++;
+            lostSearchStart = Math.min(lostSearchStart, segment);
         }
     }
 
     @Override
-    protected void onTime(final long nowNs) {
+    protected void onTimer(final long nowNs) {
         if (Deadlines.isDue(lossDeadlineNs, nowNs)) {
             detectLost(nowNs);
         } else if (Deadlines.isDue(probeDeadlineNs(), nowNs)) {
             ptoCount++;
             counters.timeouts++;
             trace.record(nowNs, DatagramTraceEvent.TIMEOUT, -1, queue.first(), ptoCount);
-            probe(nowNs);
+            sendProbes(nowNs);
         }
         transmit(nowNs);
     }
@@ -342,7 +345,7 @@ final class SelectiveSender extends SegmentSender {
      * Sends the oldest and newest unacknowledged segments as probes, or a window probe if there are none (section
      * 6.2.4).
      */
-    private void probe(final long nowNs) {
+    private void sendProbes(final long nowNs) {
         final long oldest = firstUnacknowledged();
         if (oldest < nextUnsent) {
             final long newest = lastUnacknowledged();
@@ -353,13 +356,13 @@ final class SelectiveSender extends SegmentSender {
             sendWindowProbe(nowNs);
         }
         if (socketBlockedNs != ReliabilityProtocol.NEVER) {
-            probeBaseNs = nowNs;
+            probeTimerStartNs = nowNs;
         }
     }
 
     private long firstUnacknowledged() {
         long segment = queue.first();
-        while (segment < nextUnsent && state[index(segment)] == ACKNOWLEDGED) {
+        while (segment < nextUnsent && segmentStates[index(segment)] == ACKNOWLEDGED) {
             segment++;
         }
         return segment;
@@ -367,7 +370,7 @@ final class SelectiveSender extends SegmentSender {
 
     private long lastUnacknowledged() {
         long segment = nextUnsent - 1;
-        while (state[index(segment)] == ACKNOWLEDGED) {
+        while (segmentStates[index(segment)] == ACKNOWLEDGED) {
             segment--;
         }
         return segment;
@@ -375,12 +378,12 @@ final class SelectiveSender extends SegmentSender {
 
     private void sendWindowProbe(final long nowNs) {
         if (!packets.hasCapacity()) {
-            forceLoss(packets.lowest(), nowNs);
+            declareLost(packets.lowestTracked(), nowNs);
         }
-        final UnsafeBuffer view = probe.view();
+        final UnsafeBuffer view = probeBuffer.view();
         view.putInt(
                 DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PACKET_NUMBER_OFFSET,
-                (int) packets.next(),
+                (int) packets.nextPacketNumber(),
                 ByteOrder.LITTLE_ENDIAN);
         view.putInt(
                 DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.SEQUENCE_OFFSET,
@@ -388,7 +391,7 @@ final class SelectiveSender extends SegmentSender {
                 ByteOrder.LITTLE_ENDIAN);
         receiver.putCredit(view, DatagramHeaderCodec.HEADER_BYTES);
         final int bytes = DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PROBE_BYTES;
-        if (output.send(SelectiveCodec.PROBE, 0, probe, 0, bytes)) {
+        if (output.send(SelectiveCodec.PROBE, 0, probeBuffer, 0, bytes)) {
             onSent(nowNs, SentPackets.NO_SEGMENT, bytes);
             counters.probesSent++;
         } else {
@@ -397,18 +400,19 @@ final class SelectiveSender extends SegmentSender {
     }
 
     private long probeDeadlineNs() {
-        if (probeBaseNs == ReliabilityProtocol.NEVER) {
+        if (probeTimerStartNs == ReliabilityProtocol.NEVER) {
             return ReliabilityProtocol.NEVER;
         }
         final long timeoutNs = rtt.probeTimeoutNs(options.granularityNs(), options.maxAckDelayNs());
-        final long backedOffNs = timeoutNs << Math.min(ptoCount, MAX_BACKOFF_COUNT);
-        return probeBaseNs + Math.max(timeoutNs, Math.min(backedOffNs, MAX_BACKOFF_NS));
+        final long backedOffTimeoutNs = timeoutNs << Math.min(ptoCount, MAX_BACKOFF_COUNT);
+        return probeTimerStartNs + Math.max(timeoutNs, Math.min(backedOffTimeoutNs, MAX_BACKOFF_NS));
     }
 
     @Override
     protected long timerDeadlineNs() {
-        final long timerNs = lossDeadlineNs == ReliabilityProtocol.NEVER ? probeDeadlineNs() : lossDeadlineNs;
-        return Deadlines.earlier(timerNs, pacingDeadlineNs);
+        final long lossOrProbeDeadlineNs =
+                lossDeadlineNs == ReliabilityProtocol.NEVER ? probeDeadlineNs() : lossDeadlineNs;
+        return Deadlines.earlier(lossOrProbeDeadlineNs, pacingDeadlineNs);
     }
 
     RttEstimator rtt() {

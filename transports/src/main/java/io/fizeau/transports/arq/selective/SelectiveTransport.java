@@ -15,8 +15,8 @@ public final class SelectiveTransport extends DatagramTransport {
             "congestion control: fixed window, NewReno or CUBIC");
     private static final Option<Boolean> PACING =
             Option.flag("pacing", SelectiveOptions.DEFAULT.isPaced(), "pace datagrams over the RTT");
-    private static final Option<Integer> ACK_EVERY =
-            Option.integer("ackEvery", SelectiveOptions.DEFAULT.ackEvery(), 1, 256, "max data datagrams per ACK");
+    private static final Option<Integer> ACK_EVERY = Option.integer(
+            "ackEvery", SelectiveOptions.DEFAULT.ackEvery(), 1, 256, "maximum number of data datagrams per ACK");
     private static final Option<Duration> ACK_DELAY = Option.duration(
             "ackDelay",
             Duration.ofNanos(SelectiveOptions.DEFAULT.maxAckDelayNs()),
@@ -30,10 +30,14 @@ public final class SelectiveTransport extends DatagramTransport {
             Duration.ofSeconds(1),
             "timer granularity (kGranularity of RFC 9002)");
 
-    private static final Option<Integer> IN_FLIGHT = Option.integer(
-            "cwndDatagrams", 0, 0, 16_384, "max datagrams in flight with cc=fixed; 0 uses windowDatagrams");
+    private static final Option<Integer> CWND_DATAGRAMS = Option.integer(
+            "cwndDatagrams",
+            0,
+            0,
+            16_384,
+            "maximum number of datagrams in flight with cc=fixed; 0 uses windowDatagrams");
 
-    /** For the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public SelectiveTransport() {
         super(
                 "arq-selective",
@@ -43,7 +47,7 @@ public final class SelectiveTransport extends DatagramTransport {
                 ACK_EVERY,
                 ACK_DELAY,
                 GRANULARITY,
-                IN_FLIGHT);
+                CWND_DATAGRAMS);
     }
 
     @Override
@@ -54,6 +58,6 @@ public final class SelectiveTransport extends DatagramTransport {
                 settings.get(ACK_EVERY),
                 settings.get(ACK_DELAY).toNanos(),
                 settings.get(GRANULARITY).toNanos(),
-                settings.get(IN_FLIGHT)));
+                settings.get(CWND_DATAGRAMS)));
     }
 }

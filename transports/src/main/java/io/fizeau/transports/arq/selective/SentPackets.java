@@ -14,74 +14,76 @@ final class SentPackets {
     static final byte ACKNOWLEDGED = 3;
 
     private final int mask;
-    private final long[] sentNs;
-    private final long[] segment;
-    private final int[] bytes;
-    private final byte[] state;
-    private long next;
-    private long oldestInFlight; // no number below is in flight
+    private final long[] sendTimesNs;
+    private final long[] segments;
+    private final int[] lengths;
+    private final byte[] states;
+    private long nextPacketNumber;
+    private long oldestInFlight; // no lower packet number is in flight
     private long oldestUnresolved;
 
-    SentPackets(final int capacity, final long first) {
+    SentPackets(final int capacity, final long firstPacketNumber) {
         final int size = BitUtil.findNextPositivePowerOfTwo(capacity);
         mask = size - 1;
-        sentNs = new long[size];
-        segment = new long[size];
-        bytes = new int[size];
-        state = new byte[size];
-        next = first;
-        oldestInFlight = first;
-        oldestUnresolved = first;
+        sendTimesNs = new long[size];
+        segments = new long[size];
+        lengths = new int[size];
+        states = new byte[size];
+        nextPacketNumber = firstPacketNumber;
+        oldestInFlight = firstPacketNumber;
+        oldestUnresolved = firstPacketNumber;
     }
 
-    long next() {
-        return next;
+    long nextPacketNumber() {
+        return nextPacketNumber;
     }
 
     /** Returns whether the next packet can be added without overwriting one in flight. */
     boolean hasCapacity() {
-        return state[index(next)] != IN_FLIGHT;
+        return states[index(nextPacketNumber)] != IN_FLIGHT;
     }
 
     /** Records a packet under the next packet number. */
     void add(final long nowNs, final long segmentNumber, final int datagramBytes) {
-        final int slot = index(next);
-        sentNs[slot] = nowNs;
-        segment[slot] = segmentNumber;
-        bytes[slot] = datagramBytes;
-        state[slot] = IN_FLIGHT;
-        next++;
+        final int slot = index(nextPacketNumber);
+        sendTimesNs[slot] = nowNs;
+        segments[slot] = segmentNumber;
+        lengths[slot] = datagramBytes;
+        states[slot] = IN_FLIGHT;
+        nextPacketNumber++;
     }
 
     /** Returns the state of a packet. */
     byte state(final long packetNumber) {
-        return packetNumber >= next || packetNumber < next - state.length ? UNTRACKED : state[index(packetNumber)];
+        return packetNumber >= nextPacketNumber || packetNumber < nextPacketNumber - states.length
+                ? UNTRACKED
+                : states[index(packetNumber)];
     }
 
-    void state(final long packetNumber, final byte newState) {
-        state[index(packetNumber)] = newState;
+    void setState(final long packetNumber, final byte newState) {
+        states[index(packetNumber)] = newState;
     }
 
     long sentNs(final long packetNumber) {
-        return sentNs[index(packetNumber)];
+        return sendTimesNs[index(packetNumber)];
     }
 
     long segment(final long packetNumber) {
-        return segment[index(packetNumber)];
+        return segments[index(packetNumber)];
     }
 
     int bytes(final long packetNumber) {
-        return bytes[index(packetNumber)];
+        return lengths[index(packetNumber)];
     }
 
     /** Returns the lowest packet number that is still tracked. */
-    long lowest() {
-        return next - state.length;
+    long lowestTracked() {
+        return nextPacketNumber - states.length;
     }
 
-    /** The lowest number in flight; {@link #next()} if none is. */
+    /** Returns the lowest packet number in flight, or {@link #nextPacketNumber()} if no packet is in flight. */
     long oldestInFlight() {
-        while (oldestInFlight < next && state[index(oldestInFlight)] != IN_FLIGHT) {
+        while (oldestInFlight < nextPacketNumber && states[index(oldestInFlight)] != IN_FLIGHT) {
             oldestInFlight++;
         }
         return oldestInFlight;
@@ -89,10 +91,10 @@ final class SentPackets {
 
     /** Returns the lowest packet number that an ACK can still affect: in flight or recently lost. */
     long oldestUnresolved() {
-        oldestUnresolved = Math.max(oldestUnresolved, next - state.length / 2);
-        while (oldestUnresolved < next
-                && state[index(oldestUnresolved)] != IN_FLIGHT
-                && state[index(oldestUnresolved)] != LOST) {
+        oldestUnresolved = Math.max(oldestUnresolved, nextPacketNumber - states.length / 2);
+        while (oldestUnresolved < nextPacketNumber
+                && states[index(oldestUnresolved)] != IN_FLIGHT
+                && states[index(oldestUnresolved)] != LOST) {
             oldestUnresolved++;
         }
         return Math.min(oldestUnresolved, oldestInFlight());

@@ -5,9 +5,9 @@ import io.fizeau.core.error.TransportException;
 /**
  * The bounds and the initial value of the congestion window (RFC 9002 section 7.2).
  *
- * @param datagramBytes the max datagram size.
- * @param minBytes the min window, two datagrams.
- * @param maxBytes the max window.
+ * @param datagramBytes the maximum datagram size.
+ * @param minBytes the minimum window, two datagrams.
+ * @param maxBytes the maximum window.
  */
 record WindowLimits(int datagramBytes, long minBytes, long maxBytes) {
     private static final int MAX_DATAGRAM_BYTES = 65_535;

@@ -51,8 +51,8 @@ public final class AckHeader {
     }
 
     /** Writes the echoed transmission ID or heartbeat count. */
-    public static void putEcho(final UnsafeBuffer buffer, final int offset, final int number) {
-        buffer.putInt(offset + BYTES, number, ByteOrder.LITTLE_ENDIAN);
+    public static void putEcho(final UnsafeBuffer buffer, final int offset, final int echoValue) {
+        buffer.putInt(offset + BYTES, echoValue, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Reads the echoed transmission ID or heartbeat count. */

@@ -13,17 +13,17 @@ public final class Pacer {
     /** The rate that disables pacing. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** The max burst size, 1 GiB. */
+    /** The maximum burst size, 1 GiB. */
     public static final int MAX_BURST_BYTES = 1 << 30;
 
-    private static final long BILLION = 1_000_000_000L;
-    /** The max token debt from sends ahead of schedule. More would overflow. */
-    private static final long MAX_DEBT = Integer.MAX_VALUE * BILLION;
+    private static final long TOKENS_PER_BYTE = 1_000_000_000L;
+    /** The maximum token debt from sends ahead of schedule. A larger debt would overflow. */
+    private static final long MAX_DEBT = Integer.MAX_VALUE * TOKENS_PER_BYTE;
 
     private final long capacity;
     private long bytesPerSecond;
     private long tokens;
-    private long refillNs;
+    private long lastRefillNs;
 
     /**
      * Creates a pacer with a full bucket.
@@ -33,11 +33,11 @@ public final class Pacer {
      * @throws TransportException if the burst size is out of range.
      */
     public Pacer(final long nowNs, final long bytesPerSecond, final int burstBytes) {
-        TransportException.requireWithin("burstBytes", burstBytes, 1, MAX_BURST_BYTES);
-        this.capacity = burstBytes * BILLION;
+        TransportException.requireInRange("burstBytes", burstBytes, 1, MAX_BURST_BYTES);
+        this.capacity = burstBytes * TOKENS_PER_BYTE;
         this.bytesPerSecond = Math.max(1, bytesPerSecond);
         this.tokens = capacity;
-        this.refillNs = nowNs;
+        this.lastRefillNs = nowNs;
     }
 
     /**
@@ -53,39 +53,40 @@ public final class Pacer {
     /**
      * Returns the earliest time, now or later, at which the next datagram may be sent.
      *
-     * @param bytes its size, at least 0. A datagram larger than the burst waits for a full bucket and leaves a debt.
+     * @param bytes the size of the datagram, at least 0. A datagram larger than the burst size waits for a full bucket
+     *     and leaves a token debt.
      */
     public long nextSendNs(final long nowNs, final int bytes) {
-        final long deficit = Math.min(bytes * BILLION, capacity) - tokensAt(nowNs);
+        final long deficit = Math.min(bytes * TOKENS_PER_BYTE, capacity) - tokensAt(nowNs);
         if (deficit <= 0 || bytesPerSecond == UNLIMITED) {
             return nowNs;
         }
-        final long sinceNs = nowNs - refillNs > 0 ? nowNs : refillNs;
-        return sinceNs + (deficit - 1) / bytesPerSecond + 1;
+        final long startNs = nowNs - lastRefillNs > 0 ? nowNs : lastRefillNs;
+        return startNs + (deficit - 1) / bytesPerSecond + 1;
     }
 
     /**
-     * Records a send. A datagram such as a probe may be sent early, which delays later ones.
+     * Records a send. A datagram such as a probe may be sent early, which delays later datagrams.
      *
-     * @param bytes its size, at least 0.
+     * @param bytes the size of the datagram, at least 0.
      */
     public void onSent(final long nowNs, final int bytes) {
         refill(nowNs);
         if (bytesPerSecond != UNLIMITED) {
-            tokens = Math.max(-MAX_DEBT, tokens - bytes * BILLION);
+            tokens = Math.max(-MAX_DEBT, tokens - bytes * TOKENS_PER_BYTE);
         }
     }
 
     private void refill(final long nowNs) {
         tokens = tokensAt(nowNs);
-        if (nowNs - refillNs > 0) {
-            refillNs = nowNs;
+        if (nowNs - lastRefillNs > 0) {
+            lastRefillNs = nowNs;
         }
     }
 
     /** Returns the tokens at the given time. A product that overflows 63 bits fills any bucket. */
     private long tokensAt(final long nowNs) {
-        final long elapsedNs = nowNs - refillNs;
+        final long elapsedNs = nowNs - lastRefillNs;
         if (elapsedNs <= 0) {
             return tokens;
         }

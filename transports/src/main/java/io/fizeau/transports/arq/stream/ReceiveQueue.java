@@ -21,7 +21,7 @@ public final class ReceiveQueue {
 
     private final ProtocolContext output;
     private final DatagramTrace trace;
-    private final int payloadBytes;
+    private final int maxPayloadBytes;
     private final int maxMessageBytes;
     private final int mask;
     private final UnsafeBuffer slots;
@@ -31,7 +31,7 @@ public final class ReceiveQueue {
     private long nextToDeliver; // first segment not fully delivered
     private long nextExpected; // first segment not yet received
     private long receivedEnd; // highest segment received, plus 1
-    private int consumed; // bytes already delivered of segment nextToDeliver
+    private int consumedBytes; // bytes of segment nextToDeliver that have already been delivered
     private int messageBytes = NO_MESSAGE; // length of the message being reassembled
     private int assembledBytes;
     private boolean isMalformed;
@@ -42,17 +42,17 @@ public final class ReceiveQueue {
     /**
      * Allocates one receive window.
      *
-     * @param payloadBytes the max segment payload.
+     * @param maxPayloadBytes the maximum segment payload.
      */
-    public ReceiveQueue(final ProtocolEnvironment context, final int payloadBytes) {
-        final int capacity = context.settings().receiveCapacitySegments();
-        final long initialSequence = context.settings().initialReceiveSequence();
-        this.output = context.sender();
-        this.trace = context.trace();
-        this.payloadBytes = payloadBytes;
-        this.maxMessageBytes = context.settings().maxMessageBytes();
+    public ReceiveQueue(final ProtocolEnvironment environment, final int maxPayloadBytes) {
+        final int capacity = environment.settings().receiveCapacitySegments();
+        final long initialSequence = environment.settings().initialReceiveSequence();
+        this.output = environment.protocolContext();
+        this.trace = environment.trace();
+        this.maxPayloadBytes = maxPayloadBytes;
+        this.maxMessageBytes = environment.settings().maxMessageBytes();
         this.mask = capacity - 1;
-        this.slots = new UnsafeBuffer(new byte[Math.multiplyExact(capacity, payloadBytes)]);
+        this.slots = new UnsafeBuffer(new byte[Math.multiplyExact(capacity, maxPayloadBytes)]);
         this.lengths = new int[capacity];
         Arrays.fill(lengths, -1);
         this.nextToDeliver = initialSequence;
@@ -67,19 +67,19 @@ public final class ReceiveQueue {
      */
     public boolean accept(
             final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        if (length > payloadBytes || length == 0) {
+        if (length > maxPayloadBytes || length == 0) {
             return false;
         }
         receivedEnd = Math.max(receivedEnd, sequence + 1);
         if (sequence == nextExpected && nextToDeliver == nextExpected) {
             nextExpected++;
-            final int parsedBytes = parse(buffer, offset, length, 0, nowNs);
+            final int parsedBytes = deliverSegment(buffer, offset, length, 0, nowNs);
             if (parsedBytes == length) {
                 nextToDeliver++;
-                consumed = 0;
+                consumedBytes = 0;
             } else {
                 store(sequence, buffer, offset, length);
-                consumed = parsedBytes;
+                consumedBytes = parsedBytes;
                 isBackPressured = true;
             }
         } else {
@@ -100,13 +100,13 @@ public final class ReceiveQueue {
         while (nextToDeliver < nextExpected && !isMalformed) {
             final int slot = index(nextToDeliver);
             final int length = lengths[slot];
-            consumed = parse(slots, slot * payloadBytes, length, consumed, nowNs);
-            if (consumed < length) {
+            consumedBytes = deliverSegment(slots, slot * maxPayloadBytes, length, consumedBytes, nowNs);
+            if (consumedBytes < length) {
                 isBackPressured = true;
                 return;
             }
             lengths[slot] = -1;
-            consumed = 0;
+            consumedBytes = 0;
             nextToDeliver++;
         }
     }
@@ -136,39 +136,41 @@ public final class ReceiveQueue {
         return nextToDeliver + lengths.length;
     }
 
-    /** Delivers the messages of a segment, starting at position {@code from}, and returns the position reached. */
-    private int parse(final DirectBuffer buffer, final int offset, final int length, final int from, final long nowNs) {
-        int position = from;
+    /** Delivers the messages of a segment, starting at {@code startPosition}, and returns the position reached. */
+    private int deliverSegment(
+            final DirectBuffer buffer, final int offset, final int length, final int startPosition, final long nowNs) {
+        int position = startPosition;
         while (position < length) {
             if (messageBytes == NO_MESSAGE) {
-                final int body = position + SendQueue.LENGTH_BYTES;
-                final int bytes = body > length ? -1 : buffer.getInt(offset + position, ByteOrder.LITTLE_ENDIAN);
-                if (bytes < 0 || bytes > maxMessageBytes) {
+                final int bodyPosition = position + SendQueue.LENGTH_BYTES;
+                final int messageLength =
+                        bodyPosition > length ? -1 : buffer.getInt(offset + position, ByteOrder.LITTLE_ENDIAN);
+                if (messageLength < 0 || messageLength > maxMessageBytes) {
                     isMalformed = true;
                     return position;
                 }
-                if (bytes <= length - body) {
-                    if (!deliverMessage(buffer, offset + body, bytes, nowNs)) {
+                if (messageLength <= length - bodyPosition) {
+                    if (!deliverMessage(buffer, offset + bodyPosition, messageLength, nowNs)) {
                         return position;
                     }
-                    position = body + bytes;
+                    position = bodyPosition + messageLength;
                     continue;
                 }
-                beginReassembly(bytes);
-                position = body;
+                beginReassembly(messageLength);
+                position = bodyPosition;
             }
-            final int count = Math.min(messageBytes - assembledBytes, length - position);
-            reassemblyBuffer.putBytes(assembledBytes, buffer, offset + position, count);
-            if (assembledBytes + count == messageBytes) {
+            final int chunkBytes = Math.min(messageBytes - assembledBytes, length - position);
+            reassemblyBuffer.putBytes(assembledBytes, buffer, offset + position, chunkBytes);
+            if (assembledBytes + chunkBytes == messageBytes) {
                 if (!deliverMessage(reassemblyBuffer, 0, messageBytes, nowNs)) {
                     return position;
                 }
                 messageBytes = NO_MESSAGE;
                 assembledBytes = 0;
             } else {
-                assembledBytes += count;
+                assembledBytes += chunkBytes;
             }
-            position += count;
+            position += chunkBytes;
         }
         return position;
     }
@@ -181,17 +183,18 @@ public final class ReceiveQueue {
         return true;
     }
 
-    private void beginReassembly(final int bytes) {
-        messageBytes = bytes;
+    private void beginReassembly(final int messageLength) {
+        messageBytes = messageLength;
         assembledBytes = 0;
-        if (reassemblyBuffer.capacity() < bytes) {
-            reassemblyBuffer.wrap(new byte[Math.min(maxMessageBytes, BitUtil.findNextPositivePowerOfTwo(bytes))]);
+        if (reassemblyBuffer.capacity() < messageLength) {
+            reassemblyBuffer.wrap(
+                    new byte[Math.min(maxMessageBytes, BitUtil.findNextPositivePowerOfTwo(messageLength))]);
         }
     }
 
     private void store(final long sequence, final DirectBuffer buffer, final int offset, final int length) {
         final int slot = index(sequence);
-        slots.putBytes(slot * payloadBytes, buffer, offset, length);
+        slots.putBytes(slot * maxPayloadBytes, buffer, offset, length);
         lengths[slot] = length;
     }
 

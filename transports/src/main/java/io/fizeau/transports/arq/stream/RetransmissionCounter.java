@@ -3,15 +3,15 @@ package io.fizeau.transports.arq.stream;
 import io.fizeau.transports.datagram.session.ArqCounters;
 
 /**
- * Counts retransmissions and spurious retransmissions at the sender. The peer's {@link SpuriousRetransmissionDetector} reports the
- * latter modulo 2^16, so the count lags until the next ACK arrives. It never exceeds the number of retransmissions.
- * Not thread-safe.
+ * Counts retransmissions and spurious retransmissions at the sender. The peer's {@link SpuriousRetransmissionDetector}
+ * reports the spurious count modulo 2^16 in its ACKs, so that count lags until the next ACK arrives. It never exceeds
+ * the number of retransmissions. Not thread-safe.
  */
 public final class RetransmissionCounter {
     private final ArqCounters counters;
-    private long sent;
-    private long spurious;
-    private short lastSpuriousCount;
+    private long retransmissionCount;
+    private long spuriousCount;
+    private short lastReportedCount;
 
     /** Creates a counter that updates the given protocol counters. */
     public RetransmissionCounter(final ArqCounters counters) {
@@ -19,24 +19,24 @@ public final class RetransmissionCounter {
     }
 
     /** Counts a retransmission. */
-    public void onSent() {
-        sent++;
+    public void onRetransmit() {
+        retransmissionCount++;
         counters.retransmitted++;
     }
 
     /**
      * Processes the peer's total of spurious retransmissions. A reordered, older value is ignored.
      *
-     * @param spuriousCount the low 16 bits of the total.
+     * @param reportedCount the low 16 bits of the total.
      */
-    public void onSpuriousCount(final short spuriousCount) {
-        final int delta = (short) (spuriousCount - lastSpuriousCount);
+    public void onSpuriousCount(final short reportedCount) {
+        final int delta = (short) (reportedCount - lastReportedCount);
         if (delta <= 0) {
             return;
         }
-        lastSpuriousCount = spuriousCount;
-        final long countedSpurious = Math.min(delta, sent - spurious);
-        spurious += countedSpurious;
-        counters.spurious += countedSpurious;
+        lastReportedCount = reportedCount;
+        final long increment = Math.min(delta, retransmissionCount - spuriousCount);
+        spuriousCount += increment;
+        counters.spurious += increment;
     }
 }

@@ -46,7 +46,7 @@ public final class RttEstimator {
     }
 
     /**
-     * Resets the min RTT to the latest sample. RFC 9002 section 5.2 recommends this after persistent congestion,
+     * Resets the minimum RTT to the latest sample. RFC 9002 section 5.2 recommends this after persistent congestion,
      * because the path RTT may have increased.
      */
     public void resetMinRtt() {
@@ -59,7 +59,7 @@ public final class RttEstimator {
      *
      * @param sampleNs the time from send to ACK. Negative values count as 0.
      * @param ackDelayNs the ACK delay reported by the peer. Negative values count as 0. It is ignored if subtracting it
-     *     would give less than the min RTT.
+     *     would give less than the minimum RTT.
      * @param maxAckDelayNs the cap on the reported delay, at least 0.
      */
     public void onSample(final long sampleNs, final long ackDelayNs, final long maxAckDelayNs) {
@@ -88,7 +88,7 @@ public final class RttEstimator {
         return latestNs;
     }
 
-    /** Returns the min sample including ACK delay, or 0 if there is none. */
+    /** Returns the minimum sample including ACK delay, or 0 if there is none. */
     public long minNs() {
         return minNs;
     }
@@ -107,11 +107,11 @@ public final class RttEstimator {
      * Returns the RTO of RFC 6298 section 2: {@code SRTT + max(granularity, 4 * RTTVAR)}, clamped to the limits.
      *
      * @param granularityNs the timer granularity, at least 0.
-     * @param floorNs the min RTO; 1 s in the RFC.
-     * @param ceilingNs the max RTO, not below the min; at least 60 s in the RFC.
+     * @param minRtoNs the minimum RTO; 1 s in the RFC.
+     * @param maxRtoNs the maximum RTO, not below the minimum; at least 60 s in the RFC.
      */
-    public long retransmissionTimeoutNs(final long granularityNs, final long floorNs, final long ceilingNs) {
-        return Math.min(ceilingNs, Math.max(floorNs, (long) baseTimeoutNs(granularityNs)));
+    public long retransmissionTimeoutNs(final long granularityNs, final long minRtoNs, final long maxRtoNs) {
+        return Math.min(maxRtoNs, Math.max(minRtoNs, (long) baseTimeoutNs(granularityNs)));
     }
 
     /**

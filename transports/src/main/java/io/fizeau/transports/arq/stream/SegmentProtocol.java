@@ -6,8 +6,8 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import org.agrona.DirectBuffer;
 
 /**
- * Base class of protocols that carry messages in numbered segments. It combines a sender and a receiver; subclasses
- * decode datagrams and dispatch them to these.
+ * The base class of protocols that carry messages in numbered segments. It combines a sender and a receiver. Subclasses
+ * decode datagrams and dispatch them to the sender or the receiver.
  *
  * @param <S> the sender type.
  * @param <R> the receiver type.
@@ -48,8 +48,8 @@ public abstract class SegmentProtocol<S extends SegmentSender, R extends Segment
 
     @Override
     public final void onTimer(final long nowNs) {
-        sender.onTime(nowNs);
-        receiver.onTime(nowNs);
+        sender.onTimer(nowNs);
+        receiver.onTimer(nowNs);
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import org.agrona.DirectBuffer;
 
-/** Base class of receivers: the receive queue and ACK scheduling. */
+/** The base class of receivers, which owns the receive queue and schedules ACKs. */
 public abstract class SegmentReceiver {
     /** The datagram output. */
     protected final ProtocolContext output;
@@ -34,22 +34,22 @@ public abstract class SegmentReceiver {
     /** The deadline of the next ACK, or {@link ReliabilityProtocol#NEVER} if none is pending. */
     protected long ackDeadlineNs = ReliabilityProtocol.NEVER;
 
-    private final int halfWindow;
+    private final int halfWindowSegments;
 
     /**
      * Allocates the buffers for one receive window.
      *
-     * @param payloadBytes the max segment payload.
-     * @param controlBytes the max body length of a control datagram.
+     * @param payloadBytes the maximum segment payload.
+     * @param controlBytes the maximum body length of a control datagram.
      */
-    protected SegmentReceiver(final ProtocolEnvironment context, final int payloadBytes, final int controlBytes) {
-        this.output = context.sender();
-        this.counters = context.counters();
-        this.trace = context.trace();
-        this.queue = new ReceiveQueue(context, payloadBytes);
-        this.controlBuffer = context.settings().allocate(DatagramHeaderCodec.HEADER_BYTES + controlBytes);
+    protected SegmentReceiver(final ProtocolEnvironment environment, final int payloadBytes, final int controlBytes) {
+        this.output = environment.protocolContext();
+        this.counters = environment.counters();
+        this.trace = environment.trace();
+        this.queue = new ReceiveQueue(environment, payloadBytes);
+        this.controlBuffer = environment.settings().allocate(DatagramHeaderCodec.HEADER_BYTES + controlBytes);
         this.advertisedCredit = queue.credit();
-        this.halfWindow = context.settings().receiveCapacitySegments() / 2;
+        this.halfWindowSegments = environment.settings().receiveCapacitySegments() / 2;
     }
 
     /** Sends an ACK unless the socket buffer is full. */
@@ -64,7 +64,7 @@ public abstract class SegmentReceiver {
     }
 
     /** Runs expired timers. */
-    protected void onTime(final long nowNs) {
+    protected void onTimer(final long nowNs) {
         if (Deadlines.isDue(ackDeadlineNs, nowNs)) {
             sendAck(nowNs);
         }
@@ -97,8 +97,8 @@ public abstract class SegmentReceiver {
      * @param end the end (exclusive) of the segments that the peer is known to have sent.
      */
     protected final boolean needsWindowUpdate(final long end) {
-        final long growth = queue.credit() - advertisedCredit;
-        return growth > 0 && (growth >= halfWindow || end >= advertisedCredit);
+        final long creditIncrease = queue.credit() - advertisedCredit;
+        return creditIncrease > 0 && (creditIncrease >= halfWindowSegments || end >= advertisedCredit);
     }
 
     /**

@@ -9,7 +9,7 @@ import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import org.agrona.DirectBuffer;
 
-/** Base class of senders: the send queue and flow control. */
+/** The base class of senders, which owns the send queue and applies flow control. */
 public abstract class SegmentSender {
     /** The datagram output. */
     protected final ProtocolContext output;
@@ -37,23 +37,23 @@ public abstract class SegmentSender {
     /**
      * Allocates a queue that holds one window, or the largest message if that is more.
      *
-     * @param headroom the bytes reserved for headers before each payload.
-     * @param payloadBytes the max segment payload.
+     * @param headroomBytes the bytes reserved for headers before each payload.
+     * @param payloadBytes the maximum segment payload.
      */
-    protected SegmentSender(final ProtocolEnvironment context, final int headroom, final int payloadBytes) {
-        this.output = context.sender();
-        this.counters = context.counters();
-        this.trace = context.trace();
-        this.queue = new SendQueue(context.settings(), headroom, payloadBytes);
-        this.nextUnsent = context.settings().initialSendSequence();
-        this.credit = nextUnsent + context.settings().receiveCapacitySegments();
+    protected SegmentSender(final ProtocolEnvironment environment, final int headroomBytes, final int payloadBytes) {
+        this.output = environment.protocolContext();
+        this.counters = environment.counters();
+        this.trace = environment.trace();
+        this.queue = new SendQueue(environment.settings(), headroomBytes, payloadBytes);
+        this.nextUnsent = environment.settings().initialSendSequence();
+        this.credit = nextUnsent + environment.settings().receiveCapacitySegments();
     }
 
     /** Sends all segments that may be sent now. */
     public abstract void transmit(long nowNs);
 
     /** Runs expired timers. */
-    protected abstract void onTime(long nowNs);
+    protected abstract void onTimer(long nowNs);
 
     /** Returns the next timer deadline, or {@link ReliabilityProtocol#NEVER}. Not used while the socket is blocked. */
     protected abstract long timerDeadlineNs();
@@ -77,7 +77,7 @@ public abstract class SegmentSender {
     }
 
     final SendStatus flush(final long nowNs) {
-        queue.closeLast();
+        queue.closeLastSegment();
         transmit(nowNs);
         return nextUnsent < queue.end() ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
     }

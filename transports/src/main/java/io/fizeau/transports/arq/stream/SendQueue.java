@@ -20,7 +20,7 @@ public final class SendQueue {
     public static final int LENGTH_BYTES = Integer.BYTES;
 
     private final DatagramBuffer memory;
-    private final int headroom;
+    private final int headroomBytes;
     private final int payloadBytes;
     private final int slotBytes;
     private final int mask;
@@ -29,23 +29,23 @@ public final class SendQueue {
 
     private long first;
     private long end;
-    private boolean isLastOpen;
+    private boolean isLastSegmentOpen;
     private long messageCount;
     private long latestMessageStart; // first segment of the latest message
 
     /**
      * Allocates a queue that holds one window, or the largest message if that is more.
      *
-     * @param settings the connection settings. With batching, the last segment stays open until {@link #closeLast()}.
-     * @param headroom the bytes reserved before each payload.
-     * @param payloadBytes the max segment payload, at least 5.
+     * @param settings the connection settings. With batching, the last segment stays open until {@link #closeLastSegment()}.
+     * @param headroomBytes the bytes reserved before each payload.
+     * @param payloadBytes the maximum segment payload, at least 5.
      */
-    public SendQueue(final ProtocolSettings settings, final int headroom, final int payloadBytes) {
+    public SendQueue(final ProtocolSettings settings, final int headroomBytes, final int payloadBytes) {
         final int capacity = BitUtil.findNextPositivePowerOfTwo(
                 Math.max(settings.windowDatagrams(), segmentCount(settings.maxMessageBytes(), payloadBytes) + 1));
-        this.headroom = headroom;
+        this.headroomBytes = headroomBytes;
         this.payloadBytes = payloadBytes;
-        this.slotBytes = BitUtil.align(headroom + payloadBytes, Long.BYTES);
+        this.slotBytes = BitUtil.align(headroomBytes + payloadBytes, Long.BYTES);
         this.mask = capacity - 1;
         this.lengths = new int[capacity];
         this.memory = settings.allocate(Math.multiplyExact(capacity, slotBytes));
@@ -54,7 +54,7 @@ public final class SendQueue {
         this.end = first;
     }
 
-    /** Returns the max number of segments that a message needs. */
+    /** Returns the maximum number of segments that a message needs. */
     private static int segmentCount(final int messageBytes, final int payloadBytes) {
         return Math.max(1, (messageBytes + LENGTH_BYTES + payloadBytes - 1) / payloadBytes);
     }
@@ -67,61 +67,62 @@ public final class SendQueue {
      * @return false if the queue is full.
      */
     public boolean offer(final DirectBuffer buffer, final int offset, final int length, final long firstUnsent) {
-        final boolean canAppend = end > first && (isLastOpen || end - 1 >= firstUnsent);
-        final int used = canAppend ? lengths[index(end - 1)] : payloadBytes;
-        final int remaining = payloadBytes - used;
-        final boolean startsInLast = remaining > LENGTH_BYTES || (remaining == LENGTH_BYTES && length == 0);
-        final int appendedBytes = startsInLast ? Math.min(remaining - LENGTH_BYTES, length) : 0;
-        final int rest = length - appendedBytes;
-        final int newSegments =
-                startsInLast ? (rest + payloadBytes - 1) / payloadBytes : segmentCount(length, payloadBytes);
-        if (end - first + newSegments > lengths.length) {
+        final boolean canAppend = end > first && (isLastSegmentOpen || end - 1 >= firstUnsent);
+        final int usedBytes = canAppend ? lengths[index(end - 1)] : payloadBytes;
+        final int freeBytes = payloadBytes - usedBytes;
+        final boolean startsInLastSegment = freeBytes > LENGTH_BYTES || (freeBytes == LENGTH_BYTES && length == 0);
+        final int appendedBytes = startsInLastSegment ? Math.min(freeBytes - LENGTH_BYTES, length) : 0;
+        final int overflowBytes = length - appendedBytes;
+        final int newSegmentCount = startsInLastSegment
+                ? (overflowBytes + payloadBytes - 1) / payloadBytes
+                : segmentCount(length, payloadBytes);
+        if (end - first + newSegmentCount > lengths.length) {
             return false;
         }
-        if (startsInLast) {
-            append(end - 1, used, buffer, offset, length, appendedBytes);
+        if (startsInLastSegment) {
+            append(end - 1, usedBytes, buffer, offset, length, appendedBytes);
         }
-        latestMessageStart = startsInLast ? end - 1 : end;
+        latestMessageStart = startsInLastSegment ? end - 1 : end;
         int copiedBytes = appendedBytes;
-        boolean isPrefixWritten = startsInLast;
+        boolean isPrefixWritten = startsInLastSegment;
         while (copiedBytes < length || !isPrefixWritten) {
             final int slot = index(end);
             lengths[slot] = 0;
             end++;
             if (isPrefixWritten) {
-                final int count = Math.min(payloadBytes, length - copiedBytes);
-                memory.view().putBytes(slot * slotBytes + headroom, buffer, offset + copiedBytes, count);
-                lengths[slot] = count;
-                copiedBytes += count;
+                final int chunkBytes = Math.min(payloadBytes, length - copiedBytes);
+                memory.view().putBytes(slot * slotBytes + headroomBytes, buffer, offset + copiedBytes, chunkBytes);
+                lengths[slot] = chunkBytes;
+                copiedBytes += chunkBytes;
             } else {
                 isPrefixWritten = true;
-                final int count = Math.min(payloadBytes - LENGTH_BYTES, length);
-                append(end - 1, 0, buffer, offset, length, count);
-                copiedBytes = count;
+                final int chunkBytes = Math.min(payloadBytes - LENGTH_BYTES, length);
+                append(end - 1, 0, buffer, offset, length, chunkBytes);
+                copiedBytes = chunkBytes;
             }
         }
-        isLastOpen = isBatched && payloadBytes - lengths[index(end - 1)] > LENGTH_BYTES;
+        isLastSegmentOpen = isBatched && payloadBytes - lengths[index(end - 1)] > LENGTH_BYTES;
         messageCount++;
         return true;
     }
 
     private void append(
             final long sequence,
-            final int used,
+            final int usedBytes,
             final DirectBuffer buffer,
             final int offset,
             final int length,
-            final int count) {
+            final int chunkBytes) {
         final int slot = index(sequence);
-        final int position = slot * slotBytes + headroom + used;
+        final int position = slot * slotBytes + headroomBytes + usedBytes;
         memory.view().putInt(position, length, ByteOrder.LITTLE_ENDIAN);
-        memory.view().putBytes(position + LENGTH_BYTES, buffer, offset, count);
-        lengths[slot] = used + LENGTH_BYTES + count;
+        memory.view().putBytes(position + LENGTH_BYTES, buffer, offset, chunkBytes);
+        lengths[slot] = usedBytes + LENGTH_BYTES + chunkBytes;
     }
 
     /** Closes the last segment, so that it can be sent although it is not full. */
-    public void closeLast() {
-        isLastOpen = false;
+    public void closeLastSegment() {
+        isLastSegmentOpen = false;
     }
 
     /** Returns the sequence number of the first queued segment, or {@link #end()} if there is none. */
@@ -131,7 +132,7 @@ public final class SendQueue {
 
     /** Returns the end (exclusive) of the segments that are ready to send. */
     public long end() {
-        return isLastOpen ? end - 1 : end;
+        return isLastSegmentOpen ? end - 1 : end;
     }
 
     /** Returns the last segment, open or closed. Before the first message it is the initial sequence number minus 1. */

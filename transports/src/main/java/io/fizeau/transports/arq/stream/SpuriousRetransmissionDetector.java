@@ -8,25 +8,25 @@ import org.agrona.BitUtil;
  * reported to the sender's {@link RetransmissionCounter}. Not thread-safe; allocation-free after construction.
  */
 public final class SpuriousRetransmissionDetector {
-    private final int[] transmissionIds; // of the most recent segments
+    private final int[] transmissionIds; // the transmission ID of each recent segment
     private final int mask;
     private int count;
 
     /**
      * Creates a detector.
      *
-     * @param segments the number of recent segments to track, rounded up to a power of two.
+     * @param segmentCount the number of recent segments to track, rounded up to a power of two.
      */
-    public SpuriousRetransmissionDetector(final int segments) {
-        transmissionIds = new int[BitUtil.findNextPositivePowerOfTwo(segments)];
+    public SpuriousRetransmissionDetector(final int segmentCount) {
+        transmissionIds = new int[BitUtil.findNextPositivePowerOfTwo(segmentCount)];
         mask = transmissionIds.length - 1;
     }
 
     /**
      * Records a new segment.
      *
-     * @param transmissionId its transmission ID. For a segment recovered by FEC, that of its first transmission, which may
-     *     still arrive.
+     * @param transmissionId the segment's transmission ID. For a segment recovered by FEC, pass the ID of its first
+     *     transmission, which may still arrive.
      */
     public void onNew(final long sequence, final int transmissionId) {
         transmissionIds[(int) sequence & mask] = transmissionId;

@@ -31,12 +31,12 @@ final class ClientDatagramSocket extends NodeSocket {
     }
 
     @Override
-    boolean receive(final DatagramBuffer memory) {
-        final DatagramConnection current = connection;
-        if (current == null || !isConnected) {
+    boolean receive(final DatagramBuffer buffer) {
+        final DatagramConnection currentConnection = connection;
+        if (currentConnection == null || !isConnected) {
             return false;
         }
-        final ByteBuffer bytes = memory.byteBuffer().clear();
+        final ByteBuffer bytes = buffer.byteBuffer().clear();
         int length = 0;
         try {
             length = channel.read(bytes);
@@ -46,15 +46,15 @@ final class ClientDatagramSocket extends NodeSocket {
         if (length <= 0) {
             // An empty datagram is indistinguishable from no datagram and ends this batch.
             if (isUnreachable()) {
-                node.loop.markDirty(current);
+                node.loop.markDirty(currentConnection);
             }
             return false;
         }
         lock();
         try {
             final long nowNs = nowNs();
-            current.session().onDatagram(memory, 0, length, nowNs);
-            current.onDatagramReceived(nowNs);
+            currentConnection.session().onDatagram(buffer, 0, length, nowNs);
+            currentConnection.onDatagramReceived(nowNs);
         } finally {
             unlock();
         }
@@ -62,12 +62,13 @@ final class ClientDatagramSocket extends NodeSocket {
     }
 
     @Override
-    public boolean send(final InetSocketAddress to, final DatagramBuffer memory, final int offset, final int length) {
+    public boolean send(
+            final InetSocketAddress remoteAddress, final DatagramBuffer buffer, final int offset, final int length) {
         if (!isConnected) {
             return true;
         }
         try {
-            return channel.write(NodeSocket.bytes(memory, offset, length)) > 0;
+            return channel.write(NodeSocket.byteBufferOf(buffer, offset, length)) > 0;
         } catch (final IOException e) {
             onFailure("send to", e);
             return true;
@@ -75,10 +76,10 @@ final class ClientDatagramSocket extends NodeSocket {
     }
 
     @Override
-    void onConnectionClosed(final DatagramConnection closed) {
+    void onConnectionClosed(final DatagramConnection closedConnection) {
         lock();
         try {
-            closed.session().close();
+            closedConnection.session().close();
         } finally {
             unlock();
         }

@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a session to the connection SPI. Session callbacks arrive with the socket lock held; the lock is released
- * while the user's handler runs. The flags are confined to the polling thread.
+ * Adapts a {@link DatagramSession} to the connection SPI. Session callbacks arrive with the socket lock held; the lock
+ * is released while the user's handler runs. The mutable boolean fields are confined to the polling thread.
  */
 final class DatagramConnection extends BaseConnection implements AcceptedSessionHandler {
     private final DatagramNode node;
@@ -26,7 +26,7 @@ final class DatagramConnection extends BaseConnection implements AcceptedSession
     final NodeSocket socket;
     private final ConnectionHandler handler;
     private final boolean hasInternalThread;
-    private final boolean flushesAfterCallbacks;
+    private final boolean shouldFlushAfterCallbacks;
     private final AtomicLong nextDeadlineNs =
             new AtomicLong(ReliabilityProtocol.NEVER); // written under the lock, read by the polling thread
     private @Nullable DatagramSession session; // written once, before this connection is published
@@ -37,11 +37,11 @@ final class DatagramConnection extends BaseConnection implements AcceptedSession
     DatagramConnection(
             final DatagramNode node,
             final NodeSocket socket,
-            final HostPort remote,
+            final HostPort remoteAddress,
             final ConnectionHandler handler,
             final boolean isAccepted) {
         super(
-                remote,
+                remoteAddress,
                 node.threadingMode,
                 node.options.session().maxMessageBytes(),
                 handler,
@@ -52,7 +52,8 @@ final class DatagramConnection extends BaseConnection implements AcceptedSession
         this.socket = socket;
         this.handler = handler;
         this.hasInternalThread = node.threadingMode == ThreadingMode.INTERNAL;
-        this.flushesAfterCallbacks = hasInternalThread && node.options.session().isBatched();
+        this.shouldFlushAfterCallbacks =
+                hasInternalThread && node.options.session().isBatched();
     }
 
     @Override
@@ -72,7 +73,7 @@ final class DatagramConnection extends BaseConnection implements AcceptedSession
         if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
         }
-        if (flushesAfterCallbacks && loop.isPollingThread()) {
+        if (shouldFlushAfterCallbacks && loop.isPollingThread()) {
             isFlushPending = true;
             loop.markDirty(this);
         }

@@ -20,21 +20,22 @@ final class DatagramLoop {
     private final ArrayDeque<DatagramConnection> dirtyConnections = new ArrayDeque<>();
     private final ArrayDeque<DatagramConnection> pendingDeliveries = new ArrayDeque<>();
     private final AtomicLong nextDeadlineNs = new AtomicLong(System.nanoTime());
-    private final boolean buffersUndelivered;
+    private final boolean hasReceiveBuffering;
     private @Nullable Thread pollingThread;
     private @Nullable DatagramConnection polledConnection;
     private int limit;
-    private int budget;
+    private int remainingMessages;
     private boolean didWork;
 
     /**
      * Creates a loop.
      *
-     * @param buffersUndelivered whether the protocol buffers everything that the peer may send until it is consumed. If so,
-     *     the loop receives even when it cannot deliver, so that it still sees ACKs and heartbeats.
+     * @param hasReceiveBuffering whether the protocol can buffer all data that the peer may send until the handler
+     *     consumes it. If so, the loop keeps receiving even when it cannot deliver, so that it still processes ACKs and
+     *     heartbeats.
      */
-    DatagramLoop(final boolean buffersUndelivered) {
-        this.buffersUndelivered = buffersUndelivered;
+    DatagramLoop(final boolean hasReceiveBuffering) {
+        this.hasReceiveBuffering = hasReceiveBuffering;
     }
 
     /** Starts a poll of one connection, or of all connections if {@code onlyConnection} is null. */
@@ -44,14 +45,14 @@ final class DatagramLoop {
         }
         polledConnection = onlyConnection;
         limit = messageLimit;
-        budget = messageLimit;
+        remainingMessages = messageLimit;
         didWork = false;
     }
 
     /** Ends a poll and returns its work count. */
     int endPoll() {
-        final int messageCount = limit - budget;
-        budget = 0;
+        final int messageCount = limit - remainingMessages;
+        remainingMessages = 0;
         return messageCount > 0 || !didWork ? messageCount : 1;
     }
 
@@ -65,32 +66,32 @@ final class DatagramLoop {
         if (connection.isDue(System.nanoTime())) {
             connection.processPending();
         }
-        final int delivered = limit - budget;
-        budget = 0;
+        final int deliveredCount = limit - remainingMessages;
+        remainingMessages = 0;
         polledConnection = null;
-        return delivered;
+        return deliveredCount;
     }
 
     /**
-     * Returns whether to keep receiving: there is delivery budget left, or a backlog must not delay ACKs and
-     * heartbeats.
+     * Returns whether to keep receiving. This is the case while the poll's message limit is not reached, and also while
+     * redeliveries are pending, so that they do not delay ACKs and heartbeats.
      */
     boolean canReceive() {
-        return budget > 0 || (buffersUndelivered && !pendingDeliveries.isEmpty());
+        return remainingMessages > 0 || (hasReceiveBuffering && !pendingDeliveries.isEmpty());
     }
 
     /** Returns whether a message of this connection may be delivered now. */
     boolean canDeliver(final DatagramConnection connection) {
-        return budget > 0 && (polledConnection == null || polledConnection == connection);
+        return remainingMessages > 0 && (polledConnection == null || polledConnection == connection);
     }
 
     void onDelivered() {
-        budget--;
+        remainingMessages--;
     }
 
     /** Redelivers messages that the handler did not consume or that exceeded the limit of an earlier poll. */
     void deliverPending() {
-        for (int remaining = pendingDeliveries.size(); remaining > 0 && budget > 0; remaining--) {
+        for (int remaining = pendingDeliveries.size(); remaining > 0 && remainingMessages > 0; remaining--) {
             final DatagramConnection connection = pendingDeliveries.poll();
             if (connection == null) {
                 return;
@@ -115,7 +116,7 @@ final class DatagramLoop {
         return false;
     }
 
-    /** Flushes and acknowledges once per connection for the whole receive batch. */
+    /** Runs the pending flushes and ACKs, once per connection for the whole receive batch. */
     void processDirty() {
         for (int remaining = dirtyConnections.size(); remaining > 0; remaining--) {
             final DatagramConnection connection = dirtyConnections.poll();
@@ -147,10 +148,10 @@ final class DatagramLoop {
 
     /** Schedules a timer check no later than the deadline, which may be {@code NEVER}. Thread-safe. */
     void scheduleAt(final long deadlineNs) {
-        long current = nextDeadlineNs.get();
-        while (Deadlines.earlier(current, deadlineNs) != current
-                && !nextDeadlineNs.compareAndSet(current, deadlineNs)) {
-            current = nextDeadlineNs.get();
+        long scheduledNs = nextDeadlineNs.get();
+        while (Deadlines.earlier(scheduledNs, deadlineNs) != scheduledNs
+                && !nextDeadlineNs.compareAndSet(scheduledNs, deadlineNs)) {
+            scheduledNs = nextDeadlineNs.get();
         }
     }
 

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A node that supplies sessions with sockets, a clock and one polling thread. Any thread may close the node, a
+ * The I/O layer of datagram sessions: sockets, a clock and one polling thread. Any thread may close the node, a
  * connection or a listener. Any thread may send on a connection, but only one at a time. All other methods are confined
  * to the polling thread.
  */
@@ -33,7 +33,7 @@ final class DatagramNode implements Node, DatagramCounterSource {
     private static final Set<DatagramNode> OPEN_NODES = ConcurrentHashMap.newKeySet();
     private static final DatagramConnection[] NO_CONNECTIONS = {};
 
-    final String transport;
+    final String transportName;
     final DatagramOptions options;
     final ThreadingMode threadingMode;
     final NodeTraces traces;
@@ -49,12 +49,12 @@ final class DatagramNode implements Node, DatagramCounterSource {
     private DatagramConnection[] snapshot = NO_CONNECTIONS; // polling thread only
 
     DatagramNode(
-            final String transport,
+            final String transportName,
             final DatagramOptions options,
             final ThreadingMode threadingMode,
             final NodeTraces traces,
             final NodeContext context) {
-        this.transport = transport;
+        this.transportName = transportName;
         this.options = options;
         this.threadingMode = threadingMode;
         this.traces = traces;
@@ -70,11 +70,11 @@ final class DatagramNode implements Node, DatagramCounterSource {
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final HostPort hostPort = SocketErrors.requireHostPort(transportName, address);
         final InetSocketAddress socketAddress = hostPort.resolve();
         requireOpen();
         try {
-            final DatagramChannel channel = open(socketAddress, true);
+            final DatagramChannel channel = openChannel(socketAddress, true);
             final HostPort boundAddress = HostPort.of((InetSocketAddress) channel.getLocalAddress());
             final ServerDatagramSocket socket = new ServerDatagramSocket(this, channel, boundAddress, handler);
             add(socket);
@@ -86,12 +86,12 @@ final class DatagramNode implements Node, DatagramCounterSource {
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final HostPort hostPort = SocketErrors.requireHostPort(transportName, address);
         final InetSocketAddress socketAddress = hostPort.resolve();
         requireOpen();
         final DatagramChannel channel;
         try {
-            channel = open(socketAddress, false);
+            channel = openChannel(socketAddress, false);
         } catch (final IOException e) {
             throw SocketErrors.operationFailed("open a socket to " + hostPort.text(), e);
         }
@@ -118,7 +118,7 @@ final class DatagramNode implements Node, DatagramCounterSource {
         return connection;
     }
 
-    private DatagramChannel open(final InetSocketAddress address, final boolean shouldBind) throws IOException {
+    private DatagramChannel openChannel(final InetSocketAddress address, final boolean shouldBind) throws IOException {
         final StandardProtocolFamily family = address.getAddress() instanceof Inet4Address
                 ? StandardProtocolFamily.INET
                 : StandardProtocolFamily.INET6;
@@ -187,15 +187,15 @@ final class DatagramNode implements Node, DatagramCounterSource {
 
     @Override
     public void close() {
-        final List<DatagramConnection> remaining;
+        final List<DatagramConnection> openConnections;
         synchronized (lock) {
             if (isClosed) {
                 return;
             }
             isClosed = true;
-            remaining = List.copyOf(connections);
+            openConnections = List.copyOf(connections);
         }
-        remaining.forEach(DatagramConnection::close);
+        openConnections.forEach(DatagramConnection::close);
         sockets.closeAll();
         OPEN_NODES.remove(this);
         traces.close();

@@ -26,10 +26,10 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
     private static final int MAX_MTU_BYTES = 65_507;
     private static final int MIN_DERIVED_WINDOW = 16;
 
-    /** The max message length, for protocols that fragment. */
+    /** The maximum message length, for protocols that fragment. */
     static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(64 << 10, 1, 1 << 20);
 
-    /** The max datagram length. */
+    /** The maximum datagram length. */
     static final Option<Integer> MTU = StandardOptions.mtu(1472, 256, MAX_MTU_BYTES);
 
     /** The window size, for protocols with more than one datagram in flight. */
@@ -49,37 +49,44 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
 
     static List<Option<?>> all(
             final List<Option<?>> protocolOptions, final boolean supportsFragmentation, final boolean isWindowed) {
-        final List<Option<?>> all = new ArrayList<>(protocolOptions);
+        final List<Option<?>> options = new ArrayList<>(protocolOptions);
         if (supportsFragmentation) {
-            all.add(MAX_MESSAGE);
+            options.add(MAX_MESSAGE);
         }
-        all.add(MTU);
+        options.add(MTU);
         if (isWindowed) {
-            all.add(WINDOW);
+            options.add(WINDOW);
         }
-        all.addAll(List.of(StandardOptions.CONNECT_TIMEOUT, LIVENESS, RECEIVE_BUFFER, SEND_BUFFER));
-        return List.copyOf(all);
+        options.addAll(List.of(StandardOptions.CONNECT_TIMEOUT, LIVENESS, RECEIVE_BUFFER, SEND_BUFFER));
+        return List.copyOf(options);
     }
 
-    /** Derives the MTU from a requested batch size. Larger datagrams get a smaller window, which must fit the socket buffer. */
-    static Settings sizedForBatch(final Settings settings, final boolean isWindowed) {
+    /**
+     * Derives the MTU from the requested batch size, unless the MTU is set explicitly. Larger datagrams get a smaller
+     * window, because a full window must fit in the socket buffer.
+     */
+    static Settings adjustForBatchSize(final Settings settings, final boolean isWindowed) {
         final OptionalInt batchBytes = CommonOptions.requestedBatchBytes(settings);
-        if (batchBytes.isEmpty() || settings.isGiven(MTU)) {
+        if (batchBytes.isEmpty() || settings.isExplicit(MTU)) {
             return settings;
         }
         final int mtuBytes = Math.min(batchBytes.getAsInt(), MAX_MTU_BYTES);
         final int window = WINDOW.defaultValue() * MTU.defaultValue() / Math.max(mtuBytes, MTU.defaultValue());
-        final Settings sized = settings.withDefault(MTU, mtuBytes);
-        return isWindowed ? sized.withDefault(WINDOW, Math.max(MIN_DERIVED_WINDOW, window)) : sized;
+        final Settings adjustedSettings = settings.withDefault(MTU, mtuBytes);
+        return isWindowed
+                ? adjustedSettings.withDefault(WINDOW, Math.max(MIN_DERIVED_WINDOW, window))
+                : adjustedSettings;
     }
 
     static DatagramOptions of(
-            final Settings settings, final ReliabilityProtocolFactory kind, final boolean isWindowed) {
+            final Settings settings, final ReliabilityProtocolFactory protocolFactory, final boolean isWindowed) {
         final int mtu = settings.get(MTU);
         return new DatagramOptions(
                 new SessionSettings(
-                        kind,
-                        kind.supportsFragmentation() ? settings.get(MAX_MESSAGE) : mtu - kind.overheadBytes(),
+                        protocolFactory,
+                        protocolFactory.supportsFragmentation()
+                                ? settings.get(MAX_MESSAGE)
+                                : mtu - protocolFactory.overheadBytes(),
                         mtu,
                         isWindowed ? settings.get(WINDOW) : FIXED_WINDOW,
                         settings.get(CommonOptions.SENDS) == SendMode.BATCHED,

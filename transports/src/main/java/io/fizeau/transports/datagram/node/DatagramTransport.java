@@ -17,11 +17,11 @@ import io.fizeau.transports.loop.BaseTransport;
 import java.util.List;
 
 /**
- * Base class of UDP transports; a subclass supplies the reliability protocol. One thread, the caller's or an internal
- * one, serves all connections of a node. With {@code threading=internal}, another thread may send.
+ * Base class of UDP transports; a subclass supplies the reliability protocol. A single thread serves all connections of
+ * a node: either the caller's thread or an internal one. With {@code threading=internal}, another thread may send.
  *
- * <p>Each client connection has its own socket. Accepted connections share the listener's socket, so it stays open
- * after the listener closes until the last of them closes.
+ * <p>Each client connection has its own socket. Accepted connections share the listener's socket, which therefore stays
+ * open until both the listener and all of its connections have closed.
  */
 public abstract class DatagramTransport extends BaseTransport {
     /**
@@ -46,7 +46,7 @@ public abstract class DatagramTransport extends BaseTransport {
         return true;
     }
 
-    /** Returns whether the transport has a {@code window} option. The default is {@link #isReliable()}. */
+    /** Returns whether the transport has a {@code windowDatagrams} option. The default is {@link #isReliable()}. */
     public boolean isWindowed() {
         return isReliable();
     }
@@ -58,10 +58,10 @@ public abstract class DatagramTransport extends BaseTransport {
 
     @Override
     public final Guarantees guarantees(final Settings settings) {
-        final SessionSettings session = readOptions(settings).session();
+        final SessionSettings sessionSettings = readOptions(settings).session();
         Guarantees guarantees = Guarantees.connected(
-                session.maxMessageBytes(),
-                session.idleTimeoutNs(),
+                sessionSettings.maxMessageBytes(),
+                sessionSettings.idleTimeoutNs(),
                 Guarantee.KEEPS_BOUNDARIES,
                 Guarantee.CONNECTED,
                 Guarantee.DUPLEX,
@@ -86,8 +86,8 @@ public abstract class DatagramTransport extends BaseTransport {
         if (!isReliable() || CommonOptions.batchBytes(settings) == 0) {
             return new EffectiveSettings(settings, 0);
         }
-        final Settings sized = DatagramOptions.sizedForBatch(settings, isWindowed());
-        return new EffectiveSettings(sized, sized.get(DatagramOptions.MTU));
+        final Settings adjustedSettings = DatagramOptions.adjustForBatchSize(settings, isWindowed());
+        return new EffectiveSettings(adjustedSettings, adjustedSettings.get(DatagramOptions.MTU));
     }
 
     @Override
@@ -99,7 +99,7 @@ public abstract class DatagramTransport extends BaseTransport {
     }
 
     private DatagramOptions readOptions(final Settings settings) {
-        final Settings effective = effectiveSettings(settings).options();
-        return DatagramOptions.of(effective, protocolFactory(effective), isWindowed());
+        final Settings effectiveOptions = effectiveSettings(settings).options();
+        return DatagramOptions.of(effectiveOptions, protocolFactory(effectiveOptions), isWindowed());
     }
 }

@@ -29,7 +29,7 @@ abstract class NodeSocket implements DatagramOutput {
     private final ErrorHandler errors;
     final SessionResources resources;
     private final ReentrantLock lock = new ReentrantLock();
-    private long lastNs; // guarded by lock
+    private long lastTimestampNs; // guarded by lock
     private boolean isFailureReported; // guarded by lock
     boolean isQueued; // in the ready queue; polling thread only
     private volatile boolean isUnreachable; // written under lock or by the polling thread
@@ -40,16 +40,16 @@ abstract class NodeSocket implements DatagramOutput {
         this.addressText = addressText;
         this.errors = node.context.errors();
         this.resources = SessionResources.create(node.traces);
-        this.lastNs = System.nanoTime();
+        this.lastTimestampNs = System.nanoTime();
     }
 
     /**
      * Receives and dispatches one datagram. Called by the polling thread without the lock.
      *
-     * @param memory the receive buffer.
+     * @param buffer the receive buffer.
      * @return false if no datagram was available.
      */
-    abstract boolean receive(DatagramBuffer memory);
+    abstract boolean receive(DatagramBuffer buffer);
 
     /** Closes the session of a closed connection, and the socket if it is no longer used. */
     abstract void onConnectionClosed(DatagramConnection connection);
@@ -62,7 +62,7 @@ abstract class NodeSocket implements DatagramOutput {
         lock.unlock();
     }
 
-    /** Runs an action with the lock held. May allocate, so not for the hot path. */
+    /** Runs an action with the lock held. May allocate, so it must not be used on the hot path. */
     final <T> T withLock(final Supplier<T> action) {
         lock.lock();
         try {
@@ -75,10 +75,10 @@ abstract class NodeSocket implements DatagramOutput {
     /** Returns a non-decreasing timestamp. Requires the lock. */
     final long nowNs() {
         final long nowNs = System.nanoTime();
-        if (nowNs - lastNs > 0) {
-            lastNs = nowNs;
+        if (nowNs - lastTimestampNs > 0) {
+            lastTimestampNs = nowNs;
         }
-        return lastNs;
+        return lastTimestampNs;
     }
 
     /** Returns whether the network reported the peer's host or port as unreachable. */
@@ -97,12 +97,12 @@ abstract class NodeSocket implements DatagramOutput {
     }
 
     /** Returns the backing buffer, positioned for sending the given range. */
-    static ByteBuffer bytes(final DatagramBuffer memory, final int offset, final int length) {
-        return memory.byteBuffer().limit(offset + length).position(offset);
+    static ByteBuffer byteBufferOf(final DatagramBuffer buffer, final int offset, final int length) {
+        return buffer.byteBuffer().limit(offset + length).position(offset);
     }
 
     /**
-     * Handles a send or receive error. A transient error counts as datagram loss, which the protocol's timeouts cover.
+     * Handles a send or receive error. A transient error is treated as datagram loss, which the protocol recovers from.
      */
     final void onFailure(final String operation, final IOException e) {
         if (e instanceof PortUnreachableException) {
@@ -117,7 +117,7 @@ abstract class NodeSocket implements DatagramOutput {
         return withLock(() -> {
             final Map<String, Long> values =
                     new LinkedHashMap<>(resources.arqCounters().values());
-            values.putAll(resources.counters().values());
+            values.putAll(resources.dropCounters().values());
             return values;
         });
     }

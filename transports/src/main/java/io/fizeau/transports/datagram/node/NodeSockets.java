@@ -16,18 +16,18 @@ import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets of a node. A few are read round-robin; more are multiplexed with a selector. Any thread may remove a
- * socket.
+ * The sockets of a node. Up to {@link #MAX_DIRECT_READ_SOCKETS} sockets are read round-robin; a larger number is
+ * multiplexed with a selector. Any thread may remove a socket.
  */
 final class NodeSockets {
-    /** Up to this many sockets are read without asking the selector: a select costs about as much as two reads. */
+    /** The maximum number of sockets that are read without a selector. A select costs about as much as two reads. */
     static final int MAX_DIRECT_READ_SOCKETS = 2;
 
     private static final NodeSocket[] NO_SOCKETS = {};
 
     private final ErrorHandler errors;
     private final Consumer<SelectionKey> onSelected = this::onSelected;
-    private final ArrayDeque<NodeSocket> ready = new ArrayDeque<>(); // polling thread only
+    private final ArrayDeque<NodeSocket> readySockets = new ArrayDeque<>(); // polling thread only
     private final Object lock = new Object();
     private final List<NodeSocket> sockets = new ArrayList<>(); // guarded by lock
     private final Map<String, Long> closedSocketCounters = new LinkedHashMap<>(); // guarded by lock
@@ -67,8 +67,8 @@ final class NodeSockets {
     }
 
     private void updatePollingMode() {
-        final boolean readsDirectly = sockets.size() <= MAX_DIRECT_READ_SOCKETS;
-        if (!readsDirectly) {
+        final boolean shouldReadDirectly = sockets.size() <= MAX_DIRECT_READ_SOCKETS;
+        if (!shouldReadDirectly) {
             try {
                 Selector currentSelector = selector;
                 if (currentSelector == null) {
@@ -82,7 +82,7 @@ final class NodeSockets {
                 throw SocketErrors.operationFailed("open a selector", e);
             }
         }
-        directReadSockets = readsDirectly ? sockets.toArray(NO_SOCKETS) : NO_SOCKETS;
+        directReadSockets = shouldReadDirectly ? sockets.toArray(NO_SOCKETS) : NO_SOCKETS;
     }
 
     private static void register(final NodeSocket socket, final Selector selector) throws IOException {
@@ -93,7 +93,7 @@ final class NodeSockets {
         }
     }
 
-    /** Receives datagrams up to the loop's budget. Called by the polling thread. */
+    /** Receives datagrams until the loop's message limit is reached. Called by the polling thread. */
     void receive(final DatagramLoop loop) {
         final NodeSocket[] directSockets = directReadSockets;
         if (directSockets.length > 0) {
@@ -109,8 +109,8 @@ final class NodeSockets {
             return;
         }
         select(currentSelector, onSelected);
-        for (int remaining = ready.size(); remaining > 0 && loop.canReceive(); remaining--) {
-            final NodeSocket socket = ready.poll();
+        for (int remaining = readySockets.size(); remaining > 0 && loop.canReceive(); remaining--) {
+            final NodeSocket socket = readySockets.poll();
             if (socket == null) {
                 return;
             }
@@ -128,11 +128,11 @@ final class NodeSockets {
     private void enqueue(final NodeSocket socket) {
         if (!socket.isQueued) {
             socket.isQueued = true;
-            ready.add(socket);
+            readySockets.add(socket);
         }
     }
 
-    /** Until its key leaves the selector, a closed socket keeps its descriptor and its port. */
+    /** Deregisters cancelled keys. A closed socket keeps its descriptor and port until its key is deregistered. */
     private void purgeCancelledKeys() {
         final Selector currentSelector = selector;
         if (currentSelector != null) {
@@ -146,7 +146,7 @@ final class NodeSockets {
         } catch (final IOException e) {
             errors.onError(SocketErrors.operationFailed("select", e));
         } catch (final ClosedSelectorException expected) {
-            // Closed by another thread, which frees everything.
+            // Another thread has closed the selector, which deregisters all keys.
         }
     }
 

@@ -48,16 +48,16 @@ final class ServerDatagramSocket extends NodeSocket implements Listener {
     }
 
     @Override
-    boolean receive(final DatagramBuffer memory) {
-        final ByteBuffer bytes = memory.byteBuffer().clear();
-        final SocketAddress from;
+    boolean receive(final DatagramBuffer buffer) {
+        final ByteBuffer bytes = buffer.byteBuffer().clear();
+        final SocketAddress sourceAddress;
         try {
-            from = channel.receive(bytes);
+            sourceAddress = channel.receive(bytes);
         } catch (final IOException e) {
             onFailure("receive at", e);
             return false;
         }
-        if (from == null) {
+        if (sourceAddress == null) {
             return false;
         }
         final int length = bytes.position();
@@ -65,7 +65,7 @@ final class ServerDatagramSocket extends NodeSocket implements Listener {
         try {
             final long nowNs = nowNs();
             final DatagramSession session =
-                    endpoint.onDatagram((InetSocketAddress) from, memory, 0, length, isListening, nowNs);
+                    endpoint.onDatagram((InetSocketAddress) sourceAddress, buffer, 0, length, isListening, nowNs);
             if (session != null && session.handler() instanceof DatagramConnection connection) {
                 connection.onDatagramReceived(nowNs);
             }
@@ -89,9 +89,10 @@ final class ServerDatagramSocket extends NodeSocket implements Listener {
     }
 
     @Override
-    public boolean send(final InetSocketAddress to, final DatagramBuffer memory, final int offset, final int length) {
+    public boolean send(
+            final InetSocketAddress remoteAddress, final DatagramBuffer buffer, final int offset, final int length) {
         try {
-            return channel.send(bytes(memory, offset, length), to) > 0;
+            return channel.send(byteBufferOf(buffer, offset, length), remoteAddress) > 0;
         } catch (final IOException e) {
             onFailure("send from", e);
             return true;
@@ -102,12 +103,12 @@ final class ServerDatagramSocket extends NodeSocket implements Listener {
     void onConnectionClosed(final DatagramConnection connection) {
         MemoryBudget.ofProcess(false).release(receiveMemoryBytes);
         MemoryBudget.ofProcess(true).release(sendMemoryBytes);
-        final boolean isLast = withLock(() -> {
+        final boolean isUnused = withLock(() -> {
             connection.session().close();
             endpoint.remove(connection.session(), nowNs());
             return !isListening && endpoint.size() == 0;
         });
-        if (isLast) {
+        if (isUnused) {
             node.close(this);
         }
     }
@@ -125,11 +126,11 @@ final class ServerDatagramSocket extends NodeSocket implements Listener {
     /** Stops accepting. The socket stays open for existing connections. */
     @Override
     public void close() {
-        final boolean isLast = withLock(() -> {
+        final boolean isUnused = withLock(() -> {
             isListening = false;
             return endpoint.size() == 0;
         });
-        if (isLast) {
+        if (isUnused) {
             node.close(this);
         }
     }
@@ -141,6 +142,6 @@ final class ServerDatagramSocket extends NodeSocket implements Listener {
 
     @Override
     public long rejectedCount() {
-        return withLock(() -> resources.counters().rejected + resources.counters().refused);
+        return withLock(() -> resources.dropCounters().rejected + resources.dropCounters().refused);
     }
 }

@@ -14,8 +14,8 @@ public final class ArqCounters {
     /** Retransmitted data datagrams. */
     public long retransmitted;
     /**
-     * Spurious retransmissions: the peer also got the data from another transmission or from FEC. Based on the peer's
-     * feedback, so it lags.
+     * Spurious retransmissions: the peer also received the data from another transmission or recovered it by FEC. The
+     * count is based on the peer's feedback, so it is updated with a delay.
      */
     public long spurious;
     /** Duplicate data datagrams received. */

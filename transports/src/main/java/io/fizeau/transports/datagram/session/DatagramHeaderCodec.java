@@ -32,7 +32,7 @@ public final class DatagramHeaderCodec {
     /** Client to server: requests a connection, with or without a cookie. */
     public static final byte OPEN = 1;
 
-    /** Server to client: repeat the OPEN with this cookie. The server keeps no state. */
+    /** Server to client: asks the client to repeat the OPEN with the enclosed cookie. The server keeps no state. */
     public static final byte CHALLENGE = 2;
 
     /** Server to client: the connection is accepted. */
@@ -66,7 +66,7 @@ public final class DatagramHeaderCodec {
 
     /** The result of validating a received datagram. */
     public enum DatagramValidity {
-        /** Intact and of this protocol. */
+        /** The datagram is intact and belongs to the expected protocol. */
         VALID,
         /** Shorter than a header. */
         TRUNCATED,
@@ -86,33 +86,33 @@ public final class DatagramHeaderCodec {
      * @param length the length of header and body.
      */
     public void writeHeader(
-            final DatagramBuffer memory,
+            final DatagramBuffer buffer,
             final int offset,
             final int length,
             final byte protocolId,
             final byte type,
             final int flags,
             final long connectionId) {
-        final UnsafeBuffer view = memory.view();
+        final UnsafeBuffer view = buffer.view();
         view.putByte(offset, MAGIC);
         view.putByte(offset + PROTOCOL_OFFSET, protocolId);
         view.putByte(offset + TYPE_OFFSET, type);
         view.putByte(offset + FLAGS_OFFSET, (byte) flags);
         view.putLong(offset + CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
-        view.putInt(offset + CRC_OFFSET, checksum(memory, offset, length), ByteOrder.LITTLE_ENDIAN);
+        view.putInt(offset + CRC_OFFSET, checksum(buffer, offset, length), ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Validates the length, magic byte, protocol ID and checksum of a received datagram. */
     public DatagramValidity validate(
-            final DatagramBuffer memory, final int offset, final int length, final byte protocolId) {
+            final DatagramBuffer buffer, final int offset, final int length, final byte protocolId) {
         if (length < HEADER_BYTES) {
             return DatagramValidity.TRUNCATED;
         }
-        final UnsafeBuffer view = memory.view();
+        final UnsafeBuffer view = buffer.view();
         if (view.getByte(offset) != MAGIC || view.getByte(offset + PROTOCOL_OFFSET) != protocolId) {
             return DatagramValidity.FOREIGN;
         }
-        return view.getInt(offset + CRC_OFFSET, ByteOrder.LITTLE_ENDIAN) == checksum(memory, offset, length)
+        return view.getInt(offset + CRC_OFFSET, ByteOrder.LITTLE_ENDIAN) == checksum(buffer, offset, length)
                 ? DatagramValidity.VALID
                 : DatagramValidity.CORRUPT;
     }
@@ -137,8 +137,8 @@ public final class DatagramHeaderCodec {
         return buffer.getShort(index, ByteOrder.LITTLE_ENDIAN) & 0xffff;
     }
 
-    private int checksum(final DatagramBuffer memory, final int offset, final int length) {
-        final ByteBuffer bytes = memory.byteBuffer();
+    private int checksum(final DatagramBuffer buffer, final int offset, final int length) {
+        final ByteBuffer bytes = buffer.byteBuffer();
         crc.reset();
         crc.update(bytes.limit(offset + CRC_OFFSET).position(offset));
         crc.update(bytes.limit(offset + length).position(offset + CONNECTION_ID_OFFSET));

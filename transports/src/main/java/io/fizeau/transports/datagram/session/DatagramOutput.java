@@ -8,7 +8,7 @@ public interface DatagramOutput {
     /**
      * Sends a datagram. The buffer may be reused when the call returns.
      *
-     * @return false if it cannot be sent now.
+     * @return false if the datagram cannot be sent now.
      */
-    boolean send(InetSocketAddress to, DatagramBuffer memory, int offset, int length);
+    boolean send(InetSocketAddress remoteAddress, DatagramBuffer buffer, int offset, int length);
 }

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatagramSession implements ProtocolContext {
     private final SessionSettings settings;
-    private final InetSocketAddress remote;
+    private final InetSocketAddress remoteAddress;
     private final long connectionId;
-    private final DatagramOutput out;
+    private final DatagramOutput output;
     private final SessionHandler handler;
     private final DatagramHeaderCodec headerCodec;
     private final SessionResources resources;
@@ -46,19 +46,19 @@ public final class DatagramSession implements ProtocolContext {
     /** Creates a session in the connecting state. On the server, the peer's address is already validated. */
     DatagramSession(
             final SessionSettings settings,
-            final InetSocketAddress remote,
+            final InetSocketAddress remoteAddress,
             final long connectionId,
             final int initialSequence,
-            final DatagramOutput out,
+            final DatagramOutput output,
             final SessionHandler handler,
             final SessionResources resources,
             final boolean isClient,
             final long nowNs) {
         this.settings = settings;
-        this.remote = remote;
+        this.remoteAddress = remoteAddress;
         this.connectionId = connectionId;
         this.initialSequence = initialSequence;
-        this.out = out;
+        this.output = output;
         this.handler = handler;
         this.resources = resources;
         this.headerCodec = resources.headerCodec();
@@ -72,21 +72,30 @@ public final class DatagramSession implements ProtocolContext {
      * Creates a client session in the connecting state. The first {@link #onTimer} sends the first datagram.
      *
      * @param settings the settings of the node's sessions.
-     * @param remote the server's address.
-     * @param random two unpredictable values: the connection ID and the initial sequence number.
-     * @param out the output for datagrams.
+     * @param remoteAddress the server's address.
+     * @param randomValues two unpredictable values: the connection ID and the initial sequence number.
+     * @param output the output for datagrams.
      * @param handler receives the session's events.
      * @param resources the resources that the sessions share.
      */
     public static DatagramSession connect(
             final SessionSettings settings,
-            final InetSocketAddress remote,
-            final long[] random,
-            final DatagramOutput out,
+            final InetSocketAddress remoteAddress,
+            final long[] randomValues,
+            final DatagramOutput output,
             final SessionHandler handler,
             final SessionResources resources,
             final long nowNs) {
-        return new DatagramSession(settings, remote, random[0], (int) random[1], out, handler, resources, true, nowNs);
+        return new DatagramSession(
+                settings,
+                remoteAddress,
+                randomValues[0],
+                (int) randomValues[1],
+                output,
+                handler,
+                resources,
+                true,
+                nowNs);
     }
 
     /** Completes the handshake on the server side. */
@@ -110,7 +119,7 @@ public final class DatagramSession implements ProtocolContext {
                                 rttNs),
                         this,
                         resources.arqCounters(),
-                        resources.traces().open(connectionId, isClient)));
+                        resources.traceFactory().open(connectionId, isClient)));
         state = ConnectionState.OPEN;
         lastReceivedNs = nowNs;
         nextTimerNs = nowNs + settings.keepAliveNs();
@@ -122,24 +131,24 @@ public final class DatagramSession implements ProtocolContext {
         if (length > settings.maxMessageBytes()) {
             return SendStatus.TOO_LONG;
         }
-        final ReliabilityProtocol current = protocol;
-        if (current == null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null) {
             return notOpenStatus();
         }
         if (pendingCloseReason != null || isOutputShutdown) {
             wasSendRejected = true;
             return SendStatus.CLOSED;
         }
-        return current.offer(buffer, offset, length, nowNs);
+        return openProtocol.offer(buffer, offset, length, nowNs);
     }
 
     /** Transmits batched messages. See {@link ReliabilityProtocol#flush}. */
     public SendStatus flush(final long nowNs) {
-        final ReliabilityProtocol current = protocol;
-        if (current == null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null) {
             return notOpenStatus();
         }
-        return pendingCloseReason == null ? current.flush(nowNs) : SendStatus.CLOSED;
+        return pendingCloseReason == null ? openProtocol.flush(nowNs) : SendStatus.CLOSED;
     }
 
     /**
@@ -149,15 +158,15 @@ public final class DatagramSession implements ProtocolContext {
      *     another status if the session is not open.
      */
     public SendStatus shutdownOutput(final long nowNs) {
-        final ReliabilityProtocol current = protocol;
-        if (current == null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null) {
             return isOutputShutdown && wasDrainedAtClose ? SendStatus.ACCEPTED : notOpenStatus();
         }
         isOutputShutdown = true;
         if (pendingCloseReason == null) {
-            current.flush(nowNs);
+            openProtocol.flush(nowNs);
         }
-        if (current.isDrained()) {
+        if (openProtocol.isDrained()) {
             return SendStatus.ACCEPTED;
         }
         return pendingCloseReason == null ? SendStatus.BACK_PRESSURED : SendStatus.CLOSED;
@@ -169,13 +178,13 @@ public final class DatagramSession implements ProtocolContext {
 
     /** Redelivers messages that were not consumed. */
     public void deliver(final long nowNs) {
-        final ReliabilityProtocol current = protocol;
-        if (current != null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol != null) {
             wasMessageOffered = false;
-            current.deliver(nowNs);
+            openProtocol.deliver(nowNs);
             final CloseReason reason = pendingCloseReason;
-            // Leftover data that yields no message is invalid peer input and must not block the close.
-            if (reason != null && (!wasMessageOffered || !current.hasUndelivered())) {
+            // Buffered data that yields no message is invalid peer input and must not block the close.
+            if (reason != null && (!wasMessageOffered || !openProtocol.hasUndelivered())) {
                 closeAndNotify(reason);
             }
         }
@@ -183,18 +192,18 @@ public final class DatagramSession implements ProtocolContext {
 
     /** Returns whether messages await delivery. */
     public boolean hasUndelivered() {
-        final ReliabilityProtocol current = protocol;
-        return current != null && current.hasUndelivered();
+        final ReliabilityProtocol openProtocol = protocol;
+        return openProtocol != null && openProtocol.hasUndelivered();
     }
 
     /** Validates and processes a datagram received on a client socket. */
-    public void onDatagram(final DatagramBuffer memory, final int offset, final int length, final long nowNs) {
+    public void onDatagram(final DatagramBuffer datagramBuffer, final int offset, final int length, final long nowNs) {
         if (resources.validate(
-                memory, offset, length, settings.protocolFactory().protocolId())) {
-            if (DatagramHeaderCodec.connectionId(memory.view(), offset) == connectionId) {
-                onValidDatagram(memory.view(), offset, length, nowNs);
+                datagramBuffer, offset, length, settings.protocolFactory().protocolId())) {
+            if (DatagramHeaderCodec.connectionId(datagramBuffer.view(), offset) == connectionId) {
+                onValidDatagram(datagramBuffer.view(), offset, length, nowNs);
             } else {
-                resources.counters().unknown++;
+                resources.dropCounters().unknown++;
             }
         }
     }
@@ -203,11 +212,11 @@ public final class DatagramSession implements ProtocolContext {
     void onValidDatagram(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         final byte type = DatagramHeaderCodec.type(buffer, offset);
         if (state == ConnectionState.CLOSED || pendingCloseReason != null) {
-            resources.counters().unknown++;
+            resources.dropCounters().unknown++;
             return;
         }
-        final ReliabilityProtocol current = protocol;
-        if (current == null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null) {
             onHandshakeDatagram(
                     type,
                     buffer,
@@ -218,14 +227,14 @@ public final class DatagramSession implements ProtocolContext {
         }
         boolean isWellFormed = true;
         if (type >= DatagramHeaderCodec.MIN_PROTOCOL_TYPE) {
-            isWellFormed = current.onDatagram(buffer, offset, length, nowNs);
+            isWellFormed = openProtocol.onDatagram(buffer, offset, length, nowNs);
         } else {
             switch (type) {
                 case DatagramHeaderCodec.CLOSE -> onPeerGone(CloseReason.PEER_CLOSED);
                 case DatagramHeaderCodec.RESET -> onPeerGone(CloseReason.PEER_LOST);
                 case DatagramHeaderCodec.PING -> sendControl(DatagramHeaderCodec.PONG, 0);
                 case DatagramHeaderCodec.PONG, DatagramHeaderCodec.ACCEPT, DatagramHeaderCodec.CHALLENGE -> {
-                    // Only proves that the peer is alive.
+                    // These types only show that the peer is alive.
                 }
                 default -> isWellFormed = false;
             }
@@ -233,7 +242,7 @@ public final class DatagramSession implements ProtocolContext {
         if (isWellFormed) {
             lastReceivedNs = nowNs;
         } else {
-            resources.counters().malformed++;
+            resources.dropCounters().malformed++;
         }
     }
 
@@ -249,9 +258,9 @@ public final class DatagramSession implements ProtocolContext {
         } else if (type == DatagramHeaderCodec.CLOSE || type == DatagramHeaderCodec.RESET) {
             closeAndNotify(CloseReason.UNREACHABLE);
         } else if (type < DatagramHeaderCodec.MIN_PROTOCOL_TYPE) {
-            resources.counters().malformed++;
+            resources.dropCounters().malformed++;
         }
-        // Otherwise it is data that overtook the ACCEPT. A reliable protocol retransmits it.
+        // Any other datagram is data that arrived before the ACCEPT. A reliable protocol retransmits it.
     }
 
     private void onChallenge(final DirectBuffer buffer, final int bodyOffset, final long nowNs) {
@@ -290,8 +299,8 @@ public final class DatagramSession implements ProtocolContext {
             onHandshakeTimer(nowNs);
             return;
         }
-        final ReliabilityProtocol current = protocol;
-        if (current == null || pendingCloseReason != null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null || pendingCloseReason != null) {
             return;
         }
         if (nowNs - nextTimerNs >= 0) {
@@ -307,8 +316,8 @@ public final class DatagramSession implements ProtocolContext {
                 nextTimerNs = lastReceivedNs + settings.keepAliveNs();
             }
         }
-        if (Deadlines.isDue(current.deadlineNs(), nowNs)) {
-            current.onTimer(nowNs);
+        if (Deadlines.isDue(openProtocol.deadlineNs(), nowNs)) {
+            openProtocol.onTimer(nowNs);
         }
     }
 
@@ -332,11 +341,11 @@ public final class DatagramSession implements ProtocolContext {
         if (state == ConnectionState.CLOSED || pendingCloseReason != null) {
             return ReliabilityProtocol.NEVER;
         }
-        final ReliabilityProtocol current = protocol;
-        if (current == null) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null) {
             return nextTimerNs;
         }
-        return Deadlines.earlier(nextTimerNs, current.deadlineNs());
+        return Deadlines.earlier(nextTimerNs, openProtocol.deadlineNs());
     }
 
     /** Closes the session locally without notifying the handler. Sends CLOSE twice, because one may be lost. */
@@ -357,12 +366,12 @@ public final class DatagramSession implements ProtocolContext {
     }
 
     /**
-     * Closes the session once all received messages are consumed. They were acknowledged, so the peer relies on their
-     * delivery.
+     * Closes the session once all received messages are consumed. These messages were acknowledged, so the peer relies
+     * on their delivery.
      */
     private void onPeerGone(final CloseReason reason) {
-        final ReliabilityProtocol current = protocol;
-        if (current == null || !current.hasUndelivered()) {
+        final ReliabilityProtocol openProtocol = protocol;
+        if (openProtocol == null || !openProtocol.hasUndelivered()) {
             closeAndNotify(reason);
         } else if (pendingCloseReason == null) {
             pendingCloseReason = reason;
@@ -384,13 +393,13 @@ public final class DatagramSession implements ProtocolContext {
 
     @Override
     public boolean send(
-            final byte type, final int flags, final DatagramBuffer memory, final int offset, final int length) {
+            final byte type, final int flags, final DatagramBuffer datagramBuffer, final int offset, final int length) {
         if (state == ConnectionState.CLOSED) {
             return false;
         }
         headerCodec.writeHeader(
-                memory, offset, length, settings.protocolFactory().protocolId(), type, flags, connectionId);
-        if (out.send(remote, memory, offset, length)) {
+                datagramBuffer, offset, length, settings.protocolFactory().protocolId(), type, flags, connectionId);
+        if (output.send(remoteAddress, datagramBuffer, offset, length)) {
             return true;
         }
         resources.arqCounters().socketBackPressured++;
@@ -401,7 +410,7 @@ public final class DatagramSession implements ProtocolContext {
         final int length = DatagramHeaderCodec.HEADER_BYTES + bodyBytes;
         headerCodec.writeHeader(
                 controlBuffer, 0, length, settings.protocolFactory().protocolId(), type, 0, connectionId);
-        out.send(remote, controlBuffer, 0, length);
+        output.send(remoteAddress, controlBuffer, 0, length);
     }
 
     @Override
@@ -423,7 +432,7 @@ public final class DatagramSession implements ProtocolContext {
     public void fail(final CloseReason reason, final long nowNs) {
         if (state != ConnectionState.CLOSED) {
             if (reason == CloseReason.PROTOCOL_ERROR) {
-                resources.counters().rejected++; // count before the peer can observe the close
+                resources.dropCounters().rejected++; // count before the peer can observe the close
             }
             sendControl(DatagramHeaderCodec.CLOSE, 0);
             closeAndNotify(reason);
@@ -441,8 +450,8 @@ public final class DatagramSession implements ProtocolContext {
     }
 
     /** Returns the peer's address. */
-    public InetSocketAddress remote() {
-        return remote;
+    public InetSocketAddress remoteAddress() {
+        return remoteAddress;
     }
 
     /** Returns the handler of this session's events. */

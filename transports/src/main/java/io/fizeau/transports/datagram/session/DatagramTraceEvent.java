@@ -3,8 +3,8 @@ package io.fizeau.transports.datagram.session;
 /** The type of a datagram trace event. */
 public enum DatagramTraceEvent {
     /**
-     * A message was accepted. {@code number} is its zero-based index, {@code sequence} its first data datagram, and
-     * {@code length} the length of its last one.
+     * A message was accepted for sending. {@code number} is its zero-based index, {@code sequence} is the sequence
+     * number of its first data datagram, and {@code length} is the length of its last data datagram.
      */
     ACCEPTED,
     /** A data datagram was first transmitted. {@code number} is the packet number, if the protocol has one. */
@@ -19,7 +19,7 @@ public enum DatagramTraceEvent {
     TIMEOUT,
     /** The receiver accepted a data datagram. */
     RECEIVED,
-    /** The receiver got a duplicate. */
+    /** The receiver received a duplicate data datagram. */
     DUPLICATE,
     /** The receiver sent a NAK for {@code length} data datagrams starting at {@code sequence}. */
     NAK_SENT,

@@ -1,6 +1,6 @@
 package io.fizeau.transports.datagram.session;
 
-/** Creates the trace of each connection. Each session calls it once when it opens, from any thread. */
+/** Creates the trace of each connection. Each session calls the factory once when it opens, from any thread. */
 @FunctionalInterface
 public interface DatagramTraceFactory {
     /** A factory that disables tracing. */

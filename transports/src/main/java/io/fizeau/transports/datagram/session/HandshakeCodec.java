@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  CLOSE, RESET, PING, PONG have no body
  * </pre>
  *
- * OPEN is the longest, which prevents amplification attacks with a spoofed source address.
+ * <p>OPEN is longer than any response to it, which prevents amplification attacks with a spoofed source address.
  */
 final class HandshakeCodec {
     static final int COOKIE_BYTES = 32;

@@ -13,13 +13,13 @@ public interface ProtocolContext {
      *
      * @param type the datagram type.
      * @param flags 0 to 255.
-     * @param memory the buffer that holds the datagram.
+     * @param buffer the buffer that holds the datagram.
      * @param offset the offset of the {@link io.fizeau.transports.datagram.session.DatagramHeaderCodec#HEADER_BYTES} reserved for the
      *     header, which are overwritten. The body follows them.
      * @param length the length of header and body in bytes.
      * @return false if the datagram cannot be sent now; the call then has no effect.
      */
-    boolean send(byte type, int flags, DatagramBuffer memory, int offset, int length);
+    boolean send(byte type, int flags, DatagramBuffer buffer, int offset, int length);
 
     /**
      * Delivers a message to the application.

@@ -5,9 +5,9 @@ import org.agrona.BitUtil;
 /**
  * The settings common to all protocols. The handshake verifies those that must match the peer.
  *
- * @param maxMessageBytes the max message length.
- * @param maxDatagramBytes the max datagram length, including the header.
- * @param windowDatagrams the max number of data datagrams in flight or in the receive buffer.
+ * @param maxMessageBytes the maximum message length.
+ * @param maxDatagramBytes the maximum datagram length, including the header.
+ * @param windowDatagrams the maximum number of data datagrams in flight or in the receive buffer.
  * @param isBatched whether messages are batched until a flush.
  * @param isDirect whether buffers are off-heap, for sockets.
  * @param initialSendSequence the local initial sequence number.

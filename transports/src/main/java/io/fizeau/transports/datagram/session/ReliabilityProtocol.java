@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
  * <p>Not thread-safe. All timestamps are nanoseconds of one monotonic clock. No method throws because of peer input.
  */
 public interface ReliabilityProtocol {
-    /** No deadline. */
+    /** The deadline value that means that no timer is pending. */
     long NEVER = Long.MAX_VALUE;
 
     /**
@@ -34,8 +34,8 @@ public interface ReliabilityProtocol {
     /**
      * Processes a datagram of this connection that passed the checksum. May deliver messages.
      *
-     * @param buffer holds the datagram; valid only during the call. The type is {@link DatagramHeaderCodec#MIN_PROTOCOL_TYPE} or
-     *     above.
+     * @param buffer holds the datagram; valid only during the call. The header's type field is at least
+     *     {@link DatagramHeaderCodec#MIN_PROTOCOL_TYPE}.
      * @param offset the offset of the header.
      * @param length the length of header and body.
      * @return false if the datagram is malformed. It is then ignored, and the caller counts it.
@@ -45,7 +45,7 @@ public interface ReliabilityProtocol {
     /** Delivers buffered messages that have not been consumed yet. */
     void deliver(long nowNs);
 
-    /** Returns whether {@link #deliver} has messages to offer. */
+    /** Returns whether received messages await delivery. */
     boolean hasUndelivered();
 
     /** Handles expired timers: timeouts, pending ACKs and transmissions that are now allowed. */

@@ -5,7 +5,7 @@ public interface ReliabilityProtocolFactory {
     /** Returns the protocol ID in the datagram header: 1 to 127, unique per protocol. */
     byte protocolId();
 
-    /** Returns the bytes of a data datagram that are not payload, including the header. */
+    /** Returns the number of bytes per data datagram that are not payload, including the header. */
     int overheadBytes();
 
     /** Returns whether a message may be split into segments across datagrams. The default is true. */
@@ -22,5 +22,5 @@ public interface ReliabilityProtocolFactory {
     }
 
     /** Creates the state machine for one side of a connection. */
-    ReliabilityProtocol create(ProtocolEnvironment context);
+    ReliabilityProtocol create(ProtocolEnvironment environment);
 }

@@ -5,7 +5,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * 64-bit sequence numbers that are truncated to 32 bits on the wire. Decoding picks the candidate closest to the
- * expected value, which is correct while they differ by less than 2^31 (RFC 9000 appendix A.3).
+ * expected value, which is correct while the actual and expected values differ by less than 2^31 (RFC 9000 appendix
+ * A.3).
  */
 public final class SequenceNumbers {
     private static final long SPAN = 1L << 32;
@@ -17,8 +18,8 @@ public final class SequenceNumbers {
      * Returns an initial sequence number of at least 2^32. The low bits are random, so that wraparound is
      * exercised; the offset keeps decoded numbers positive.
      */
-    public static long initial(final long random) {
-        return SPAN + (random & MASK);
+    public static long initial(final long randomBits) {
+        return SPAN + (randomBits & MASK);
     }
 
     /** Returns the number closest to {@code expected} that has the given low 32 bits. */

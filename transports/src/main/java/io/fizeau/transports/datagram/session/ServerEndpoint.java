@@ -20,16 +20,17 @@ import org.jspecify.annotations.Nullable;
  * The server side of the session layer. Demultiplexes datagrams by connection ID and accepts peers after stateless
  * address validation. It has no socket, thread or clock.
  *
- * <p>Not thread-safe. It responds to a datagram from an unknown peer with at most one datagram of no greater length.
+ * <p>Not thread-safe. To prevent amplification attacks, a datagram from an unknown peer gets at most one response,
+ * which is no longer than that datagram.
  */
 public final class ServerEndpoint {
     private static final int MAX_CLOSED_IDS = 1 << 16;
 
     private final SessionSettings settings;
-    private final DatagramOutput out;
+    private final DatagramOutput output;
     private final SessionAcceptor acceptor;
     private final SessionResources resources;
-    private final CookieAuthenticator cookies;
+    private final CookieAuthenticator cookieAuthenticator;
     private final int maxSessions;
     private final Long2ObjectHashMap<DatagramSession> sessions = new Long2ObjectHashMap<>();
     private final LongHashSet closedIds = new LongHashSet();
@@ -40,7 +41,7 @@ public final class ServerEndpoint {
 
     /** A received OPEN datagram. */
     private record OpenRequest(
-            InetSocketAddress from, long connectionId, UnsafeBuffer buffer, int bodyOffset, long nowNs) {}
+            InetSocketAddress sourceAddress, long connectionId, UnsafeBuffer buffer, int bodyOffset, long nowNs) {}
 
     /** Creates the handlers of accepted sessions. */
     @FunctionalInterface
@@ -56,8 +57,8 @@ public final class ServerEndpoint {
      * @param settings the settings of all sessions.
      * @param key the secret cookie key of 32 bytes.
      * @param sequenceSeed the seed for initial sequence numbers.
-     * @param maxSessions the max number of concurrent sessions.
-     * @param out the output for datagrams.
+     * @param maxSessions the maximum number of concurrent sessions.
+     * @param output the output for datagrams.
      * @param acceptor called for each validated peer.
      * @param resources the resources that the sessions share.
      */
@@ -66,14 +67,14 @@ public final class ServerEndpoint {
             final byte[] key,
             final long sequenceSeed,
             final int maxSessions,
-            final DatagramOutput out,
+            final DatagramOutput output,
             final SessionAcceptor acceptor,
             final SessionResources resources) {
         this.settings = settings;
-        this.cookies = new CookieAuthenticator(key);
+        this.cookieAuthenticator = new CookieAuthenticator(key);
         this.sequenceSeed = sequenceSeed;
         this.maxSessions = maxSessions;
-        this.out = out;
+        this.output = output;
         this.acceptor = acceptor;
         this.resources = resources;
     }
@@ -84,28 +85,28 @@ public final class ServerEndpoint {
      * @return the session that the datagram belongs to, or null if there is none.
      */
     public @Nullable DatagramSession onDatagram(
-            final InetSocketAddress from,
-            final DatagramBuffer memory,
+            final InetSocketAddress sourceAddress,
+            final DatagramBuffer datagramBuffer,
             final int offset,
             final int length,
             final boolean isListening,
             final long nowNs) {
         if (!resources.validate(
-                memory, offset, length, settings.protocolFactory().protocolId())) {
+                datagramBuffer, offset, length, settings.protocolFactory().protocolId())) {
             return null;
         }
-        final long connectionId = DatagramHeaderCodec.connectionId(memory.view(), offset);
-        final byte type = DatagramHeaderCodec.type(memory.view(), offset);
+        final long connectionId = DatagramHeaderCodec.connectionId(datagramBuffer.view(), offset);
+        final byte type = DatagramHeaderCodec.type(datagramBuffer.view(), offset);
         final DatagramSession session = sessions.get(connectionId);
         if (session != null) {
-            if (!session.remote().equals(from)) {
-                resources.counters().wrongAddress++;
+            if (!session.remoteAddress().equals(sourceAddress)) {
+                resources.dropCounters().wrongAddress++;
                 return null;
             }
             if (type == DatagramHeaderCodec.OPEN) {
                 session.sendAccept(); // the previous ACCEPT was lost
             } else {
-                session.onValidDatagram(memory.view(), offset, length, nowNs);
+                session.onValidDatagram(datagramBuffer.view(), offset, length, nowNs);
             }
             if (session.state() == ConnectionState.CLOSED) {
                 remove(session, nowNs);
@@ -113,19 +114,23 @@ public final class ServerEndpoint {
             return session;
         }
         if (type != DatagramHeaderCodec.OPEN) {
-            resources.counters().unknown++;
+            resources.dropCounters().unknown++;
             if (type != DatagramHeaderCodec.RESET && type != DatagramHeaderCodec.CLOSE) {
                 respond(
-                        from,
+                        sourceAddress,
                         closedIds.contains(connectionId) ? DatagramHeaderCodec.CLOSE : DatagramHeaderCodec.RESET,
                         0,
                         connectionId);
             }
         } else if (length != DatagramHeaderCodec.HEADER_BYTES + HandshakeCodec.OPEN_BYTES) {
-            resources.counters().malformed++;
+            resources.dropCounters().malformed++;
         } else if (isListening) {
             return onOpen(new OpenRequest(
-                    from, connectionId, memory.view(), offset + DatagramHeaderCodec.HEADER_BYTES, nowNs));
+                    sourceAddress,
+                    connectionId,
+                    datagramBuffer.view(),
+                    offset + DatagramHeaderCodec.HEADER_BYTES,
+                    nowNs));
         }
         return null;
     }
@@ -133,10 +138,10 @@ public final class ServerEndpoint {
     private @Nullable DatagramSession onOpen(final OpenRequest request) {
         expireClosedIds(request.nowNs);
         HandshakeCodec.getCookie(request.buffer, request.bodyOffset, cookie);
-        switch (cookies.verify(cookie, request)) {
-            case FORGED -> resources.counters().forged++;
+        switch (cookieAuthenticator.verify(cookie, request)) {
+            case FORGED -> resources.dropCounters().forged++;
             case STALE -> {
-                resources.counters().stale++;
+                resources.dropCounters().stale++;
                 challenge(request);
             }
             case NONE -> challenge(request);
@@ -149,8 +154,12 @@ public final class ServerEndpoint {
 
     private void challenge(final OpenRequest request) {
         if (HandshakeCodec.matchesSettings(request.buffer, request.bodyOffset, settings)) {
-            controlBuffer.view().putBytes(DatagramHeaderCodec.HEADER_BYTES, cookies.issue(request));
-            respond(request.from, DatagramHeaderCodec.CHALLENGE, HandshakeCodec.CHALLENGE_BYTES, request.connectionId);
+            controlBuffer.view().putBytes(DatagramHeaderCodec.HEADER_BYTES, cookieAuthenticator.issue(request));
+            respond(
+                    request.sourceAddress,
+                    DatagramHeaderCodec.CHALLENGE,
+                    HandshakeCodec.CHALLENGE_BYTES,
+                    request.connectionId);
         } else {
             refuse(request, HandshakeCodec.REFUSE_OPTIONS_MISMATCH);
         }
@@ -158,12 +167,12 @@ public final class ServerEndpoint {
 
     private @Nullable DatagramSession admit(final OpenRequest request) {
         if (closedIds.contains(request.connectionId)) {
-            resources.counters().unknown++;
-            respond(request.from, DatagramHeaderCodec.CLOSE, 0, request.connectionId);
+            resources.dropCounters().unknown++;
+            respond(request.sourceAddress, DatagramHeaderCodec.CLOSE, 0, request.connectionId);
             return null;
         }
         final AcceptedSessionHandler handler = sessions.size() < maxSessions && closedIds.size() < MAX_CLOSED_IDS
-                ? acceptor.onAccept(request.from)
+                ? acceptor.onAccept(request.sourceAddress)
                 : null;
         if (handler == null) {
             refuse(request, HandshakeCodec.REFUSE_NO_CAPACITY);
@@ -172,10 +181,10 @@ public final class ServerEndpoint {
         sequenceSeed = SplitMix64.mix(sequenceSeed);
         final DatagramSession session = new DatagramSession(
                 settings,
-                request.from,
+                request.sourceAddress,
                 request.connectionId,
                 (int) sequenceSeed,
-                out,
+                output,
                 handler,
                 resources,
                 false,
@@ -193,21 +202,24 @@ public final class ServerEndpoint {
     }
 
     private void refuse(final OpenRequest request, final byte reason) {
-        resources.counters().refused++;
+        resources.dropCounters().refused++;
         controlBuffer.view().putByte(DatagramHeaderCodec.HEADER_BYTES, reason);
-        respond(request.from, DatagramHeaderCodec.REFUSE, HandshakeCodec.REFUSE_BYTES, request.connectionId);
+        respond(request.sourceAddress, DatagramHeaderCodec.REFUSE, HandshakeCodec.REFUSE_BYTES, request.connectionId);
     }
 
-    private void respond(final InetSocketAddress to, final byte type, final int bodyBytes, final long connectionId) {
+    private void respond(
+            final InetSocketAddress remoteAddress, final byte type, final int bodyBytes, final long connectionId) {
         final int length = DatagramHeaderCodec.HEADER_BYTES + bodyBytes;
         resources
                 .headerCodec()
                 .writeHeader(
                         controlBuffer, 0, length, settings.protocolFactory().protocolId(), type, 0, connectionId);
-        out.send(to, controlBuffer, 0, length);
+        output.send(remoteAddress, controlBuffer, 0, length);
     }
 
-    /** Removes a closed session. Late datagrams for it get a CLOSE until the cookie lifetime has passed. */
+    /**
+     * Removes a closed session. Late datagrams for it receive a CLOSE in response until the cookie lifetime has passed.
+     */
     public void remove(final DatagramSession session, final long nowNs) {
         if (sessions.remove(session.connectionId()) != null) {
             expireClosedIds(nowNs);
@@ -295,9 +307,9 @@ public final class ServerEndpoint {
             mac.update(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                     .putLong(issuedNs)
                     .putLong(request.connectionId)
-                    .putInt(request.from.getPort())
+                    .putInt(request.sourceAddress.getPort())
                     .flip());
-            mac.update(request.from.getAddress().getAddress());
+            mac.update(request.sourceAddress.getAddress().getAddress());
             return Arrays.copyOf(mac.doFinal(parameters), MAC_BYTES);
         }
     }

@@ -7,26 +7,27 @@ import java.util.Map;
  * The resources shared by the sessions of one polling thread.
  *
  * @param headerCodec writes and validates headers.
- * @param counters counts discarded datagrams.
+ * @param dropCounters counts discarded datagrams.
  * @param arqCounters the counters of the reliability protocol.
- * @param traces creates the trace of each session.
+ * @param traceFactory creates the trace of each session.
  */
 public record SessionResources(
         DatagramHeaderCodec headerCodec,
-        DatagramDropCounters counters,
+        DatagramDropCounters dropCounters,
         ArqCounters arqCounters,
-        DatagramTraceFactory traces) {
+        DatagramTraceFactory traceFactory) {
     /** Creates resources with zeroed counters. */
-    public static SessionResources create(final DatagramTraceFactory traces) {
-        return new SessionResources(new DatagramHeaderCodec(), new DatagramDropCounters(), new ArqCounters(), traces);
+    public static SessionResources create(final DatagramTraceFactory traceFactory) {
+        return new SessionResources(
+                new DatagramHeaderCodec(), new DatagramDropCounters(), new ArqCounters(), traceFactory);
     }
 
-    /** Returns whether a received datagram is intact and of this protocol, and counts it if not. */
-    boolean validate(final DatagramBuffer memory, final int offset, final int length, final byte protocolId) {
-        switch (headerCodec.validate(memory, offset, length, protocolId)) {
-            case TRUNCATED -> counters.truncated++;
-            case FOREIGN -> counters.foreign++;
-            case CORRUPT -> counters.corrupt++;
+    /** Returns whether a received datagram is intact and belongs to the given protocol. Counts it as dropped if not. */
+    boolean validate(final DatagramBuffer buffer, final int offset, final int length, final byte protocolId) {
+        switch (headerCodec.validate(buffer, offset, length, protocolId)) {
+            case TRUNCATED -> dropCounters.truncated++;
+            case FOREIGN -> dropCounters.foreign++;
+            case CORRUPT -> dropCounters.corrupt++;
             case VALID -> {
                 return true;
             }
@@ -50,7 +51,7 @@ public record SessionResources(
         public long unknown;
         /** Known connection ID, but not from the peer's address. */
         public long wrongAddress;
-        /** OPEN with a cookie that was not issued here for this address. */
+        /** OPEN with a cookie that this endpoint did not issue for the peer's address. */
         public long forged;
         /** OPEN with an expired cookie. */
         public long stale;

@@ -8,8 +8,8 @@ import org.agrona.BitUtil;
  * The settings shared by the sessions of a node.
  *
  * @param protocolFactory the factory of the reliability protocol.
- * @param maxMessageBytes the max message length; must match the peer.
- * @param maxDatagramBytes the max datagram length, including the header; must match the peer.
+ * @param maxMessageBytes the maximum message length; must match the peer.
+ * @param maxDatagramBytes the maximum datagram length, including the header; must match the peer.
  * @param windowDatagrams the receive window in data datagrams; must match the peer.
  * @param isBatched whether messages are batched until a flush.
  * @param isDirect whether buffers are off-heap, for sockets.
@@ -25,16 +25,16 @@ public record SessionSettings(
         boolean isDirect,
         long connectTimeoutNs,
         long idleTimeoutNs) {
-    /** The validity of a cookie, and the retention time of a closed connection's ID. */
+    /** The time for which a cookie is valid, and for which the ID of a closed connection is retained. */
     public static final long COOKIE_LIFETIME_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** The initial retransmission interval of OPEN. It doubles up to the max. */
+    /** The initial retransmission interval of OPEN. It doubles up to {@link #MAX_OPEN_RETRY_NS}. */
     static final long INITIAL_OPEN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The max retransmission interval of OPEN. */
+    /** The maximum retransmission interval of OPEN. */
     static final long MAX_OPEN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
-    /** The RTT assumed without a sample. RFC 9002 section 6.2.2 uses 333 ms for the Internet. */
+    /** The RTT that is assumed until the first sample. RFC 9002 section 6.2.2 uses 333 ms for the Internet. */
     static final long DEFAULT_RTT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int KEEP_ALIVES_PER_TIMEOUT = 4;

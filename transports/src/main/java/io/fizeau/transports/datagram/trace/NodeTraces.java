@@ -1,6 +1,6 @@
 package io.fizeau.transports.datagram.trace;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.NodeContext;
@@ -22,14 +22,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are readable while the node is open and are written to files when it closes. Thread-safe.
  */
 public final class NodeTraces implements DatagramTraceFactory, AutoCloseable {
-    /** The max number of traced connections per node. */
+    /** The maximum number of traced connections per node. */
     public static final int MAX_CONNECTIONS = 4;
 
     private static final String BOOT_ID_PATH = "/proc/sys/kernel/random/boot_id";
     private static final Set<NodeTraces> OPEN_INSTANCES = ConcurrentHashMap.newKeySet();
 
     private final TraceSettings settings;
-    private final String transport;
+    private final String transportName;
     private final NodeContext context;
     private final List<TraceRecorder> recorders = new ArrayList<>(); // guarded by this
 
@@ -37,12 +37,12 @@ public final class NodeTraces implements DatagramTraceFactory, AutoCloseable {
      * Creates the traces of a node.
      *
      * @param settings whether to trace, and the output directory.
-     * @param transport the transport's name.
+     * @param transportName the transport's name.
      * @param context supplies the node's name and the error handler for write failures.
      */
-    public NodeTraces(final TraceSettings settings, final String transport, final NodeContext context) {
+    public NodeTraces(final TraceSettings settings, final String transportName, final NodeContext context) {
         this.settings = settings;
-        this.transport = transport;
+        this.transportName = transportName;
         this.context = context;
     }
 
@@ -55,17 +55,17 @@ public final class NodeTraces implements DatagramTraceFactory, AutoCloseable {
 
     @Override
     public synchronized DatagramTrace open(final long connectionId, final boolean isClient) {
-        if (settings.records() == 0 || recorders.size() == MAX_CONNECTIONS) {
+        if (settings.maxRecords() == 0 || recorders.size() == MAX_CONNECTIONS) {
             return DatagramTrace.NONE;
         }
         final TraceHeader header = new TraceHeader(
                 connectionId,
                 isClient ? TraceRole.CLIENT : TraceRole.SERVER,
                 ProcessHandle.current().pid(),
-                transport,
+                transportName,
                 context.name(),
                 clockId());
-        final TraceRecorder recorder = new TraceRecorder(header, settings.records());
+        final TraceRecorder recorder = new TraceRecorder(header, settings.maxRecords());
         recorders.add(recorder);
         OPEN_INSTANCES.add(this);
         return recorder;
@@ -87,15 +87,17 @@ public final class NodeTraces implements DatagramTraceFactory, AutoCloseable {
                 } catch (final IOException e) {
                     context.errors()
                             .onError(new TransportException(
-                                    NextStep.FAIL_RUN, "cannot write a trace to " + directory + ": " + e, e));
+                                    RecoveryAction.FAIL_BENCHMARK,
+                                    "cannot write a trace to " + directory + ": " + e,
+                                    e));
                 }
             }
         });
     }
 
     private static String clockId() {
-        final String bootId = HostFiles.ofThisHost().text(BOOT_ID_PATH);
-        return HostFiles.isKnown(bootId) ? bootId.strip() : "";
+        final String bootId = HostFiles.ofThisHost().readText(BOOT_ID_PATH);
+        return HostFiles.isAvailable(bootId) ? bootId.strip() : "";
     }
 
     /**
@@ -115,7 +117,7 @@ public final class NodeTraces implements DatagramTraceFactory, AutoCloseable {
          * Allocates the buffer.
          *
          * @param header identifies the connection and side.
-         * @param capacity the max number of records, 32 bytes each.
+         * @param capacity the maximum number of records, 32 bytes each.
          */
         public TraceRecorder(final TraceHeader header, final int capacity) {
             this.header = header;

@@ -23,8 +23,8 @@ public record Trace(TraceHeader header, DirectBuffer records, int size, long dro
     static final int EVENT_OFFSET = 28;
 
     /**
-     * Events by code. The code is the ordinal and part of the file format: append new events; any other change needs a
-     * new version.
+     * The events, indexed by code. The code is the ordinal and is part of the file format: new events must be appended,
+     * and any other change needs a new format version.
      */
     private static final List<DatagramTraceEvent> EVENTS = List.of(DatagramTraceEvent.values());
 

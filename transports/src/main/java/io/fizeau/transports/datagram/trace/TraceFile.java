@@ -61,7 +61,7 @@ public final class TraceFile {
 
     /** Returns the file name, made of process ID, node, connection ID and role. */
     static String fileName(final TraceHeader header) {
-        return header.pid() + "-" + header.node().replaceAll("[^A-Za-z0-9._]", "_") + '-'
+        return header.pid() + "-" + header.nodeName().replaceAll("[^A-Za-z0-9._]", "_") + '-'
                 + String.format(Locale.ROOT, "%016x", header.connectionId()) + '-'
                 + header.role().name().toLowerCase(Locale.ROOT) + SUFFIX;
     }
@@ -99,16 +99,16 @@ public final class TraceFile {
 
     private static ByteBuffer encodeHeader(final Trace trace) {
         final TraceHeader header = trace.header();
-        final byte[][] texts = {utf8(header.transport()), utf8(header.node()), utf8(header.clock())};
-        int bytes = FIXED_HEADER_BYTES;
+        final byte[][] texts = {utf8(header.transportName()), utf8(header.nodeName()), utf8(header.clockId())};
+        int headerBytes = FIXED_HEADER_BYTES;
         for (final byte[] text : texts) {
-            bytes += Short.BYTES + text.length;
+            headerBytes += Short.BYTES + text.length;
         }
-        final ByteBuffer buffer = ByteBuffer.allocate(bytes)
+        final ByteBuffer buffer = ByteBuffer.allocate(headerBytes)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(MAGIC)
                 .putInt(VERSION)
-                .putInt(bytes)
+                .putInt(headerBytes)
                 .putInt(Trace.RECORD_BYTES)
                 .putInt(header.role() == TraceRole.CLIENT ? ROLE_CLIENT : ROLE_SERVER)
                 .putLong(header.connectionId())
@@ -145,21 +145,21 @@ public final class TraceFile {
     /**
      * Parses the content of a trace file.
      *
-     * @param file names the file in error messages.
+     * @param fileName names the file in error messages.
      * @param bytes the content; the trace takes ownership of the array.
      * @return the trace.
      * @throws TransportException if the content is not a valid trace.
      */
-    public static Trace parse(final String file, final byte[] bytes) {
+    public static Trace parse(final String fileName, final byte[] bytes) {
         if (bytes.length < FIXED_HEADER_BYTES || !Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-            throw TransportException.badRequest(file + " is not a trace file: invalid header");
+            throw TransportException.badRequest(fileName + " is not a trace file: invalid header");
         }
         final ByteBuffer buffer =
                 ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(MAGIC.length);
         final int version = buffer.getInt();
         if (version != VERSION) {
-            throw TransportException.badRequest(
-                    file + " has trace format version " + version + ", but this program supports version " + VERSION);
+            throw TransportException.badRequest(fileName + " has trace format version " + version
+                    + ", but this program supports version " + VERSION);
         }
         final int recordsOffset = buffer.getInt();
         final int recordBytes = buffer.getInt();
@@ -176,39 +176,39 @@ public final class TraceFile {
                 || size < 0
                 || size != (bytes.length - recordsOffset) / recordBytes
                 || (bytes.length - recordsOffset) % recordBytes != 0) {
-            throw corruptFile(file);
+            throw corruptFile(fileName);
         }
         final TraceHeader header = new TraceHeader(
                 connectionId,
                 role == ROLE_CLIENT ? TraceRole.CLIENT : TraceRole.SERVER,
                 pid,
-                readString(file, buffer, recordsOffset),
-                readString(file, buffer, recordsOffset),
-                readString(file, buffer, recordsOffset));
+                readString(fileName, buffer, recordsOffset),
+                readString(fileName, buffer, recordsOffset),
+                readString(fileName, buffer, recordsOffset));
         final UnsafeBuffer records = new UnsafeBuffer(bytes, recordsOffset, bytes.length - recordsOffset);
         for (int i = 0; i < size; i++) {
             if (!Trace.isValidCode(
                     records.getInt(i * Trace.RECORD_BYTES + Trace.EVENT_OFFSET, ByteOrder.LITTLE_ENDIAN))) {
-                throw corruptFile(file);
+                throw corruptFile(fileName);
             }
         }
         return new Trace(header, records, (int) size, droppedCount);
     }
 
-    private static String readString(final String file, final ByteBuffer buffer, final int end) {
-        if (end - buffer.position() < Short.BYTES) {
-            throw corruptFile(file);
+    private static String readString(final String fileName, final ByteBuffer buffer, final int endOffset) {
+        if (endOffset - buffer.position() < Short.BYTES) {
+            throw corruptFile(fileName);
         }
         final int length = buffer.getShort();
-        if (length < 0 || length > end - buffer.position()) {
-            throw corruptFile(file);
+        if (length < 0 || length > endOffset - buffer.position()) {
+            throw corruptFile(fileName);
         }
         final byte[] bytes = new byte[length];
         buffer.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static TransportException corruptFile(final String file) {
-        return TransportException.badRequest(file + " is corrupt: invalid length, header or event code");
+    private static TransportException corruptFile(final String fileName) {
+        return TransportException.badRequest(fileName + " is corrupt: invalid length, header or event code");
     }
 }

@@ -5,20 +5,20 @@ import io.fizeau.core.error.TransportException;
 /**
  * A window in which all offered packets are lost. Immutable.
  *
- * @param fromNs the non-negative start, relative to the first packet.
- * @param lengthNs the positive duration.
+ * @param startNs the non-negative start, relative to the first packet.
+ * @param durationNs the positive duration.
  */
-public record BlackoutWindow(long fromNs, long lengthNs) {
+public record BlackoutWindow(long startNs, long durationNs) {
     /** Validates the limits. */
     public BlackoutWindow {
-        if (fromNs < 0 || lengthNs <= 0 || fromNs > Long.MAX_VALUE - lengthNs) {
+        if (startNs < 0 || durationNs <= 0 || startNs > Long.MAX_VALUE - durationNs) {
             throw TransportException.badRequest(
-                    "blackout=" + fromNs + "ns+" + lengthNs + "ns must begin at 0 or later and last more than 0 ns");
+                    "blackout=" + startNs + "ns+" + durationNs + "ns must begin at 0 or later and last more than 0 ns");
         }
     }
 
     /** Returns the exclusive end, relative to the first packet. */
-    public long untilNs() {
-        return fromNs + lengthNs;
+    public long endNs() {
+        return startNs + durationNs;
     }
 }

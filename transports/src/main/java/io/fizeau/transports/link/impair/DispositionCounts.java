@@ -9,7 +9,7 @@ final class DispositionCounts {
         counts[disposition.ordinal()]++;
     }
 
-    long of(final PacketDisposition disposition) {
+    long get(final PacketDisposition disposition) {
         return counts[disposition.ordinal()];
     }
 }

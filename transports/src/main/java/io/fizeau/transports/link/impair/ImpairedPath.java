@@ -14,13 +14,13 @@ import org.agrona.DirectBuffer;
  * first packet instead of the index. Packets leave in FIFO order unless they are reordered. Memory is bounded, and
  * there is no per-packet allocation.
  *
- * <p>Not thread-safe. A packet that does not fit is counted as overflow and causes no exception.
+ * <p>Not thread-safe. A packet that exceeds the {@link PathLimits} is counted as overflow and causes no exception.
  */
 public final class ImpairedPath {
     private final PathImpairment impairment;
     private final PathLimits limits;
-    private final LossProcess loss;
-    private final long[] drops;
+    private final LossProcess lossProcess;
+    private final long[] dropIndices;
     private final BlackoutSchedule blackouts;
     private final RateLimiter rateLimiter;
     private final PacketDelayQueue queue;
@@ -32,17 +32,17 @@ public final class ImpairedPath {
     private final DispositionCounts dispositions = new DispositionCounts();
 
     private int nextDropIndex;
-    private long seen;
-    private long corrupted;
+    private long offeredCount;
+    private long corruptedCount;
     private long firstPacketNs;
-    private long lastNs;
-    private long lastDueNs;
+    private long lastOfferNs;
+    private long lastReleaseNs;
 
     ImpairedPath(final PathImpairment impairment, final long seed, final PathLimits limits) {
         this.impairment = impairment;
         this.limits = limits;
-        loss = LossProcess.of(impairment.loss(), seed);
-        drops = impairment.drops().stream().mapToLong(Long::longValue).toArray();
+        lossProcess = LossProcess.of(impairment.loss(), seed);
+        dropIndices = impairment.drops().stream().mapToLong(Long::longValue).toArray();
         blackouts = new BlackoutSchedule(impairment.blackouts());
         rateLimiter = new RateLimiter(impairment.rateBitsPerSecond(), impairment.queueBytes());
         queue = new PacketDelayQueue(limits);
@@ -50,30 +50,30 @@ public final class ImpairedPath {
         reorderStream = RandomStreams.stream(seed, RandomStreams.REORDER);
         duplicateStream = RandomStreams.stream(seed, RandomStreams.DUPLICATE);
         corruptStream = RandomStreams.stream(seed, RandomStreams.CORRUPT);
-        corruptBitStream = RandomStreams.stream(seed, RandomStreams.BIT);
+        corruptBitStream = RandomStreams.stream(seed, RandomStreams.CORRUPT_BIT);
     }
 
     /**
      * Offers a packet, which is copied unless it is lost.
      *
-     * @param nowNs the current time; a value earlier than in the last call is treated as that value.
-     * @return {@link PacketDisposition#HELD}, or the cause of the loss.
+     * @param nowNs the current time. If it is earlier than in the previous call, the previous time is used.
+     * @return {@link PacketDisposition#QUEUED}, or the cause of the loss.
      */
     public PacketDisposition offer(final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
-        if (seen == 0) {
+        if (offeredCount == 0) {
             firstPacketNs = nowNs;
-            lastNs = nowNs;
-            lastDueNs = nowNs;
-        } else if (nowNs - lastNs > 0) {
-            lastNs = nowNs;
+            lastOfferNs = nowNs;
+            lastReleaseNs = nowNs;
+        } else if (nowNs - lastOfferNs > 0) {
+            lastOfferNs = nowNs;
         }
-        final long index = seen;
+        final long index = offeredCount;
         final PacketDisposition disposition = decide(index, length);
-        seen++;
+        offeredCount++;
         dispositions.add(disposition);
-        if (disposition == PacketDisposition.HELD) {
+        if (disposition == PacketDisposition.QUEUED) {
             final int slot = queue.allocate(
-                    length, lastNs, RandomStreams.isSelected(impairment.duplicatePpm(), duplicateStream, index));
+                    length, lastOfferNs, RandomStreams.isSelected(impairment.duplicatePpm(), duplicateStream, index));
             queue.slab().putBytes(queue.offset(slot), buffer, offset, length);
             enqueue(slot, length, index);
         }
@@ -81,15 +81,15 @@ public final class ImpairedPath {
     }
 
     /**
-     * Returns when the next packet is due, or {@link Long#MAX_VALUE} if none is held. Only offering a packet can make
-     * it earlier.
+     * Returns the release time of the next packet, or {@link Long#MAX_VALUE} if the path is empty. Only {@link #offer}
+     * can make this time earlier.
      */
     public long nextReleaseNs() {
         return queue.nextReleaseNs();
     }
 
     /**
-     * Releases the packets that are due. If the sink rejects one, it and all later ones stay queued.
+     * Releases the packets that are due. If the sink rejects a packet, that packet and all later ones stay queued.
      *
      * @return the number of packets that the sink accepted, including duplicates.
      */
@@ -100,50 +100,51 @@ public final class ImpairedPath {
     /**
      * Drops all packets offered in an interval, in addition to the schedule. Packets already held still arrive.
      *
-     * @param fromNs the start, inclusive.
-     * @param untilNs the end, exclusive.
+     * @param startNs the start, inclusive.
+     * @param endNs the end, exclusive.
      * @throws io.fizeau.core.error.TransportException if the end is not after the start.
      */
-    public void blackout(final long fromNs, final long untilNs) {
-        blackouts.add(fromNs, untilNs);
+    public void blackout(final long startNs, final long endNs) {
+        blackouts.add(startNs, endNs);
     }
 
     /** Returns a newly allocated snapshot of the counters. */
     public PathCounts counts() {
-        return queue.counts(seen, dispositions, corrupted);
+        return queue.counts(offeredCount, dispositions, corruptedCount);
     }
 
-    /** Decides whether a packet is lost. After {@link PacketDisposition#HELD}, {@link #lastDueNs} is its release time. */
+    /** Decides whether a packet is lost. After {@link PacketDisposition#QUEUED}, {@link #lastReleaseNs} is its release time. */
     private PacketDisposition decide(final long index, final int length) {
-        final long sinceFirstNs = lastNs - firstPacketNs;
-        // Every loss process sees every packet, even one lost for another cause, so that their draws stay independent.
-        final boolean isLost = loss.isLost(index, sinceFirstNs);
+        final long elapsedNs = lastOfferNs - firstPacketNs;
+        // The loss process and the drop list see every packet, even one lost for another cause, so that their decisions
+        // stay independent.
+        final boolean isLost = lossProcess.isLost(index, elapsedNs);
         final boolean isInDropList = isInDropList(index);
-        if (blackouts.isActive(lastNs, sinceFirstNs)) {
+        if (blackouts.isActive(lastOfferNs, elapsedNs)) {
             return PacketDisposition.BLACKOUT;
         }
         if (isInDropList) {
             return PacketDisposition.DROP_LIST;
         }
         if (isLost) {
-            return PacketDisposition.LOSS;
+            return PacketDisposition.LOST;
         }
         if (!queue.hasCapacityFor(length)) {
             return PacketDisposition.OVERFLOW;
         }
-        final long departureNs = rateLimiter.departureNs(lastNs, length + limits.framingBytes());
+        final long departureNs = rateLimiter.departureNs(lastOfferNs, length + limits.framingBytes());
         if (departureNs == RateLimiter.FULL) {
-            return PacketDisposition.QUEUE;
+            return PacketDisposition.TAIL_DROP;
         }
-        final long dueNs = departureNs + delayNs(index);
-        if (dueNs - lastDueNs > 0) {
-            lastDueNs = dueNs;
+        final long releaseNs = departureNs + delayNs(index);
+        if (releaseNs - lastReleaseNs > 0) {
+            lastReleaseNs = releaseNs;
         }
-        return PacketDisposition.HELD;
+        return PacketDisposition.QUEUED;
     }
 
     private boolean isInDropList(final long index) {
-        if (nextDropIndex < drops.length && drops[nextDropIndex] == index) {
+        if (nextDropIndex < dropIndices.length && dropIndices[nextDropIndex] == index) {
             nextDropIndex++;
             return true;
         }
@@ -154,7 +155,7 @@ public final class ImpairedPath {
         final long jitterNs = impairment.jitterNs();
         return jitterNs == 0
                 ? impairment.delayNs()
-                : impairment.delayNs() - jitterNs + RandomStreams.below(2 * jitterNs + 1, jitterStream, index);
+                : impairment.delayNs() - jitterNs + RandomStreams.nextLong(2 * jitterNs + 1, jitterStream, index);
     }
 
     private void enqueue(final int slot, final int length, final long index) {
@@ -163,20 +164,23 @@ public final class ImpairedPath {
             corrupt(queue.offset(slot) + limits.protectedBytes(), length - limits.protectedBytes(), index);
         }
         if (RandomStreams.isSelected(impairment.reorderPpm(), reorderStream, index) && queue.canHoldBack()) {
-            queue.holdBack(slot, impairment.reorderDistance(), lastDueNs + impairment.reorderHoldNs());
+            queue.holdBack(slot, impairment.reorderDistance(), lastReleaseNs + impairment.reorderHoldNs());
         } else {
-            queue.enqueue(slot, lastDueNs);
+            queue.enqueue(slot, lastReleaseNs);
         }
     }
 
     private void corrupt(final int offset, final int length, final long index) {
-        final long bit = RandomStreams.below(8L * length, corruptBitStream, index);
+        final long bit = RandomStreams.nextLong(8L * length, corruptBitStream, index);
         final int byteOffset = offset + (int) (bit >>> 3);
         queue.slab().putByte(byteOffset, (byte) (queue.slab().getByte(byteOffset) ^ (1 << (bit & 7))));
-        corrupted++;
+        corruptedCount++;
     }
 
-    /** A rate limiter with a bounded queue in virtual time. Rounding errors do not accumulate while it is busy. */
+    /**
+     * A rate limiter with a bounded queue in virtual time. Rounding errors do not accumulate while the queue is
+     * non-empty.
+     */
     private static final class RateLimiter {
         /** Indicates a full queue. */
         static final long FULL = Long.MIN_VALUE;
@@ -221,41 +225,43 @@ public final class ImpairedPath {
 
     /** The blackouts of a path: scheduled ones and those requested at run time. */
     private static final class BlackoutSchedule {
-        private final BlackoutWindow[] scheduled;
-        private int next;
-        private final List<Interval> requested = new ArrayList<>();
+        private final BlackoutWindow[] scheduledWindows;
+        private int nextWindowIndex;
+        private final List<Interval> requestedIntervals = new ArrayList<>();
 
         /** An interval on the path's clock. */
-        private record Interval(long fromNs, long untilNs) {}
+        private record Interval(long startNs, long endNs) {}
 
-        BlackoutSchedule(final List<BlackoutWindow> scheduled) {
-            this.scheduled = scheduled.toArray(new BlackoutWindow[0]);
+        BlackoutSchedule(final List<BlackoutWindow> scheduledWindows) {
+            this.scheduledWindows = scheduledWindows.toArray(new BlackoutWindow[0]);
         }
 
         /** Adds a blackout on the path's clock. This is the only method that allocates. */
-        void add(final long fromNs, final long untilNs) {
-            if (untilNs - fromNs <= 0) {
+        void add(final long startNs, final long endNs) {
+            if (endNs - startNs <= 0) {
                 throw TransportException.badRequest(
-                        "blackout from " + fromNs + " ns until " + untilNs + " ns must end after it begins");
+                        "blackout from " + startNs + " ns until " + endNs + " ns must end after it begins");
             }
-            requested.add(new Interval(fromNs, untilNs));
+            requestedIntervals.add(new Interval(startNs, endNs));
         }
 
-        boolean isActive(final long nowNs, final long sinceFirstNs) {
-            while (next < scheduled.length && sinceFirstNs >= scheduled[next].untilNs()) {
-                next++;
+        boolean isActive(final long nowNs, final long elapsedNs) {
+            while (nextWindowIndex < scheduledWindows.length
+                    && elapsedNs >= scheduledWindows[nextWindowIndex].endNs()) {
+                nextWindowIndex++;
             }
-            final boolean isScheduled = next < scheduled.length && sinceFirstNs >= scheduled[next].fromNs();
+            final boolean isScheduled = nextWindowIndex < scheduledWindows.length
+                    && elapsedNs >= scheduledWindows[nextWindowIndex].startNs();
             return isRequested(nowNs) || isScheduled;
         }
 
         private boolean isRequested(final long nowNs) {
             boolean isActive = false;
-            for (int i = requested.size() - 1; i >= 0; i--) {
-                if (nowNs - requested.get(i).untilNs >= 0) {
-                    requested.remove(i);
+            for (int i = requestedIntervals.size() - 1; i >= 0; i--) {
+                if (nowNs - requestedIntervals.get(i).endNs >= 0) {
+                    requestedIntervals.remove(i);
                 } else {
-                    isActive |= nowNs - requested.get(i).fromNs >= 0;
+                    isActive |= nowNs - requestedIntervals.get(i).startNs >= 0;
                 }
             }
             return isActive;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code jitter=1ms}</td><td>uniform delay variation of plus or minus this value, without reordering</td></tr>
  * <tr><td>{@code reorder=1%}</td><td>fraction of reordered packets</td></tr>
  * <tr><td>{@code distance=2}</td><td>with reorder: the reordering distance in packets</td></tr>
- * <tr><td>{@code hold=10ms}</td><td>with reorder: the max extra delay of a reordered packet</td></tr>
+ * <tr><td>{@code hold=10ms}</td><td>with reorder: the maximum extra delay of a reordered packet</td></tr>
  * <tr><td>{@code duplicate=0.1%}</td><td>fraction of duplicated packets</td></tr>
  * <tr><td>{@code corrupt=0.01%}</td><td>fraction of packets with one flipped bit</td></tr>
  * <tr><td>{@code rate=50mbit}</td><td>rate limit in bits per second</td></tr>
@@ -59,8 +59,8 @@ public record Impairment(
     /**
      * Parses the text form.
      *
-     * @throws TransportException with the next step STOP if the text is invalid. The one-line message states the
-     *     parameter, its value, the limit and the known parameters.
+     * @throws TransportException with {@code RecoveryAction.ABORT} if the text is invalid. The one-line message states
+     *     the parameter, its value, the limit and the known parameters.
      */
     public static Impairment parse(final String text) {
         return ImpairmentParser.parse(text);
@@ -106,31 +106,33 @@ public record Impairment(
     /**
      * Creates the path between two cluster nodes.
      *
-     * @param from the zero-based ID of the sender.
-     * @param to the zero-based ID of the receiver.
+     * @param senderId the zero-based ID of the sender.
+     * @param receiverId the zero-based ID of the receiver.
      */
-    public ImpairedPath newPath(final int from, final int to, final PathLimits limits) {
+    public ImpairedPath newPath(final int senderId, final int receiverId, final PathLimits limits) {
         return new ImpairedPath(
-                between(from, to), SplitMix64.mix(seed ^ (from + 1L) << Short.SIZE ^ (to + 1L)), limits);
+                impairmentBetween(senderId, receiverId),
+                SplitMix64.mix(seed ^ (senderId + 1L) << Short.SIZE ^ (receiverId + 1L)),
+                limits);
     }
 
-    private PathImpairment between(final int from, final int to) {
+    private PathImpairment impairmentBetween(final int senderId, final int receiverId) {
         return pairs.stream()
-                .filter(pair -> pair.connects(from, to))
+                .filter(pair -> pair.connects(senderId, receiverId))
                 .findFirst()
                 .map(pair -> toServer.withDelay(pair.delayNs()))
                 .orElse(toServer);
     }
 
     /**
-     * Returns the ascending zero-based indices that the loss model and the drop list lose among the first packets, for
+     * Returns the ascending zero-based indices of the packets that the loss model and the drop list would drop, for
      * links that precompute their losses.
      *
-     * @param packets the number of packets to evaluate.
+     * @param packetCount the number of packets to evaluate, starting at index 0.
      * @throws TransportException if the loss depends on arrival times (time-based bursts).
      */
-    public int[] lostIndices(final LinkDirection direction, final int packets) {
-        return LossProcess.lostIndices(direction(direction), direction.seed(seed), packets);
+    public int[] lostIndices(final LinkDirection direction, final int packetCount) {
+        return LossProcess.lostIndices(direction(direction), direction.seed(seed), packetCount);
     }
 
     @Override
@@ -146,8 +148,8 @@ public record Impairment(
             if (text.indexOf(',') >= 0) {
                 throw invalid(text, "has a comma: separate parameters with ':' and list items with ';'");
             }
-            final Map<String, ImpairmentParameter> up = new HashMap<>();
-            final Map<String, ImpairmentParameter> down = new HashMap<>();
+            final Map<String, ImpairmentParameter> toServerParameters = new HashMap<>();
+            final Map<String, ImpairmentParameter> toClientParameters = new HashMap<>();
             ImpairmentParameter seed = null;
             List<NodePairDelay> pairs = List.of();
             boolean isNone = false;
@@ -165,32 +167,32 @@ public record Impairment(
                 } else if (parameter.name().equals(ImpairmentFormatter.PAIRS)) {
                     pairs = NodePairDelay.parse(parameter);
                 } else {
-                    put(parameter, up, down);
+                    put(parameter, toServerParameters, toClientParameters);
                 }
             }
-            if (isNone && !(up.isEmpty() && down.isEmpty() && pairs.isEmpty())) {
+            if (isNone && !(toServerParameters.isEmpty() && toClientParameters.isEmpty() && pairs.isEmpty())) {
                 throw invalid(text, "combines none with other parameters");
             }
             return new Impairment(
-                    PathImpairmentParser.parse(up),
-                    PathImpairmentParser.parse(down),
-                    seed == null ? Impairment.DEFAULT_SEED : seed(seed),
+                    PathImpairmentParser.parse(toServerParameters),
+                    PathImpairmentParser.parse(toClientParameters),
+                    seed == null ? Impairment.DEFAULT_SEED : parseSeed(seed),
                     seed != null,
                     pairs);
         }
 
         private static ImpairmentParameter parseParameter(final String text, final String part) {
-            final int equals = part.indexOf('=');
-            if (equals < 0) {
+            final int equalsIndex = part.indexOf('=');
+            if (equalsIndex < 0) {
                 throw invalid(text, "has '" + part + "', which is not a name=value pair such as loss=1%");
             }
-            return new ImpairmentParameter(part.substring(0, equals), part.substring(equals + 1));
+            return new ImpairmentParameter(part.substring(0, equalsIndex), part.substring(equalsIndex + 1));
         }
 
         private static void put(
                 final ImpairmentParameter parameter,
-                final Map<String, ImpairmentParameter> up,
-                final Map<String, ImpairmentParameter> down) {
+                final Map<String, ImpairmentParameter> toServerParameters,
+                final Map<String, ImpairmentParameter> toClientParameters) {
             final String prefixedName = parameter.name();
             final boolean isUp = prefixedName.startsWith(LinkDirection.TO_SERVER.prefix());
             final boolean isDown = prefixedName.startsWith(LinkDirection.TO_CLIENT.prefix());
@@ -199,10 +201,10 @@ public record Impairment(
                 throw parameter.invalid("is an unknown parameter");
             }
             if (!isDown) {
-                putOnce(up, name, parameter);
+                putOnce(toServerParameters, name, parameter);
             }
             if (!isUp) {
-                putOnce(down, name, parameter);
+                putOnce(toClientParameters, name, parameter);
             }
         }
 
@@ -216,17 +218,17 @@ public record Impairment(
             }
         }
 
-        private static long seed(final ImpairmentParameter seed) {
+        private static long parseSeed(final ImpairmentParameter parseSeed) {
             try {
-                return Long.parseLong(seed.value());
+                return Long.parseLong(parseSeed.value());
             } catch (final NumberFormatException e) {
-                throw seed.invalid("must be an integer from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, e);
+                throw parseSeed.invalid("must be an integer from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, e);
             }
         }
 
-        private static TransportException invalid(final String text, final String problem) {
+        private static TransportException invalid(final String text, final String reason) {
             return TransportException.badRequest(
-                    "impairment '" + text + "' " + problem + ImpairmentParameter.KNOWN_PARAMETERS_HINT);
+                    "impairment '" + text + "' " + reason + ImpairmentParameter.KNOWN_PARAMETERS_HINT);
         }
     }
 }

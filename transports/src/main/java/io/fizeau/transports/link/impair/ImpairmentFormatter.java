@@ -15,12 +15,12 @@ final class ImpairmentFormatter {
     private ImpairmentFormatter() {}
 
     static String format(final Impairment impairment) {
-        final Map<String, String> up = parameters(impairment.toServer());
-        final Map<String, String> down = parameters(impairment.toClient());
+        final Map<String, String> toServerParameters = parameters(impairment.toServer());
+        final Map<String, String> toClientParameters = parameters(impairment.toClient());
         final List<String> parts = new ArrayList<>();
         for (final String name : ImpairmentParameter.PARAMETER_NAMES) {
-            final String upValue = up.get(name);
-            final String downValue = down.get(name);
+            final String upValue = toServerParameters.get(name);
+            final String downValue = toClientParameters.get(name);
             if (upValue != null && upValue.equals(downValue)) {
                 parts.add(name + "=" + upValue);
                 continue;
@@ -45,46 +45,47 @@ final class ImpairmentFormatter {
         return String.join(":", parts);
     }
 
-    private static Map<String, String> parameters(final PathImpairment settings) {
+    private static Map<String, String> parameters(final PathImpairment pathImpairment) {
         final Map<String, String> parameters = new LinkedHashMap<>();
-        putLoss(parameters, settings.loss());
-        if (!settings.drops().isEmpty()) {
+        putLoss(parameters, pathImpairment.loss());
+        if (!pathImpairment.drops().isEmpty()) {
             parameters.put(
-                    "drops", settings.drops().stream().map(String::valueOf).collect(Collectors.joining(";")));
+                    "drops",
+                    pathImpairment.drops().stream().map(String::valueOf).collect(Collectors.joining(";")));
         }
-        if (!settings.blackouts().isEmpty()) {
+        if (!pathImpairment.blackouts().isEmpty()) {
             parameters.put(
                     "blackout",
-                    settings.blackouts().stream()
-                            .map(w -> ImpairmentParameter.timeText(w.fromNs()) + "+"
-                                    + ImpairmentParameter.timeText(w.lengthNs()))
+                    pathImpairment.blackouts().stream()
+                            .map(window -> ImpairmentParameter.timeText(window.startNs()) + "+"
+                                    + ImpairmentParameter.timeText(window.durationNs()))
                             .collect(Collectors.joining(";")));
         }
-        putTime(parameters, "delay", settings.delayNs());
-        putTime(parameters, "jitter", settings.jitterNs());
-        putPercent(parameters, "reorder", settings.reorderPpm());
-        if (settings.reorderPpm() > 0) {
-            parameters.put("distance", Integer.toString(settings.reorderDistance()));
-            parameters.put("hold", ImpairmentParameter.timeText(settings.reorderHoldNs()));
+        putTime(parameters, "delay", pathImpairment.delayNs());
+        putTime(parameters, "jitter", pathImpairment.jitterNs());
+        putPercent(parameters, "reorder", pathImpairment.reorderPpm());
+        if (pathImpairment.reorderPpm() > 0) {
+            parameters.put("distance", Integer.toString(pathImpairment.reorderDistance()));
+            parameters.put("hold", ImpairmentParameter.timeText(pathImpairment.reorderHoldNs()));
         }
-        putPercent(parameters, "duplicate", settings.duplicatePpm());
-        putPercent(parameters, "corrupt", settings.corruptPpm());
-        if (settings.rateBitsPerSecond() > 0) {
-            parameters.put("rate", ImpairmentParameter.rateText(settings.rateBitsPerSecond()));
-            parameters.put("queue", ImpairmentParameter.sizeText(settings.queueBytes()));
+        putPercent(parameters, "duplicate", pathImpairment.duplicatePpm());
+        putPercent(parameters, "corrupt", pathImpairment.corruptPpm());
+        if (pathImpairment.rateBitsPerSecond() > 0) {
+            parameters.put("rate", ImpairmentParameter.rateText(pathImpairment.rateBitsPerSecond()));
+            parameters.put("queue", ImpairmentParameter.sizeText(pathImpairment.queueBytes()));
         }
         return parameters;
     }
 
     private static void putLoss(final Map<String, String> parameters, final LossModel loss) {
-        if (loss instanceof LossModel.BernoulliLoss independent) {
-            putPercent(parameters, "loss", independent.ppm());
-        } else if (loss instanceof LossModel.BurstLoss bursts) {
-            putPercent(parameters, "loss", bursts.ppm());
-            parameters.put("burst", ImpairmentParameter.decimalText(bursts.meanBurstPackets()));
-        } else if (loss instanceof LossModel.TimedBurstLoss timed) {
-            putPercent(parameters, "loss", timed.ppm());
-            parameters.put("burst", ImpairmentParameter.timeText(timed.burstNs()));
+        if (loss instanceof LossModel.BernoulliLoss bernoulliLoss) {
+            putPercent(parameters, "loss", bernoulliLoss.ppm());
+        } else if (loss instanceof LossModel.BurstLoss burstLoss) {
+            putPercent(parameters, "loss", burstLoss.ppm());
+            parameters.put("burst", ImpairmentParameter.decimalText(burstLoss.meanBurstPackets()));
+        } else if (loss instanceof LossModel.TimedBurstLoss timedBurstLoss) {
+            putPercent(parameters, "loss", timedBurstLoss.ppm());
+            parameters.put("burst", ImpairmentParameter.timeText(timedBurstLoss.burstNs()));
         } else if (loss instanceof LossModel.GilbertLoss gilbert) {
             parameters.put(
                     "gilbert",

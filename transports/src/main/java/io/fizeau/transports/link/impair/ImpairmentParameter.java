@@ -40,14 +40,14 @@ record ImpairmentParameter(String name, String value) {
     private static final Map<String, Long> SIZE_UNITS = Map.of("m", 1L << 20, "k", 1L << 10, "", 1L);
     private static final long PPM_PER_PERCENT = 10_000;
 
-    /** Returns a one-line error that names this parameter, the problem and the known parameters. */
-    TransportException invalid(final String problem) {
-        return TransportException.badRequest(this + " " + problem + KNOWN_PARAMETERS_HINT);
+    /** Returns a one-line error that names this parameter, the reason and the known parameters. */
+    TransportException invalid(final String reason) {
+        return TransportException.badRequest(this + " " + reason + KNOWN_PARAMETERS_HINT);
     }
 
     /** Returns a one-line error with a cause. */
-    TransportException invalid(final String problem, final Throwable cause) {
-        return TransportException.badRequest(this + " " + problem + KNOWN_PARAMETERS_HINT, cause);
+    TransportException invalid(final String reason, final Throwable cause) {
+        return TransportException.badRequest(this + " " + reason + KNOWN_PARAMETERS_HINT, cause);
     }
 
     @Override
@@ -114,18 +114,18 @@ record ImpairmentParameter(String name, String value) {
             final long min,
             final long max,
             final LongFunction<String> formatter,
-            final String problem) {
+            final String reason) {
         final Matcher matcher = NUMBER_AND_UNIT.matcher(value);
         final Long unit = matcher.matches() ? units.get(matcher.group(2)) : null;
         if (unit == null) {
-            throw invalid(problem);
+            throw invalid(reason);
         }
         final BigDecimal number = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit));
         if (number.compareTo(BigDecimal.valueOf(min)) < 0 || number.compareTo(BigDecimal.valueOf(max)) > 0) {
             throw invalid("must be from " + formatter.apply(min) + " to " + formatter.apply(max));
         }
         if (number.stripTrailingZeros().scale() > 0) {
-            throw invalid(problem);
+            throw invalid(reason);
         }
         return number.longValue();
     }

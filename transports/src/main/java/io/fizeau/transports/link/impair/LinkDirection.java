@@ -23,8 +23,8 @@ public enum LinkDirection {
     }
 
     /**
-     * Returns the seed of this direction, so that the directions lose different packets: the given seed for
-     * {@link #TO_SERVER}, and a mixed one for {@link #TO_CLIENT}.
+     * Returns the seed of this direction: the given seed for {@link #TO_SERVER}, and a hash of it for
+     * {@link #TO_CLIENT}. The two directions thus lose different packets.
      */
     public long seed(final long seed) {
         return this == TO_SERVER ? seed : SplitMix64.mix(seed ^ TO_CLIENT_SEED_SALT);

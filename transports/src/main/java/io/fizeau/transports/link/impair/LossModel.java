@@ -1,6 +1,9 @@
 package io.fizeau.transports.link.impair;
 
-/** The random loss model of one direction. Immutable; {@link LossProcess} makes the draws. */
+/**
+ * The random loss model of one direction. Immutable; {@link LossProcess} holds the state and decides which packets are
+ * lost.
+ */
 public sealed interface LossModel
         permits LossModel.NoLoss,
                 LossModel.BernoulliLoss,
@@ -39,7 +42,7 @@ public sealed interface LossModel
     }
 
     /**
-     * The Gilbert model, parameterised by loss rate and mean burst length.
+     * The Gilbert model, parameterized by loss rate and mean burst length.
      *
      * @param ppm the loss rate in parts per million; positive.
      * @param meanBurstPackets the mean number of consecutive losses, at least 1.

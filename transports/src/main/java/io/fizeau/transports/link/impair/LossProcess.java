@@ -10,56 +10,61 @@ interface LossProcess {
      * Returns whether a packet is lost.
      *
      * @param index the zero-based packet index, one more than in the last call.
-     * @param sinceFirstNs the non-decreasing time since the first packet.
+     * @param elapsedNs the non-decreasing time since the first packet.
      */
-    boolean isLost(long index, long sinceFirstNs);
+    boolean isLost(long index, long elapsedNs);
 
     /** Creates the process for a loss model and the seed of a direction. */
     static LossProcess of(final LossModel loss, final long seed) {
-        if (loss instanceof LossModel.BernoulliLoss independent) {
-            return (index, ns) -> isLost(seed, index, independent.ppm());
+        if (loss instanceof LossModel.BernoulliLoss bernoulliLoss) {
+            return (index, ns) -> isLost(seed, index, bernoulliLoss.ppm());
         }
-        if (loss instanceof LossModel.BurstLoss bursts) {
-            return new GilbertProcess(bursts.toGilbert(), seed);
+        if (loss instanceof LossModel.BurstLoss burstLoss) {
+            return new GilbertProcess(burstLoss.toGilbert(), seed);
         }
         if (loss instanceof LossModel.GilbertLoss gilbert) {
             return new GilbertProcess(gilbert, seed);
         }
-        if (loss instanceof LossModel.TimedBurstLoss timed) {
-            return new TimedBurstProcess(timed, seed);
+        if (loss instanceof LossModel.TimedBurstLoss timedBurstLoss) {
+            return new TimedBurstProcess(timedBurstLoss, seed);
         }
         return (index, ns) -> false;
     }
 
     /**
-     * Applies the independent loss rule that all links share. {@code 4 i} reserves further draws for the same packet.
+     * Applies the independent loss rule that all links share. The index is multiplied by 4 to reserve further random
+     * numbers for the same packet.
      */
     private static boolean isLost(final long seed, final long index, final int ppm) {
         return Long.remainderUnsigned(SplitMix64.mix(seed ^ (index << 2)), LossModel.MILLION) < ppm;
     }
 
-    /** Returns the indices that the loss model and the drop list lose among the first packets. */
-    static int[] lostIndices(final PathImpairment settings, final long seed, final int packets) {
-        if (!settings.loss().isIndexBased()) {
+    /**
+     * Returns the indices of the packets that the loss model and the drop list would drop, among the given number of
+     * packets.
+     */
+    static int[] lostIndices(final PathImpairment pathImpairment, final long seed, final int packetCount) {
+        if (!pathImpairment.loss().isIndexBased()) {
             throw TransportException.badRequest(
                     "time-based burst loss depends on arrival times and cannot be precomputed;"
                             + " specify burst as a number of packets");
         }
-        final LossProcess process = of(settings.loss(), seed);
-        final int[] lost = new int[packets];
+        final LossProcess process = of(pathImpairment.loss(), seed);
+        final int[] lostIndices = new int[packetCount];
         int count = 0;
         int dropIndex = 0;
-        for (int i = 0; i < packets; i++) {
+        for (int i = 0; i < packetCount; i++) {
             boolean isLost = process.isLost(i, 0);
-            if (dropIndex < settings.drops().size() && settings.drops().get(dropIndex) == i) {
+            if (dropIndex < pathImpairment.drops().size()
+                    && pathImpairment.drops().get(dropIndex) == i) {
                 dropIndex++;
                 isLost = true;
             }
             if (isLost) {
-                lost[count++] = i;
+                lostIndices[count++] = i;
             }
         }
-        return Arrays.copyOf(lost, count);
+        return Arrays.copyOf(lostIndices, count);
     }
 
     /** The Gilbert Markov chain, started from its stationary distribution. */
@@ -74,7 +79,7 @@ interface LossProcess {
         }
 
         @Override
-        public boolean isLost(final long index, final long sinceFirstNs) {
+        public boolean isLost(final long index, final long elapsedNs) {
             final double uniform = SplitMix64.uniform(SplitMix64.mix(stream ^ index));
             if (index == 0) {
                 isBad = uniform <= gilbert.ratio();
@@ -93,27 +98,30 @@ interface LossProcess {
         private final double meanGoodNs;
         private final long stream;
         private long sojournIndex;
-        private long untilNs;
+        private long sojournEndNs;
         private boolean isBad;
 
-        TimedBurstProcess(final LossModel.TimedBurstLoss timed, final long seed) {
-            this.meanBadNs = timed.burstNs();
-            this.meanGoodNs = timed.meanGapNs();
+        TimedBurstProcess(final LossModel.TimedBurstLoss timedBurstLoss, final long seed) {
+            this.meanBadNs = timedBurstLoss.burstNs();
+            this.meanGoodNs = timedBurstLoss.meanGapNs();
             this.stream = RandomStreams.stream(seed, RandomStreams.LOSS);
-            isBad = SplitMix64.uniform(SplitMix64.mix(stream)) <= timed.ratio();
-            untilNs = nextSojournNs();
+            isBad = SplitMix64.uniform(SplitMix64.mix(stream)) <= timedBurstLoss.ratio();
+            sojournEndNs = nextSojournNs();
         }
 
         @Override
-        public boolean isLost(final long index, final long sinceFirstNs) {
-            while (sinceFirstNs >= untilNs) {
+        public boolean isLost(final long index, final long elapsedNs) {
+            while (elapsedNs >= sojournEndNs) {
                 isBad = !isBad;
-                untilNs += nextSojournNs();
+                sojournEndNs += nextSojournNs();
             }
             return isBad;
         }
 
-        /** The exponential distribution is memoryless, so the first, partial sojourn needs no special case. */
+        /**
+         * Returns the duration of the next state. The exponential distribution is memoryless, so the first, partial
+         * sojourn needs no special case.
+         */
         private long nextSojournNs() {
             sojournIndex++;
             return Math.max(1, (long)

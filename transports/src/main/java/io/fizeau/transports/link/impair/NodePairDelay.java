@@ -14,8 +14,9 @@ public record NodePairDelay(int firstNode, int secondNode, long delayNs) {
     private static final int MAX_NODES = 31;
     private static final long MAX_DELAY_NS = 10_000_000_000L;
 
-    boolean connects(final int from, final int to) {
-        return (from == firstNode && to == secondNode) || (from == secondNode && to == firstNode);
+    boolean connects(final int senderId, final int receiverId) {
+        return (senderId == firstNode && receiverId == secondNode)
+                || (senderId == secondNode && receiverId == firstNode);
     }
 
     String text() {

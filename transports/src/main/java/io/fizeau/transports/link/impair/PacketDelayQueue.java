@@ -5,7 +5,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The packets that a path holds: a queue in release order, and a separate list of packets held back for reordering. No
- * queued packet is due after the end of any hold, so the queue is always FIFO.
+ * queued packet has a release time later than the hold deadline of any held-back packet, so the queue is always FIFO.
  */
 final class PacketDelayQueue {
     /** Indicates that no packet is due. */
@@ -13,15 +13,15 @@ final class PacketDelayQueue {
 
     private static final int MAX_HELD_BACK = 256;
 
-    private final int packetBytes;
+    private final int maxPacketBytes;
     private final UnsafeBuffer slab;
     private final int[] lengths;
-    private final long[] offeredNs;
-    private final long[] dueNs;
+    private final long[] offerTimesNs;
+    private final long[] releaseTimesNs;
     private final boolean[] isDuplicated;
     private final int[] freeSlots;
     private final int[] queue;
-    private final int[] heldBack = new int[MAX_HELD_BACK];
+    private final int[] heldBackSlots = new int[MAX_HELD_BACK];
     private final int[] remainingDistance = new int[MAX_HELD_BACK];
     private final long[] holdEndNs = new long[MAX_HELD_BACK];
     private int freeCount;
@@ -30,21 +30,21 @@ final class PacketDelayQueue {
     private int heldBackCount;
     private boolean isDuplicatePending;
 
-    private long passed;
-    private long duplicated;
-    private long reordered;
-    private long reorderTimeouts;
-    private long delayed;
+    private long passedCount;
+    private long duplicatedCount;
+    private long reorderedCount;
+    private long reorderTimeoutCount;
+    private long delayedCount;
     private long intendedDelayNs;
     private long delayErrorNs;
     private long maxDelayErrorNs;
 
     PacketDelayQueue(final PathLimits limits) {
-        packetBytes = limits.packetBytes();
-        slab = new UnsafeBuffer(ByteBuffer.allocateDirect(limits.packets() * packetBytes));
+        maxPacketBytes = limits.packetBytes();
+        slab = new UnsafeBuffer(ByteBuffer.allocateDirect(limits.packets() * maxPacketBytes));
         lengths = new int[limits.packets()];
-        offeredNs = new long[limits.packets()];
-        dueNs = new long[limits.packets()];
+        offerTimesNs = new long[limits.packets()];
+        releaseTimesNs = new long[limits.packets()];
         isDuplicated = new boolean[limits.packets()];
         freeSlots = new int[limits.packets()];
         queue = new int[limits.packets()];
@@ -54,7 +54,7 @@ final class PacketDelayQueue {
     }
 
     boolean hasCapacityFor(final int length) {
-        return freeCount > 0 && length <= packetBytes;
+        return freeCount > 0 && length <= maxPacketBytes;
     }
 
     boolean canHoldBack() {
@@ -62,11 +62,11 @@ final class PacketDelayQueue {
     }
 
     /** Allocates a slot. The caller writes the packet at {@link #offset}, then enqueues it or holds it back. */
-    int allocate(final int length, final long nowNs, final boolean duplicate) {
+    int allocate(final int length, final long nowNs, final boolean shouldDuplicate) {
         final int slot = freeSlots[--freeCount];
         lengths[slot] = length;
-        offeredNs[slot] = nowNs;
-        isDuplicated[slot] = duplicate;
+        offerTimesNs[slot] = nowNs;
+        isDuplicated[slot] = shouldDuplicate;
         return slot;
     }
 
@@ -75,33 +75,33 @@ final class PacketDelayQueue {
     }
 
     int offset(final int slot) {
-        return slot * packetBytes;
+        return slot * maxPacketBytes;
     }
 
     /**
-     * Appends a packet that is due no earlier than its predecessors, followed by the held-back packets whose reordering
-     * distance it completes.
+     * Appends a packet, whose release time must not be earlier than that of its predecessors. Then appends the
+     * held-back packets that have now been overtaken by their full reordering distance.
      */
     void enqueue(final int slot, final long releaseNs) {
         while (heldBackCount > 0 && holdEndNs[0] - releaseNs < 0) {
-            append(heldBack[0], holdEndNs[0]);
+            append(heldBackSlots[0], holdEndNs[0]);
             removeFirstHeldBack();
-            reorderTimeouts++;
+            reorderTimeoutCount++;
         }
         append(slot, releaseNs);
         for (int i = 0; i < heldBackCount; i++) {
             remainingDistance[i]--;
         }
         while (heldBackCount > 0 && remainingDistance[0] == 0) {
-            append(heldBack[0], releaseNs);
+            append(heldBackSlots[0], releaseNs);
             removeFirstHeldBack();
-            reordered++;
+            reorderedCount++;
         }
     }
 
     /** Holds a packet back until the given number of packets has been enqueued or the hold expires. */
     void holdBack(final int slot, final int distance, final long endNs) {
-        heldBack[heldBackCount] = slot;
+        heldBackSlots[heldBackCount] = slot;
         remainingDistance[heldBackCount] = distance;
         holdEndNs[heldBackCount] = endNs;
         heldBackCount++;
@@ -109,21 +109,21 @@ final class PacketDelayQueue {
 
     long nextReleaseNs() {
         if (queueSize > 0) {
-            return dueNs[queue[queueHead]];
+            return releaseTimesNs[queue[queueHead]];
         }
         return heldBackCount > 0 ? holdEndNs[0] : NEVER;
     }
 
     int poll(final long nowNs, final PacketSink sink) {
         while (heldBackCount > 0 && holdEndNs[0] - nowNs <= 0) {
-            append(heldBack[0], holdEndNs[0]);
+            append(heldBackSlots[0], holdEndNs[0]);
             removeFirstHeldBack();
-            reorderTimeouts++;
+            reorderTimeoutCount++;
         }
         int count = 0;
         while (queueSize > 0) {
             final int slot = queue[queueHead];
-            if (dueNs[slot] - nowNs > 0 || !sink.onPacket(slab, offset(slot), lengths[slot])) {
+            if (releaseTimesNs[slot] - nowNs > 0 || !sink.onPacket(slab, offset(slot), lengths[slot])) {
                 return count;
             }
             count++;
@@ -133,22 +133,22 @@ final class PacketDelayQueue {
     }
 
     private void append(final int slot, final long releaseNs) {
-        dueNs[slot] = releaseNs;
+        releaseTimesNs[slot] = releaseNs;
         queue[wrapIndex(queueHead + queueSize)] = slot;
         queueSize++;
     }
 
     private void removeFirstHeldBack() {
         heldBackCount--;
-        System.arraycopy(heldBack, 1, heldBack, 0, heldBackCount);
+        System.arraycopy(heldBackSlots, 1, heldBackSlots, 0, heldBackCount);
         System.arraycopy(remainingDistance, 1, remainingDistance, 0, heldBackCount);
         System.arraycopy(holdEndNs, 1, holdEndNs, 0, heldBackCount);
     }
 
     private void onReleased(final int slot, final long nowNs) {
-        passed++;
+        passedCount++;
         if (isDuplicatePending) {
-            duplicated++;
+            duplicatedCount++;
             isDuplicatePending = false;
         } else {
             recordDelay(slot, nowNs);
@@ -162,9 +162,9 @@ final class PacketDelayQueue {
     }
 
     private void recordDelay(final int slot, final long nowNs) {
-        final long intendedNs = dueNs[slot] - offeredNs[slot];
-        final long errorNs = nowNs - dueNs[slot];
-        delayed += intendedNs > 0 ? 1 : 0;
+        final long intendedNs = releaseTimesNs[slot] - offerTimesNs[slot];
+        final long errorNs = nowNs - releaseTimesNs[slot];
+        delayedCount += intendedNs > 0 ? 1 : 0;
         intendedDelayNs += intendedNs;
         delayErrorNs += errorNs;
         maxDelayErrorNs = Math.max(maxDelayErrorNs, errorNs);
@@ -175,20 +175,20 @@ final class PacketDelayQueue {
     }
 
     /** Combines this queue's counters with the given ones. */
-    PathCounts counts(final long seen, final DispositionCounts dispositions, final long corrupted) {
+    PathCounts counts(final long offeredCount, final DispositionCounts dispositions, final long corruptedCount) {
         return new PathCounts(
-                seen,
-                passed,
-                dispositions.of(PacketDisposition.LOSS),
-                dispositions.of(PacketDisposition.DROP_LIST),
-                dispositions.of(PacketDisposition.BLACKOUT),
-                dispositions.of(PacketDisposition.QUEUE),
-                dispositions.of(PacketDisposition.OVERFLOW),
-                duplicated,
-                corrupted,
-                reordered,
-                reorderTimeouts,
-                delayed,
+                offeredCount,
+                passedCount,
+                dispositions.get(PacketDisposition.LOST),
+                dispositions.get(PacketDisposition.DROP_LIST),
+                dispositions.get(PacketDisposition.BLACKOUT),
+                dispositions.get(PacketDisposition.TAIL_DROP),
+                dispositions.get(PacketDisposition.OVERFLOW),
+                duplicatedCount,
+                corruptedCount,
+                reorderedCount,
+                reorderTimeoutCount,
+                delayedCount,
                 queueSize + heldBackCount - (isDuplicatePending ? 1 : 0), // packets not released at all yet
                 intendedDelayNs,
                 delayErrorNs,

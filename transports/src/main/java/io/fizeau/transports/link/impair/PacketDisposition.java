@@ -2,16 +2,16 @@ package io.fizeau.transports.link.impair;
 
 /** The result of offering a packet to an {@link ImpairedPath}. */
 public enum PacketDisposition {
-    /** Queued until it is due. */
-    HELD,
+    /** Queued until its release time. */
+    QUEUED,
     /** Lost by the loss model. */
-    LOSS,
+    LOST,
     /** Lost because its index is in the drop list. */
     DROP_LIST,
     /** Lost in a blackout. */
     BLACKOUT,
-    /** Tail-dropped by the full queue of the rate limit. */
-    QUEUE,
-    /** Lost outside the schedule, because the path was out of slots or the packet was too large. */
+    /** Dropped because the queue of the rate limiter is full. */
+    TAIL_DROP,
+    /** Dropped by the emulator itself, not by the impairment: there is no free slot, or the packet is too large. */
     OVERFLOW
 }

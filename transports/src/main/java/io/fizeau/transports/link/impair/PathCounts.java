@@ -12,8 +12,8 @@ import java.util.Map;
  * @param lostByLoss packets lost by the loss model.
  * @param lostByDropList packets lost by the drop list.
  * @param lostByBlackout packets lost in blackouts.
- * @param lostByQueue packets tail-dropped by the queue of the rate limit.
- * @param lostByOverflow packets lost outside the schedule for lack of capacity.
+ * @param lostByQueue packets tail-dropped by the queue of the rate limiter.
+ * @param lostByOverflow packets dropped by the emulator itself for lack of capacity, not by the impairment.
  * @param duplicated duplicates released.
  * @param corrupted packets with a flipped bit.
  * @param reordered packets reordered by the full distance.
@@ -21,8 +21,8 @@ import java.util.Map;
  * @param delayed released packets with a positive intended delay.
  * @param held packets still in the path.
  * @param intendedDelayNs the sum of the intended delays of released packets.
- * @param delayErrorNs the sum of actual minus intended delay.
- * @param maxDelayErrorNs the max of actual minus intended delay.
+ * @param delayErrorNs the sum of the delay errors, each the actual minus the intended delay.
+ * @param maxDelayErrorNs the maximum delay error.
  */
 public record PathCounts(
         long seen,
@@ -57,11 +57,11 @@ public record PathCounts(
     /** Returns a new map of the counters by component name, in declaration order. */
     public Map<String, Long> toMap() {
         final Map<String, Long> map = new LinkedHashMap<>();
-        for (final RecordComponent count : PathCounts.class.getRecordComponents()) {
+        for (final RecordComponent component : PathCounts.class.getRecordComponents()) {
             try {
-                map.put(count.getName(), (Long) count.getAccessor().invoke(this));
+                map.put(component.getName(), (Long) component.getAccessor().invoke(this));
             } catch (final ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot read the count " + count.getName(), e);
+                throw new IllegalStateException("cannot read the count " + component.getName(), e);
             }
         }
         return map;

@@ -13,7 +13,7 @@ import java.util.List;
  *     their order.
  * @param reorderPpm the fraction of reordered packets in parts per million.
  * @param reorderDistance the number of later packets that overtake a reordered packet.
- * @param reorderHoldNs the max extra delay of a reordered packet.
+ * @param reorderHoldNs the maximum extra delay of a reordered packet.
  * @param duplicatePpm the fraction of duplicated packets in parts per million.
  * @param corruptPpm the fraction of packets with one flipped bit in parts per million.
  * @param rateBitsPerSecond the rate limit, or 0 for none.

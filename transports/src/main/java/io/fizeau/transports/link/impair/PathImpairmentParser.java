@@ -19,12 +19,12 @@ final class PathImpairmentParser {
     private static final long MAX_TIME_NS = 10_000_000_000L;
     private static final long MIN_BURST_NS = 10_000;
     private static final double MAX_BURST_PACKETS = 1_000_000;
-    private static final double MIN_TRANSITION = 1e-9;
+    private static final double MIN_TRANSITION_PROBABILITY = 1e-9;
     private static final long MAX_INDEX = 1_000_000_000_000L;
     private static final int MAX_ITEMS = 10_000;
     private static final long MAX_BLACKOUT_NS = 3_600_000_000_000L;
-    private static final long MIN_RATE = 1_000;
-    private static final long MAX_RATE = 100_000_000_000L;
+    private static final long MIN_BITS_PER_SECOND = 1_000;
+    private static final long MAX_BITS_PER_SECOND = 100_000_000_000L;
     private static final long MIN_QUEUE_BYTES = 2 << 10;
     private static final long DEFAULT_QUEUE_BYTES = 64 << 10;
     private static final long MAX_QUEUE_BYTES = 256 << 20;
@@ -40,31 +40,34 @@ final class PathImpairmentParser {
     }
 
     private PathImpairment parse() {
-        requireCompanion("burst", "loss");
-        requireCompanion("jitter", "delay");
-        requireCompanion("distance", "reorder");
-        requireCompanion("hold", "reorder");
-        requireCompanion("queue", "rate");
-        final long delayNs = orElse("delay", 0, q -> q.timeNs(0, MAX_TIME_NS));
-        final int reorderPpm = (int) orElse("reorder", 0, q -> q.ppm(MAX_REORDER_PPM));
-        final long reorderDistance =
-                orElse("distance", DEFAULT_REORDER_DISTANCE, q -> q.integer(1, MAX_REORDER_DISTANCE));
-        final long holdNs = orElse("hold", DEFAULT_HOLD_NS, q -> q.timeNs(MIN_HOLD_NS, MAX_TIME_NS));
-        final long rate = orElse("rate", 0, q -> q.bitsPerSecond(MIN_RATE, MAX_RATE));
-        final long queue = orElse("queue", DEFAULT_QUEUE_BYTES, q -> q.bytes(MIN_QUEUE_BYTES, MAX_QUEUE_BYTES));
+        requireDependency("burst", "loss");
+        requireDependency("jitter", "delay");
+        requireDependency("distance", "reorder");
+        requireDependency("hold", "reorder");
+        requireDependency("queue", "rate");
+        final long delayNs = parseOrDefault("delay", 0, parameter -> parameter.timeNs(0, MAX_TIME_NS));
+        final int reorderPpm = (int) parseOrDefault("reorder", 0, parameter -> parameter.ppm(MAX_REORDER_PPM));
+        final long reorderDistance = parseOrDefault(
+                "distance", DEFAULT_REORDER_DISTANCE, parameter -> parameter.integer(1, MAX_REORDER_DISTANCE));
+        final long holdNs =
+                parseOrDefault("hold", DEFAULT_HOLD_NS, parameter -> parameter.timeNs(MIN_HOLD_NS, MAX_TIME_NS));
+        final long rateBitsPerSecond = parseOrDefault(
+                "rate", 0, parameter -> parameter.bitsPerSecond(MIN_BITS_PER_SECOND, MAX_BITS_PER_SECOND));
+        final long queueBytes = parseOrDefault(
+                "queue", DEFAULT_QUEUE_BYTES, parameter -> parameter.bytes(MIN_QUEUE_BYTES, MAX_QUEUE_BYTES));
         return new PathImpairment(
                 loss(),
                 drops(),
                 blackouts(),
                 delayNs,
-                orElse("jitter", 0, q -> jitterNs(q, delayNs)),
+                parseOrDefault("jitter", 0, parameter -> jitterNs(parameter, delayNs)),
                 reorderPpm,
                 reorderPpm == 0 ? 0 : (int) reorderDistance,
                 reorderPpm == 0 ? 0 : holdNs,
-                (int) orElse("duplicate", 0, q -> q.ppm(LossModel.MILLION)),
-                (int) orElse("corrupt", 0, q -> q.ppm(LossModel.MILLION)),
-                rate,
-                rate == 0 ? 0 : queue);
+                (int) parseOrDefault("duplicate", 0, parameter -> parameter.ppm(LossModel.MILLION)),
+                (int) parseOrDefault("corrupt", 0, parameter -> parameter.ppm(LossModel.MILLION)),
+                rateBitsPerSecond,
+                rateBitsPerSecond == 0 ? 0 : queueBytes);
     }
 
     private static long jitterNs(final ImpairmentParameter jitter, final long delayNs) {
@@ -95,21 +98,21 @@ final class PathImpairmentParser {
     private static LossModel gilbert(final ImpairmentParameter gilbert) {
         final String[] parts = gilbert.value().split("/", -1);
         if (parts.length != 2) {
-            throw gilbert.invalid("must be two probabilities, good to bad and bad to good, as 0.0025/0.25");
+            throw gilbert.invalid("must be two probabilities (good-to-bad and bad-to-good), such as 0.0025/0.25");
         }
         return new LossModel.GilbertLoss(
-                new ImpairmentParameter(gilbert.name(), parts[0]).decimal(MIN_TRANSITION, 1),
-                new ImpairmentParameter(gilbert.name(), parts[1]).decimal(MIN_TRANSITION, 1));
+                new ImpairmentParameter(gilbert.name(), parts[0]).decimal(MIN_TRANSITION_PROBABILITY, 1),
+                new ImpairmentParameter(gilbert.name(), parts[1]).decimal(MIN_TRANSITION_PROBABILITY, 1));
     }
 
     private static LossModel bursts(final int ppm, final ImpairmentParameter burst) {
-        final double packets = burst.decimal(1, MAX_BURST_PACKETS);
-        final int maxPpm = (int) (LossModel.MILLION * packets / (1 + packets));
+        final double meanBurstPackets = burst.decimal(1, MAX_BURST_PACKETS);
+        final int maxPpm = (int) (LossModel.MILLION * meanBurstPackets / (1 + meanBurstPackets));
         if (ppm > maxPpm) {
             throw burst.invalid("cannot produce a loss of " + ImpairmentParameter.percentText(ppm)
                     + ": with one good packet between bursts it is at most " + ImpairmentParameter.percentText(maxPpm));
         }
-        return ppm == 0 ? new LossModel.NoLoss() : new LossModel.BurstLoss(ppm, packets);
+        return ppm == 0 ? new LossModel.NoLoss() : new LossModel.BurstLoss(ppm, meanBurstPackets);
     }
 
     private static LossModel timedBursts(final int ppm, final ImpairmentParameter burst) {
@@ -149,9 +152,9 @@ final class PathImpairmentParser {
                     new ImpairmentParameter(blackout.name(), parts[0]).timeNs(0, MAX_BLACKOUT_NS),
                     new ImpairmentParameter(blackout.name(), parts[1]).timeNs(1, MAX_BLACKOUT_NS)));
         }
-        windows.sort(Comparator.comparingLong(BlackoutWindow::fromNs));
+        windows.sort(Comparator.comparingLong(BlackoutWindow::startNs));
         for (int i = 1; i < windows.size(); i++) {
-            if (windows.get(i).fromNs() < windows.get(i - 1).untilNs()) {
+            if (windows.get(i).startNs() < windows.get(i - 1).endNs()) {
                 throw blackout.invalid("has windows that overlap");
             }
         }
@@ -167,14 +170,15 @@ final class PathImpairmentParser {
         return items;
     }
 
-    private void requireCompanion(final String name, final String companion) {
+    private void requireDependency(final String name, final String requiredName) {
         final ImpairmentParameter parameter = parameters.get(name);
-        if (parameter != null && !parameters.containsKey(companion)) {
-            throw parameter.invalid("requires " + companion + " in the same direction");
+        if (parameter != null && !parameters.containsKey(requiredName)) {
+            throw parameter.invalid("requires " + requiredName + " in the same direction");
         }
     }
 
-    private long orElse(final String name, final long defaultValue, final ToLongFunction<ImpairmentParameter> parser) {
+    private long parseOrDefault(
+            final String name, final long defaultValue, final ToLongFunction<ImpairmentParameter> parser) {
         final @Nullable ImpairmentParameter parameter = parameters.get(name);
         return parameter == null ? defaultValue : parser.applyAsLong(parameter);
     }

@@ -9,7 +9,7 @@ final class RandomStreams {
     static final int REORDER = 3;
     static final int DUPLICATE = 4;
     static final int CORRUPT = 5;
-    static final int BIT = 6;
+    static final int CORRUPT_BIT = 6;
 
     private RandomStreams() {}
 
@@ -19,12 +19,12 @@ final class RandomStreams {
     }
 
     /** Returns an integer in [0, bound), with a bias below {@code bound / 2^64}. */
-    static long below(final long bound, final long stream, final long index) {
+    static long nextLong(final long bound, final long stream, final long index) {
         return Long.remainderUnsigned(SplitMix64.mix(stream ^ index), bound);
     }
 
     /** Returns true with a probability of {@code ppm} parts per million. */
     static boolean isSelected(final int ppm, final long stream, final long index) {
-        return ppm > 0 && below(LossModel.MILLION, stream, index) < ppm;
+        return ppm > 0 && nextLong(LossModel.MILLION, stream, index) < ppm;
     }
 }

@@ -8,18 +8,18 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites addresses so that packets return to the namespace they came from. Client and server address each other
- * by aliases that are routed to the TUN device. The relay adds 1 to the source and subtracts 1 from the
- * destination, so a packet from the client to the server's alias returns as a packet from the client's alias to the
- * server. The address sum is unchanged, so the IP, TCP and UDP checksums stay valid. Stateless.
+ * Rewrites addresses so that packets return to the namespace they came from. Client and server address each other by
+ * aliases that are routed to the TUN device. The relay adds 1 to the source and subtracts 1 from the destination, so a
+ * packet from the client to the server's alias returns as a packet from the client's alias to the server. The sum of
+ * the addresses is unchanged, so the IP, TCP and UDP checksums stay valid. Stateless.
  *
- * <p>Cluster node i has the address 10.89.i.1 and reaches node j at 10.90.j.(i + j + 2). The addresses thus
- * identify the path, and this rewrite is checksum-neutral too.
+ * <p>Cluster node i has the address 10.89.i.1 and reaches node j at 10.90.j.(i + j + 2). The addresses thus identify
+ * the path, and this rewrite is checksum-neutral too.
  */
 final class AddressReflector {
-    static final String CLIENT = "10.88.0.1";
+    static final String CLIENT_ADDRESS = "10.88.0.1";
     static final String CLIENT_ALIAS = "10.88.0.2";
-    static final String SERVER = "10.88.1.1";
+    static final String SERVER_ADDRESS = "10.88.1.1";
     static final String SERVER_ALIAS = "10.88.1.2";
 
     /** Length of an IPv4 header without options. */
@@ -38,11 +38,12 @@ final class AddressReflector {
     private AddressReflector() {}
 
     /**
-     * Returns the address at which node {@code from} reaches node {@code to}, or the node's own address if they are
-     * equal.
+     * Returns the address at which the sender reaches the receiver, or the node's own address if the two IDs are equal.
      */
-    static String nodeAddress(final int from, final int to) {
-        return from == to ? "10.89." + to + ".1" : "10.90." + to + '.' + (from + to + 2);
+    static String nodeAddress(final int senderId, final int receiverId) {
+        return senderId == receiverId
+                ? "10.89." + receiverId + ".1"
+                : "10.90." + receiverId + '.' + (senderId + receiverId + 2);
     }
 
     /** Returns the path of a packet, or null if its addresses do not belong to the link. */
@@ -54,10 +55,10 @@ final class AddressReflector {
         if (length < IP_HEADER_BYTES || !isInterNode(packet)) {
             return null;
         }
-        final int to = packet.getInt(DESTINATION_OFFSET, ByteOrder.BIG_ENDIAN);
-        final int from = sourceNode(to);
-        return packet.getInt(SOURCE_OFFSET, ByteOrder.BIG_ENDIAN) == (NODE_NETWORK | from << 8 | 1)
-                ? paths.between(from, to >> 8 & BYTE_MASK)
+        final int destinationAlias = packet.getInt(DESTINATION_OFFSET, ByteOrder.BIG_ENDIAN);
+        final int senderId = sourceNode(destinationAlias);
+        return packet.getInt(SOURCE_OFFSET, ByteOrder.BIG_ENDIAN) == (NODE_NETWORK | senderId << 8 | 1)
+                ? paths.pathBetween(senderId, destinationAlias >> 8 & BYTE_MASK)
                 : null;
     }
 

@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.namespace;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * Starts commands in a new network namespace that has only the loopback device. An unprivileged user also gets a new
  * user namespace. Thread-safe.
  *
- * <p>Nothing outlives the parent process, even if that is killed: {@code setpriv --pdeathsig KILL} kills
+ * <p>Nothing outlives the parent process, even if the parent is killed: {@code setpriv --pdeathsig KILL} kills
  * {@code unshare}, {@code unshare --kill-child} kills the command, and the command is PID 1 of a PID namespace, so the
  * kernel kills its descendants. The network namespace, its devices and its private {@code /dev/shm} disappear with the
  * last process.
@@ -35,8 +35,9 @@ public final class NetworkNamespace {
     private static final int CAP_NET_ADMIN = 12;
     private static final int CAP_SYS_ADMIN = 21;
     /**
-     * Mounts private directories for files named after PIDs, which restart in the new PID namespace. Otherwise Aeron
-     * media drivers inside and outside would consider each other dead, and the JVMs' hsperfdata files would collide.
+     * Mounts private directories for files that are named after PIDs, because PIDs start again at 1 in the new PID
+     * namespace. Otherwise Aeron media drivers inside and outside the namespace would consider each other dead, and the
+     * JVMs' hsperfdata files would collide.
      */
     private static final String SETUP_SCRIPT = "mount -t tmpfs -o mode=1777 fizeau /dev/shm"
             + " && { perf=/tmp/hsperfdata_$(id -un); [ -d \"$perf\" ]"
@@ -103,15 +104,16 @@ public final class NetworkNamespace {
         final Map<String, String> environment = builder.environment();
         environment.put(HOST_NAMESPACE_ENV, currentNamespaceId());
         builder.command(wrapWithUnshare(builder.command()));
-        final CompletableFuture<Process> started = new CompletableFuture<>();
+        final CompletableFuture<Process> processFuture = new CompletableFuture<>();
         // The parent-death signal fires when the starting thread exits, so that thread must outlive the process.
-        final Thread parentThread = new Thread(() -> startAndWait(builder, started), "fizeau-namespace");
+        final Thread parentThread = new Thread(() -> startAndWait(builder, processFuture), "fizeau-namespace");
         parentThread.setDaemon(true);
         parentThread.start();
         try {
-            return started.join();
+            return processFuture.join();
         } catch (final CompletionException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot start a network namespace: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "cannot start a network namespace: " + e.getMessage(), e);
         }
     }
 
@@ -133,13 +135,13 @@ public final class NetworkNamespace {
         process.destroyForcibly();
     }
 
-    private static void startAndWait(final ProcessBuilder builder, final CompletableFuture<Process> started) {
+    private static void startAndWait(final ProcessBuilder builder, final CompletableFuture<Process> processFuture) {
         try {
             final Process process = builder.start();
-            started.complete(process);
+            processFuture.complete(process);
             process.waitFor();
         } catch (final IOException e) {
-            started.completeExceptionally(e);
+            processFuture.completeExceptionally(e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

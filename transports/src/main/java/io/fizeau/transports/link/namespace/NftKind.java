@@ -47,13 +47,13 @@ public final class NftKind implements LinkKind {
         if (SystemCommand.find("nft").isEmpty()) {
             return Availability.unavailable("nft is not installed: apt-get install nftables");
         }
-        final Availability namespaces = NetworkNamespace.availability();
-        if (!namespaces.isAvailable()) {
-            return namespaces;
+        final Availability namespaceAvailability = NetworkNamespace.availability();
+        if (!namespaceAvailability.isAvailable()) {
+            return namespaceAvailability;
         }
         return NetworkNamespace.probe(List.of("nft", "-f", "-"), String.join("", NftRules.scripts(PROBE_IMPAIRMENT)))
-                .map(error -> Availability.unavailable("nft does not work here (" + error
-                        + "): it needs a kernel with nf_tables and its numgen and counters"))
+                .map(error -> Availability.unavailable("nft is not available (" + error
+                        + "): it needs a kernel with nf_tables, including numgen and counters"))
                 .orElse(Availability.available());
     }
 
@@ -63,11 +63,11 @@ public final class NftKind implements LinkKind {
     }
 
     @Override
-    public Optional<String> unsupportedReason(final Impairment impairment, final String transport) {
-        return Links.unsupportedReason(name(), transport).or(() -> refusal(impairment));
+    public Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
+        return Links.unsupportedReason(name(), transportSpec).or(() -> unsupportedImpairmentReason(impairment));
     }
 
-    static Optional<String> refusal(final Impairment impairment) {
+    static Optional<String> unsupportedImpairmentReason(final Impairment impairment) {
         for (final LinkDirection direction : LinkDirection.values()) {
             final PathImpairment pathImpairment = impairment.direction(direction);
             final boolean isUnsupported = pathImpairment.delayNs() + pathImpairment.jitterNs() > 0
@@ -103,13 +103,13 @@ public final class NftKind implements LinkKind {
         });
         /** The current impairment. Guarded by this. */
         private Impairment impairment = Impairment.NONE;
-        /** Counter value at the last apply. Guarded by this. */
-        private long backlogDrops;
-        /** Counter value at the last apply. Guarded by this. */
-        private long overruns;
+        /** The kernel's backlog drop count at the last {@link #apply}. Guarded by this. */
+        private long baselineBacklogDrops;
+        /** The kernel's count of UDP receive buffer overflows at the last {@link #apply}. Guarded by this. */
+        private long baselineOverruns;
         /** The task that ends the latest blackout. Guarded by this. */
         private Future<?> blackoutEnd = CompletableFuture.completedFuture(null);
-        /** Written by the timer. */
+        /** The error that occurred while ending a blackout, or empty. Written by the timer thread. */
         private volatile String error = "";
 
         private NftLink(final TcpRoutes routes) {
@@ -123,16 +123,18 @@ public final class NftKind implements LinkKind {
         }
 
         @Override
-        public synchronized void apply(final Impairment next) {
-            NftKind.refusal(next).ifPresent(reason -> {
+        public synchronized void apply(final Impairment newImpairment) {
+            NftKind.unsupportedImpairmentReason(newImpairment).ifPresent(reason -> {
                 throw TransportException.badRequest(reason);
             });
-            Loopback.configureGso(!next.withoutLoss().equals(next));
+            Loopback.configureGso(!newImpairment.withoutLoss().equals(newImpairment));
             TrafficClasses.clear();
-            if (next.toServer().rateBitsPerSecond() + next.toClient().rateBitsPerSecond() > 0) {
+            if (newImpairment.toServer().rateBitsPerSecond()
+                            + newImpairment.toClient().rateBitsPerSecond()
+                    > 0) {
                 TrafficClasses.addRoot();
                 for (final LinkDirection direction : LinkDirection.values()) {
-                    final PathImpairment pathImpairment = next.direction(direction);
+                    final PathImpairment pathImpairment = newImpairment.direction(direction);
                     if (pathImpairment.rateBitsPerSecond() > 0) {
                         TrafficClasses.add(
                                 direction,
@@ -141,10 +143,10 @@ public final class NftKind implements LinkKind {
                     }
                 }
             }
-            NftRules.scripts(next).forEach(script -> SystemCommand.runChecked(LOAD_COMMAND, script));
-            impairment = next;
-            backlogDrops = ProcNet.backlogDrops();
-            overruns = ProcNet.snmp("Udp", "RcvbufErrors");
+            NftRules.scripts(newImpairment).forEach(script -> SystemCommand.runChecked(LOAD_COMMAND, script));
+            impairment = newImpairment;
+            baselineBacklogDrops = ProcNet.backlogDrops();
+            baselineOverruns = ProcNet.snmpCounter("Udp", "RcvbufErrors");
         }
 
         @Override
@@ -160,7 +162,7 @@ public final class NftKind implements LinkKind {
                     impairment.text(),
                     counts(json, LinkDirection.TO_SERVER),
                     counts(json, LinkDirection.TO_CLIENT),
-                    ProcNet.backlogDrops() - backlogDrops,
+                    ProcNet.backlogDrops() - baselineBacklogDrops,
                     routes.text(),
                     error,
                     Map.of(
@@ -168,19 +170,19 @@ public final class NftKind implements LinkKind {
                             NftRules.periodPackets(impairment.toServer()) + " to server, "
                                     + NftRules.periodPackets(impairment.toClient()) + " to client, then repeats",
                             "receiverOverruns",
-                            Long.toString(ProcNet.snmp("Udp", "RcvbufErrors") - overruns)));
+                            Long.toString(ProcNet.snmpCounter("Udp", "RcvbufErrors") - baselineOverruns)));
         }
 
         private PathCounts counts(final String json, final LinkDirection direction) {
-            final long arrived = NftRules.counter(json, "seen", direction);
-            final long lost = NftRules.counter(json, "lost", direction);
+            final long arrivedCount = NftRules.counter(json, "seen", direction);
+            final long lostCount = NftRules.counter(json, "lost", direction);
             final long blackoutDrops = NftRules.counter(json, "dark", direction);
             final long queueDrops =
                     impairment.direction(direction).rateBitsPerSecond() == 0 ? 0 : TrafficClasses.drops(direction);
             return new PathCounts(
-                    arrived + queueDrops,
-                    arrived - lost - blackoutDrops,
-                    lost,
+                    arrivedCount + queueDrops,
+                    arrivedCount - lostCount - blackoutDrops,
+                    lostCount,
                     0,
                     blackoutDrops,
                     queueDrops,
@@ -196,7 +198,10 @@ public final class NftKind implements LinkKind {
                     0);
         }
 
-        /** {@inheritDoc} Starting and ending each take nft a few milliseconds. The blackout never ends early. */
+        /**
+         * {@inheritDoc} Each of the nft commands that start and end the blackout takes a few milliseconds. The blackout
+         * never ends early.
+         */
         @Override
         public synchronized Blackout blackout(final Duration duration) {
             final long durationNs = Blackout.validateDurationNs(duration);
@@ -218,12 +223,12 @@ public final class NftKind implements LinkKind {
 
         @Override
         public String serverBindAddress() {
-            return new HostPort(Loopback.SERVER, 0).text();
+            return new HostPort(Loopback.SERVER_ADDRESS, 0).text();
         }
 
         @Override
         public Address routeTo(final Address serverAddress) {
-            return Loopback.checkServerAddress("nft", Loopback.SERVER, serverAddress);
+            return Loopback.checkServerAddress("nft", Loopback.SERVER_ADDRESS, serverAddress);
         }
 
         @Override

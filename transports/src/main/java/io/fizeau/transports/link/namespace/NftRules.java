@@ -18,13 +18,19 @@ import java.util.stream.Stream;
  * sender. Stateless.
  */
 final class NftRules {
-    /** Enough to outlast any fork that measures loss, yet loads in under a second. */
+    /**
+     * The maximum number of lost packets per schedule. This is enough for any fork that measures loss, and still loads
+     * in under a second.
+     */
     private static final int MAX_LOST_PACKETS = 20_000;
 
     private static final int MIN_PERIOD_PACKETS = 20_000;
     private static final int MAX_PERIOD_PACKETS = 1_000_000;
 
-    /** An element takes about 100 bytes of the default 208 KiB socket buffer. */
+    /**
+     * The number of map elements per nft transaction. An element takes about 100 bytes of the default 208 KiB socket
+     * buffer.
+     */
     private static final int ELEMENTS_PER_TRANSACTION = 1000;
 
     /** The chains and counters of a direction. */
@@ -51,10 +57,11 @@ final class NftRules {
     static int periodPackets(final PathImpairment pathImpairment) {
         final double targetPeriod =
                 MAX_LOST_PACKETS / Math.max(pathImpairment.loss().ratio(), 1e-9);
-        final long last = pathImpairment.drops().isEmpty()
+        final long dropListEnd = pathImpairment.drops().isEmpty()
                 ? 0
                 : pathImpairment.drops().get(pathImpairment.drops().size() - 1) + 1;
-        return (int) Math.min(MAX_PERIOD_PACKETS, Math.max((double) Math.max(MIN_PERIOD_PACKETS, last), targetPeriod));
+        return (int) Math.min(
+                MAX_PERIOD_PACKETS, Math.max((double) Math.max(MIN_PERIOD_PACKETS, dropListEnd), targetPeriod));
     }
 
     /**
@@ -66,9 +73,12 @@ final class NftRules {
         scripts.add(rules(impairment));
         for (final LinkDirection direction : LinkDirection.values()) {
             final int[] lostIndices = lostIndices(impairment, direction);
-            for (int from = 0; from < lostIndices.length; from += ELEMENTS_PER_TRANSACTION) {
+            for (int fromIndex = 0; fromIndex < lostIndices.length; fromIndex += ELEMENTS_PER_TRANSACTION) {
                 scripts.add(elements(
-                        direction, lostIndices, from, Math.min(lostIndices.length, from + ELEMENTS_PER_TRANSACTION)));
+                        direction,
+                        lostIndices,
+                        fromIndex,
+                        Math.min(lostIndices.length, fromIndex + ELEMENTS_PER_TRANSACTION)));
             }
         }
         return scripts;
@@ -76,7 +86,7 @@ final class NftRules {
 
     private static String rules(final Impairment impairment) {
         final StringBuilder directionRules = new StringBuilder();
-        final StringBuilder input = new StringBuilder();
+        final StringBuilder inputRules = new StringBuilder();
         for (final LinkDirection direction : LinkDirection.values()) {
             final boolean isLossy = lostIndices(impairment, direction).length > 0;
             final String index = "numgen inc mod " + periodPackets(impairment.direction(direction));
@@ -84,17 +94,17 @@ final class NftRules {
                     .replace("MAP", isLossy ? MAP_TEMPLATE.replace("INDEX", index) : "")
                     .replace("LOOK_UP", isLossy ? "  " + index + " vmap @schedule_NAME\n" : "")
                     .replace("NAME", name(direction)));
-            input.append("  ip saddr " + Loopback.source(direction) + " ip daddr " + Loopback.destination(direction)
-                    + " jump way_" + name(direction) + "\n");
+            inputRules.append("  ip saddr " + Loopback.source(direction) + " ip daddr "
+                    + Loopback.destination(direction) + " jump way_" + name(direction) + "\n");
         }
         return "table ip fizeau\ndelete table ip fizeau\ntable ip fizeau {\n" + directionRules
-                + " chain input {\n  type filter hook input priority 0; policy accept;\n" + input + " }\n}\n";
+                + " chain input {\n  type filter hook input priority 0; policy accept;\n" + inputRules + " }\n}\n";
     }
 
     private static String elements(
-            final LinkDirection direction, final int[] lostIndices, final int from, final int until) {
+            final LinkDirection direction, final int[] lostIndices, final int fromIndex, final int toIndex) {
         final String name = name(direction);
-        return Arrays.stream(lostIndices, from, until)
+        return Arrays.stream(lostIndices, fromIndex, toIndex)
                 .mapToObj(index -> index + " : jump drop_" + name)
                 .collect(Collectors.joining(", ", "add element ip fizeau schedule_" + name + " { ", " }\n"));
     }
@@ -118,10 +128,10 @@ final class NftRules {
     }
 
     /** Parses a counter's packet count from the output of {@code nft -j list counters}. */
-    static long counter(final String json, final String counter, final LinkDirection direction) {
+    static long counter(final String countersJson, final String counter, final LinkDirection direction) {
         final Matcher matcher = Pattern.compile(
                         "\"name\": \"" + counter + '_' + name(direction) + "\"[^}]*\"packets\": (\\d+)")
-                .matcher(json);
+                .matcher(countersJson);
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     }
 

@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.namespace;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.ProtocolCounters;
 import java.io.IOException;
@@ -28,9 +28,9 @@ public final class ProcNet {
         return txPackets(readLines(DEVICES), device);
     }
 
-    static long txPackets(final List<String> readLines, final String device) {
+    static long txPackets(final List<String> lines, final String device) {
         final String prefix = device + ':';
-        for (final String line : readLines) {
+        for (final String line : lines) {
             if (line.strip().startsWith(prefix)) {
                 final String[] fields =
                         line.strip().substring(prefix.length()).strip().split("\\s+", -1);
@@ -46,12 +46,12 @@ public final class ProcNet {
      * @param protocol such as {@code Udp}.
      * @param name such as {@code RcvbufErrors}.
      */
-    public static long snmp(final String protocol, final String name) {
-        return snmp(readLines(SNMP), protocol, name);
+    public static long snmpCounter(final String protocol, final String name) {
+        return snmpCounter(readLines(SNMP), protocol, name);
     }
 
-    static long snmp(final List<String> readLines, final String protocol, final String name) {
-        return ProtocolCounters.parse(String.join("\n", readLines), protocol).getOrDefault(name, 0L);
+    static long snmpCounter(final List<String> lines, final String protocol, final String name) {
+        return ProtocolCounters.parse(String.join("\n", lines), protocol).getOrDefault(name, 0L);
     }
 
     /**
@@ -62,8 +62,8 @@ public final class ProcNet {
         return Files.isReadable(UDP_SOCKETS) ? udpDrops(readLines(UDP_SOCKETS), ports) : 0;
     }
 
-    static long udpDrops(final List<String> readLines, final List<Integer> ports) {
-        return readLines.stream()
+    static long udpDrops(final List<String> lines, final List<Integer> ports) {
+        return lines.stream()
                 .skip(1)
                 .map(line -> line.strip().split("\\s+", -1))
                 .filter(fields -> ports.contains(Integer.parseInt(fields[1].substring(fields[1].indexOf(':') + 1), 16)))
@@ -97,11 +97,11 @@ public final class ProcNet {
         try {
             return Files.readAllLines(file);
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, file + " cannot be read: " + e.getMessage(), e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     private static TransportException failure(final String message) {
-        return new TransportException(NextStep.FAIL_RUN, message);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, message);
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.namespace;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -101,7 +101,8 @@ public final class SystemCommand {
                     new ProcessBuilder(command).redirectErrorStream(true).start(),
                     input);
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, program + " failed to start: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, program + " failed to start: " + e.getMessage(), e);
         }
     }
 
@@ -111,13 +112,13 @@ public final class SystemCommand {
             try (OutputStream stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
             } catch (final IOException e) {
-                // The process exited without reading all input. Its output has the reason.
+                // The process exited without reading all input. Its output states the reason.
                 return readResult(program, process);
             }
             return readResult(program, process);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(NextStep.FAIL_RUN, "interrupted while waiting for " + program, e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "interrupted while waiting for " + program, e);
         } finally {
             process.destroyForcibly();
         }
@@ -140,6 +141,6 @@ public final class SystemCommand {
     }
 
     private static TransportException failure(final String message) {
-        return new TransportException(NextStep.FAIL_RUN, message);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, message);
     }
 }

@@ -13,8 +13,8 @@ public record SystemCommandResult(int status, String output) {
     }
 
     /**
-     * Returns the first non-blank output line without its "Error: " prefix, or the exit status if there is no
-     * output.
+     * Returns the first non-blank output line without the text up to and including "Error: ", or the exit status if
+     * there is no output.
      */
     public String errorMessage() {
         return output.lines()

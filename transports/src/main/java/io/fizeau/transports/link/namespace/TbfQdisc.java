@@ -3,12 +3,12 @@ package io.fizeau.transports.link.namespace;
 /** The kernel's token bucket filter, tc-tbf(8). Stateless. */
 final class TbfQdisc {
     /**
-     * Four frames: large enough not to lose tokens to timer granularity, small enough not to speed up the
-     * start.
+     * The minimum bucket size of four Ethernet frames. A smaller bucket would lose tokens to timer granularity, and a
+     * larger one would let the initial burst exceed the rate.
      */
     private static final long MIN_BURST_BYTES = 4 * 1514;
 
-    /** The bucket holds the reciprocal of this, in seconds, of traffic at the full rate. */
+    /** The bucket holds the traffic of one millisecond at the full rate. */
     private static final long BURSTS_PER_SECOND = 1000;
 
     private TbfQdisc() {}

@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.namespace;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.TcpRoute;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The routes of a link in both directions, used to pin per-route TCP settings. Not thread-safe. */
+/** The routes of a link in both directions, used to set per-route TCP parameters. Not thread-safe. */
 final class TcpRoutes {
     private static final Pattern METRICS = Pattern.compile("\"metrics\":\\[\\{([^}]*)}");
     private static final Pattern CONGESTION = Pattern.compile("\"congestion\":\"([^\"]*)\"");
@@ -34,23 +34,24 @@ final class TcpRoutes {
      *
      * @throws TransportException if the kernel rejects them or reports different values afterwards.
      */
-    void pin(final TcpRoute requested) {
+    void pin(final TcpRoute requestedRoute) {
         try {
-            replace(requested);
+            replace(requestedRoute);
         } catch (final TransportException e) {
             throw new TransportException(
-                    e.nextStep(),
-                    "tcp=" + requested.text() + " cannot be pinned: " + e.getMessage()
+                    e.recoveryAction(),
+                    "tcp=" + requestedRoute.text() + " cannot be pinned: " + e.getMessage()
                             + " (available congestion controls: " + availableCongestionControls() + ")",
                     e);
         }
-        // Cached metrics of earlier connections would seed the next one.
+        // Otherwise the cached TCP metrics of earlier connections would initialize the next connection.
         SystemCommand.run("ip tcp_metrics flush all");
-        for (final TcpRoute actual : read()) {
-            if (!actual.equals(requested)) {
+        for (final TcpRoute actualRoute : read()) {
+            if (!actualRoute.equals(requestedRoute)) {
                 throw new TransportException(
-                        NextStep.FAIL_RUN,
-                        "tcp=" + requested.text() + " was requested, but the kernel reports " + actual.text());
+                        RecoveryAction.FAIL_BENCHMARK,
+                        "tcp=" + requestedRoute.text() + " was requested, but the kernel reports "
+                                + actualRoute.text());
             }
         }
     }
@@ -85,9 +86,9 @@ final class TcpRoutes {
                 QUICK_ACK.matcher(metricsJson).find());
     }
 
-    private void replace(final TcpRoute requested) {
+    private void replace(final TcpRoute requestedRoute) {
         for (final String route : routes) {
-            SystemCommand.runChecked(("ip route replace " + route + ' ' + requested.ipRouteArguments()).strip());
+            SystemCommand.runChecked(("ip route replace " + route + ' ' + requestedRoute.ipRouteArguments()).strip());
         }
     }
 

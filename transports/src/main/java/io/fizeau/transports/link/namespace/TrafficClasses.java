@@ -34,13 +34,13 @@ final class TrafficClasses {
     }
 
     static List<String> commands(final LinkDirection direction, final String qdisc) {
-        final String number = number(direction);
-        final String toDevice = " add dev " + Loopback.DEVICE + " parent 1:";
+        final String classMinorId = classMinorId(direction);
+        final String addArguments = " add dev " + Loopback.DEVICE + " parent 1:";
         return List.of(
-                "tc class" + toDevice + " classid 1:" + number + " htb rate " + UNLIMITED,
-                "tc qdisc" + toDevice + number + " handle " + number + ": " + qdisc,
-                "tc filter" + toDevice + " protocol ip u32 match ip src " + Loopback.source(direction)
-                        + "/32 match ip dst " + Loopback.destination(direction) + "/32 flowid 1:" + number);
+                "tc class" + addArguments + " classid 1:" + classMinorId + " htb rate " + UNLIMITED,
+                "tc qdisc" + addArguments + classMinorId + " handle " + classMinorId + ": " + qdisc,
+                "tc filter" + addArguments + " protocol ip u32 match ip src " + Loopback.source(direction)
+                        + "/32 match ip dst " + Loopback.destination(direction) + "/32 flowid 1:" + classMinorId);
     }
 
     /** Returns the number of packets dropped by a direction's qdisc, or 0 if there is none. */
@@ -49,12 +49,12 @@ final class TrafficClasses {
     }
 
     static long drops(final String json, final LinkDirection direction) {
-        final Matcher matcher = Pattern.compile("\"handle\":\"" + number(direction) + ":\".*?\"drops\":(\\d+)")
+        final Matcher matcher = Pattern.compile("\"handle\":\"" + classMinorId(direction) + ":\".*?\"drops\":(\\d+)")
                 .matcher(json);
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     }
 
-    private static String number(final LinkDirection direction) {
+    private static String classMinorId(final LinkDirection direction) {
         return direction == LinkDirection.TO_SERVER ? "10" : "20";
     }
 }

@@ -3,7 +3,7 @@ package io.fizeau.transports.link.namespace;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -113,12 +113,12 @@ final class TunDevice {
         final int error = Native.getLastError();
         if (error != EAGAIN && error != EINTR) {
             throw new TransportException(
-                    NextStep.FAIL_RUN, "cannot " + operation + " the TUN device (error " + error + ")");
+                    RecoveryAction.FAIL_BENCHMARK, "cannot " + operation + " the TUN device (error " + error + ")");
         }
     }
 
     private static TransportException failure(final String message, final Throwable cause) {
-        return new TransportException(NextStep.FAIL_RUN, message, cause);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, message, cause);
     }
 
     /**

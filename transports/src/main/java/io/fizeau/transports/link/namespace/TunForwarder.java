@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TunForwarder implements PacketForwarder, PacketSink {
     private static final int PACKET_BYTES = 2048;
-    /** Max packets read between two checks for releasable packets. */
+    /** The maximum number of packets read between two checks for packets to release. */
     private static final int BATCH_SIZE = 16;
     /** Spin time after the last packet and before the next release; roughly the cost of a sleep and wake-up. */
     private static final long SPIN_NS = 20_000;
-    /** Bounds the latency of requests from other threads. */
+    /** The maximum blocking time, which bounds the latency of requests from other threads. */
     private static final long MAX_WAIT_NS = 5_000_000;
 
     private final TunDevice device;
@@ -78,12 +78,12 @@ final class TunForwarder implements PacketForwarder, PacketSink {
             lastWorkNs = nowNs;
             return;
         }
-        final long dueNs = paths.nextReleaseNs(nowNs);
-        final long untilDueNs = dueNs == Long.MAX_VALUE ? MAX_WAIT_NS : dueNs - nowNs;
-        if (untilDueNs < SPIN_NS || nowNs - lastWorkNs < SPIN_NS) {
+        final long releaseNs = paths.nextReleaseNs(nowNs);
+        final long timeToReleaseNs = releaseNs == Long.MAX_VALUE ? MAX_WAIT_NS : releaseNs - nowNs;
+        if (timeToReleaseNs < SPIN_NS || nowNs - lastWorkNs < SPIN_NS) {
             Thread.onSpinWait();
         } else {
-            device.await(Math.min(MAX_WAIT_NS, untilDueNs - SPIN_NS / 2));
+            device.await(Math.min(MAX_WAIT_NS, timeToReleaseNs - SPIN_NS / 2));
         }
     }
 
@@ -108,10 +108,11 @@ final class TunForwarder implements PacketForwarder, PacketSink {
     }
 
     private int release(final LinkPaths paths, final long nowNs) {
-        int released = paths.toServer().poll(nowNs, this) + paths.toClient().poll(nowNs, this);
-        for (int i = 0; i < paths.between().size(); i++) {
-            released += paths.between().get(i).poll(nowNs, this);
+        int releasedCount =
+                paths.toServer().poll(nowNs, this) + paths.toClient().poll(nowNs, this);
+        for (int i = 0; i < paths.interNodePaths().size(); i++) {
+            releasedCount += paths.interNodePaths().get(i).poll(nowNs, this);
         }
-        return released;
+        return releasedCount;
     }
 }

@@ -55,9 +55,9 @@ public final class TunKind implements LinkKind {
         if (Native.POINTER_SIZE != Long.BYTES) {
             return Availability.unavailable("a 64-bit JVM is required");
         }
-        final Availability namespaces = NetworkNamespace.availability();
-        if (!namespaces.isAvailable()) {
-            return namespaces;
+        final Availability namespaceAvailability = NetworkNamespace.availability();
+        if (!namespaceAvailability.isAvailable()) {
+            return namespaceAvailability;
         }
         return NetworkNamespace.probe(List.of("ip", "tuntap", "add", "dev", TunLink.DEVICE, "mode", "tun"), "")
                 .map(error -> Availability.unavailable("cannot create a TUN device (" + error + "): run as root"))
@@ -75,8 +75,8 @@ public final class TunKind implements LinkKind {
     }
 
     @Override
-    public Optional<String> unsupportedReason(final Impairment impairment, final String transport) {
-        return Links.unsupportedReason(name(), transport);
+    public Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
+        return Links.unsupportedReason(name(), transportSpec);
     }
 
     @Override
@@ -92,14 +92,14 @@ public final class TunKind implements LinkKind {
         static final String DEVICE = "fizeau0";
 
         /**
-         * The IP and UDP headers are never corrupted. For TCP this covers the first 8 header bytes, and the checksum
-         * detects the rest.
+         * The IP and UDP headers are never corrupted. For TCP this covers the first 8 header bytes, and the TCP
+         * checksum detects corruption of the remaining ones.
          */
         private static final int PROTECTED_BYTES = 28;
         /** Ethernet header length, so that a rate means the same as for a tbf qdisc. */
         private static final int FRAMING_BYTES = 14;
 
-        private static final String QUEUE_PACKETS = "10000";
+        private static final String TX_QUEUE_LENGTH = "10000";
 
         private final TunForwarder forwarder;
         private final RelayThread relay;
@@ -131,14 +131,14 @@ public final class TunKind implements LinkKind {
         private static TcpRoutes setUp() {
             // Otherwise the kernel sends IPv6 discovery packets.
             ProcNet.setSysctl("ipv6/conf/" + DEVICE + "/disable_ipv6", "1");
-            SystemCommand.runChecked("ip link set " + DEVICE + " mtu 1500 txqueuelen " + QUEUE_PACKETS + " up");
-            SystemCommand.runChecked("ip address add " + AddressReflector.CLIENT + "/32 dev " + DEVICE);
-            SystemCommand.runChecked("ip address add " + AddressReflector.SERVER + "/32 dev " + DEVICE);
+            SystemCommand.runChecked("ip link set " + DEVICE + " mtu 1500 txqueuelen " + TX_QUEUE_LENGTH + " up");
+            SystemCommand.runChecked("ip address add " + AddressReflector.CLIENT_ADDRESS + "/32 dev " + DEVICE);
+            SystemCommand.runChecked("ip address add " + AddressReflector.SERVER_ADDRESS + "/32 dev " + DEVICE);
             // A qdisc in front of the device queue would queue packets twice and hide the backlog.
             SystemCommand.run("tc qdisc replace dev " + DEVICE + " root noqueue");
             return new TcpRoutes(List.of(
-                    AddressReflector.SERVER_ALIAS + " dev " + DEVICE + " src " + AddressReflector.CLIENT,
-                    AddressReflector.CLIENT_ALIAS + " dev " + DEVICE + " src " + AddressReflector.SERVER));
+                    AddressReflector.SERVER_ALIAS + " dev " + DEVICE + " src " + AddressReflector.CLIENT_ADDRESS,
+                    AddressReflector.CLIENT_ALIAS + " dev " + DEVICE + " src " + AddressReflector.SERVER_ADDRESS));
         }
 
         @Override
@@ -158,14 +158,18 @@ public final class TunKind implements LinkKind {
         @Override
         public synchronized LinkReport report() {
             final String error = relay.errorMessage();
-            final TunCounters before = baseline;
+            final TunCounters startCounters = baseline;
             return relay.call(() -> {
-                final TunCounters now = readCounters();
-                final long unaccountedDrops =
-                        now.sent - before.sent - (now.read - before.read) + now.writeFailures - before.writeFailures;
+                final TunCounters currentCounters = readCounters();
+                final long unaccountedDrops = currentCounters.sent
+                        - startCounters.sent
+                        - (currentCounters.read - startCounters.read)
+                        + currentCounters.writeFailures
+                        - startCounters.writeFailures;
                 final LinkPaths paths = relay.paths();
-                final List<PathCounts> interNodeCounts =
-                        paths.between().stream().map(ImpairedPath::counts).toList();
+                final List<PathCounts> interNodeCounts = paths.interNodePaths().stream()
+                        .map(ImpairedPath::counts)
+                        .toList();
                 return new LinkReport(
                         "tun",
                         paths.impairment().text(),
@@ -180,9 +184,9 @@ public final class TunKind implements LinkKind {
                                 "betweenNodes.lost",
                                 Long.toString(sum(interNodeCounts, PathCounts::lost)),
                                 "otherPackets",
-                                Long.toString(now.foreign - before.foreign),
+                                Long.toString(currentCounters.foreign - startCounters.foreign),
                                 "receiverOverruns",
-                                Long.toString(now.overruns - before.overruns)));
+                                Long.toString(currentCounters.overruns - startCounters.overruns)));
             });
         }
 
@@ -193,25 +197,25 @@ public final class TunKind implements LinkKind {
 
         @Override
         public String serverBindAddress() {
-            return new HostPort(AddressReflector.SERVER, 0).text();
+            return new HostPort(AddressReflector.SERVER_ADDRESS, 0).text();
         }
 
         @Override
         public synchronized List<List<String>> nodeAddresses(final int count) {
             final List<List<String>> hosts = IntStream.range(0, count)
-                    .mapToObj(from -> IntStream.range(0, count)
-                            .mapToObj(to -> AddressReflector.nodeAddress(from, to))
+                    .mapToObj(senderId -> IntStream.range(0, count)
+                            .mapToObj(receiverId -> AddressReflector.nodeAddress(senderId, receiverId))
                             .toList())
                     .toList();
-            for (int from = nodeCount; from < count; from++) {
-                SystemCommand.runChecked("ip address add " + hosts.get(from).get(from) + "/32 dev " + DEVICE);
+            for (int senderId = nodeCount; senderId < count; senderId++) {
+                SystemCommand.runChecked("ip address add " + hosts.get(senderId).get(senderId) + "/32 dev " + DEVICE);
             }
-            for (int from = 0; from < count; from++) {
-                for (int to = 0; to < count; to++) {
-                    if (from != to && Math.max(from, to) >= nodeCount) {
+            for (int senderId = 0; senderId < count; senderId++) {
+                for (int receiverId = 0; receiverId < count; receiverId++) {
+                    if (senderId != receiverId && Math.max(senderId, receiverId) >= nodeCount) {
                         SystemCommand.runChecked(
-                                "ip route add " + hosts.get(from).get(to) + " dev " + DEVICE + " src "
-                                        + hosts.get(from).get(from));
+                                "ip route add " + hosts.get(senderId).get(receiverId) + " dev " + DEVICE + " src "
+                                        + hosts.get(senderId).get(senderId));
                     }
                 }
             }
@@ -225,7 +229,7 @@ public final class TunKind implements LinkKind {
 
         @Override
         public Address routeTo(final Address serverAddress) {
-            final HostPort server = Loopback.checkServerAddress("tun", AddressReflector.SERVER, serverAddress);
+            final HostPort server = Loopback.checkServerAddress("tun", AddressReflector.SERVER_ADDRESS, serverAddress);
             return new HostPort(AddressReflector.SERVER_ALIAS, server.port());
         }
 
@@ -247,7 +251,7 @@ public final class TunKind implements LinkKind {
                     forwarder.readCount(),
                     forwarder.writeFailureCount(),
                     forwarder.foreignCount(),
-                    ProcNet.snmp("Udp", "RcvbufErrors"));
+                    ProcNet.snmpCounter("Udp", "RcvbufErrors"));
         }
 
         private static LinkPaths paths(final Impairment impairment) {

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param toServer the client-to-server path.
  * @param toClient the server-to-client path.
  * @param nodeCount the number of cluster nodes that also use the link.
- * @param between one path for each ordered pair of nodes.
+ * @param interNodePaths one path for each ordered pair of nodes.
  */
 public record LinkPaths(
         Impairment impairment,
         ImpairedPath toServer,
         ImpairedPath toClient,
         int nodeCount,
-        List<ImpairedPath> between) {
+        List<ImpairedPath> interNodePaths) {
     private static final int PACKET_BYTES = 2048;
     private static final int MIN_CAPACITY_PACKETS = 8192;
     private static final int MAX_CAPACITY_PACKETS = 1 << 15;
-    private static final long PACKETS_PER_SECOND = 100_000;
+    private static final long EXPECTED_MAX_PACKETS_PER_SECOND = 100_000;
     private static final long NS_PER_SECOND = 1_000_000_000L;
     private static final int SMALL_PACKET_BYTES = 64;
     private static final int INTER_NODE_CAPACITY_PACKETS = 2048;
 
     /** Copies the list. */
     public LinkPaths {
-        between = List.copyOf(between);
+        interNodePaths = List.copyOf(interNodePaths);
     }
 
     /**
@@ -57,10 +57,10 @@ public record LinkPaths(
         final PathLimits limits =
                 new PathLimits(INTER_NODE_CAPACITY_PACKETS, PACKET_BYTES, protectedBytes, framingBytes);
         final List<ImpairedPath> paths = new ArrayList<>();
-        for (int from = 0; from < count; from++) {
-            for (int to = 0; to < count; to++) {
-                if (from != to) {
-                    paths.add(impairment.newPath(from, to, limits));
+        for (int senderId = 0; senderId < count; senderId++) {
+            for (int receiverId = 0; receiverId < count; receiverId++) {
+                if (senderId != receiverId) {
+                    paths.add(impairment.newPath(senderId, receiverId, limits));
                 }
             }
         }
@@ -68,10 +68,15 @@ public record LinkPaths(
     }
 
     /** Returns the path from one node to another, or null if there is no such pair. */
-    public @Nullable ImpairedPath between(final int from, final int to) {
-        return from < 0 || from >= nodeCount || to < 0 || to >= nodeCount || from == to
+    public @Nullable ImpairedPath pathBetween(final int senderId, final int receiverId) {
+        return senderId < 0
+                        || senderId >= nodeCount
+                        || receiverId < 0
+                        || receiverId >= nodeCount
+                        || senderId == receiverId
                 ? null
-                : between.get(from * (nodeCount - 1) + (to < from ? to : to - 1));
+                : interNodePaths.get(
+                        senderId * (nodeCount - 1) + (receiverId < senderId ? receiverId : receiverId - 1));
     }
 
     /** Returns the path of a direction. */
@@ -81,11 +86,11 @@ public record LinkPaths(
 
     /** Returns the earliest release time across all paths. */
     public long nextReleaseNs(final long nowNs) {
-        long next = earliest(nowNs, toServer.nextReleaseNs(), toClient.nextReleaseNs());
-        for (int i = 0; i < between.size(); i++) {
-            next = earliest(nowNs, next, between.get(i).nextReleaseNs());
+        long earliestNs = earliest(nowNs, toServer.nextReleaseNs(), toClient.nextReleaseNs());
+        for (int i = 0; i < interNodePaths.size(); i++) {
+            earliestNs = earliest(nowNs, earliestNs, interNodePaths.get(i).nextReleaseNs());
         }
-        return next;
+        return earliestNs;
     }
 
     private static long earliest(final long nowNs, final long firstNs, final long secondNs) {
@@ -103,7 +108,8 @@ public record LinkPaths(
         final PathImpairment pathImpairment = impairment.direction(direction);
         final long maxDelayNs = pathImpairment.delayNs() + pathImpairment.jitterNs() + pathImpairment.reorderHoldNs();
         final long queuedPackets = pathImpairment.queueBytes() / SMALL_PACKET_BYTES;
-        final long capacity = MIN_CAPACITY_PACKETS + maxDelayNs * PACKETS_PER_SECOND / NS_PER_SECOND + queuedPackets;
+        final long capacity =
+                MIN_CAPACITY_PACKETS + maxDelayNs * EXPECTED_MAX_PACKETS_PER_SECOND / NS_PER_SECOND + queuedPackets;
         return impairment.newPath(
                 direction,
                 new PathLimits(

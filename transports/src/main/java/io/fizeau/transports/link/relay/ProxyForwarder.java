@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.relay;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.LinkDirection;
@@ -52,10 +52,10 @@ final class ProxyForwarder implements PacketForwarder {
     private final List<Frontend> frontends = new ArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
     private final Map<SocketAddress, Session> sessionsByClient = new HashMap<>();
-    /** Preallocated to keep the hot path allocation-free. */
-    private final PacketSink toServer = (buffer, offset, length) -> send(buffer, offset, length, true);
+    /** The sinks are preallocated to keep the hot path allocation-free. */
+    private final PacketSink serverSink = (buffer, offset, length) -> send(buffer, offset, length, true);
 
-    private final PacketSink toClient = (buffer, offset, length) -> send(buffer, offset, length, false);
+    private final PacketSink clientSink = (buffer, offset, length) -> send(buffer, offset, length, false);
     private long unreachableCount;
     private long lastWorkNs = System.nanoTime();
     private SocketAddress lastClient = new InetSocketAddress(0);
@@ -120,7 +120,7 @@ final class ProxyForwarder implements PacketForwarder {
             }
             return workCount;
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "proxy socket error: " + e, e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "proxy socket error: " + e, e);
         }
     }
 
@@ -131,14 +131,14 @@ final class ProxyForwarder implements PacketForwarder {
             lastWorkNs = nowNs;
             return;
         }
-        final long dueNs = paths.nextReleaseNs(nowNs);
-        final long untilDueNs = dueNs == Long.MAX_VALUE ? Long.MAX_VALUE : dueNs - nowNs;
-        if (untilDueNs < WAKEUP_LATENCY_NS || nowNs - lastWorkNs < SPIN_NS) {
+        final long releaseNs = paths.nextReleaseNs(nowNs);
+        final long timeToReleaseNs = releaseNs == Long.MAX_VALUE ? Long.MAX_VALUE : releaseNs - nowNs;
+        if (timeToReleaseNs < WAKEUP_LATENCY_NS || nowNs - lastWorkNs < SPIN_NS) {
             Thread.onSpinWait();
-        } else if (untilDueNs < MIN_SELECT_WAIT_NS) {
-            LockSupport.parkNanos(Math.min(SPIN_NS, untilDueNs - WAKEUP_LATENCY_NS));
+        } else if (timeToReleaseNs < MIN_SELECT_WAIT_NS) {
+            LockSupport.parkNanos(Math.min(SPIN_NS, timeToReleaseNs - WAKEUP_LATENCY_NS));
         } else {
-            select(Math.min(MAX_WAIT_MS, untilDueNs / NS_PER_MS - 1));
+            select(Math.min(MAX_WAIT_MS, timeToReleaseNs / NS_PER_MS - 1));
         }
     }
 
@@ -148,7 +148,7 @@ final class ProxyForwarder implements PacketForwarder {
             reset();
             selector.close();
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "failed to close the proxy: " + e, e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "failed to close the proxy: " + e, e);
         }
     }
 
@@ -157,7 +157,7 @@ final class ProxyForwarder implements PacketForwarder {
             selector.select(Math.max(1, timeoutMs));
             selector.selectedKeys().clear();
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "proxy select failed: " + e, e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "proxy select failed: " + e, e);
         }
     }
 
@@ -170,7 +170,7 @@ final class ProxyForwarder implements PacketForwarder {
                 break;
             }
             count++;
-            offer(session(client, frontend), paths, LinkDirection.TO_SERVER);
+            offer(getOrCreateSession(client, frontend), paths, LinkDirection.TO_SERVER);
         }
         return count;
     }
@@ -208,7 +208,7 @@ final class ProxyForwarder implements PacketForwarder {
         }
     }
 
-    private Session session(final SocketAddress client, final Frontend frontend) throws IOException {
+    private Session getOrCreateSession(final SocketAddress client, final Frontend frontend) throws IOException {
         if (client == lastClient && lastSession != null) {
             return lastSession;
         }
@@ -227,7 +227,7 @@ final class ProxyForwarder implements PacketForwarder {
     }
 
     private int release(final LinkPaths paths, final long nowNs) {
-        return paths.toServer().poll(nowNs, toServer) + paths.toClient().poll(nowNs, toClient);
+        return paths.toServer().poll(nowNs, serverSink) + paths.toClient().poll(nowNs, clientSink);
     }
 
     private boolean send(final DirectBuffer buffer, final int offset, final int length, final boolean isToServer) {
@@ -235,15 +235,15 @@ final class ProxyForwarder implements PacketForwarder {
         bytes.limit(offset + length).position(offset + SESSION_ID_BYTES);
         final Session session = sessions.get(bytes.getInt(offset));
         try {
-            final int sent = isToServer
+            final int sentBytes = isToServer
                     ? session.upstream().write(bytes)
                     : session.frontend().send(bytes, session.client());
-            return sent > 0 || length == SESSION_ID_BYTES;
+            return sentBytes > 0 || length == SESSION_ID_BYTES;
         } catch (final PortUnreachableException e) {
             unreachableCount++;
             return true;
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "proxy socket error: " + e, e);
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "proxy socket error: " + e, e);
         }
     }
 

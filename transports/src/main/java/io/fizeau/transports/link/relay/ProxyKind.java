@@ -2,7 +2,7 @@ package io.fizeau.transports.link.relay;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.transport.Availability;
@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The {@code udp-proxy} link: an in-process proxy that supports all impairments for UDP protocols that reply to the
- * source address. Deterministic by packet index, and needs no privileges. Immutable and thread-safe.
+ * The {@code udp-proxy} link: an in-process proxy that supports all impairments for UDP protocols that respond to the
+ * source address. Loss is deterministic by packet index, and no privileges are needed. Immutable and thread-safe.
  */
 public final class ProxyKind implements LinkKind {
     private static final Pattern STREAM_TRANSPORT_PATTERN = Pattern.compile(".*(tcp|tls|http|grpc|websocket).*");
@@ -56,18 +56,18 @@ public final class ProxyKind implements LinkKind {
     }
 
     @Override
-    public Optional<String> unsupportedReason(final Impairment impairment, final String transport) {
-        return Links.unsupportedReason(name(), transport).or(() -> refusal(transport));
+    public Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
+        return Links.unsupportedReason(name(), transportSpec).or(() -> unsupportedTransportReason(transportSpec));
     }
 
-    private static Optional<String> refusal(final String transport) {
-        final String name = TransportSpec.parse(transport).transport().name();
+    private static Optional<String> unsupportedTransportReason(final String transportSpec) {
+        final String name = TransportSpec.parse(transportSpec).transport().name();
         if (name.startsWith("aeron")) {
-            return Optional.of("link=udp-proxy cannot carry transport=" + transport
+            return Optional.of("link=udp-proxy cannot carry transport=" + transportSpec
                     + ": Aeron responds to a separate port, which bypasses the proxy; use link=tun");
         }
         if (STREAM_TRANSPORT_PATTERN.matcher(name).matches()) {
-            return Optional.of("link=udp-proxy cannot carry transport=" + transport
+            return Optional.of("link=udp-proxy cannot carry transport=" + transportSpec
                     + ": a proxy can only stall a byte stream, not drop its packets; use link=tun or link=nft");
         }
         return Optional.empty();
@@ -98,7 +98,8 @@ public final class ProxyKind implements LinkKind {
             try {
                 return LinkWarmUp.run(new ProxyLink(new ProxyForwarder(Selector.open())));
             } catch (final IOException e) {
-                throw new TransportException(NextStep.FAIL_RUN, "cannot open the proxy: " + e.getMessage(), e);
+                throw new TransportException(
+                        RecoveryAction.FAIL_BENCHMARK, "cannot open the proxy: " + e.getMessage(), e);
             }
         }
 
@@ -147,8 +148,8 @@ public final class ProxyKind implements LinkKind {
         @Override
         public Address routeTo(final Address serverAddress) {
             if (serverAddress instanceof HostPort server) {
-                final InetSocketAddress resolved = server.resolve();
-                return HostPort.of(relay.call(() -> forwarder.addFrontend(resolved)));
+                final InetSocketAddress resolvedAddress = server.resolve();
+                return HostPort.of(relay.call(() -> forwarder.addFrontend(resolvedAddress)));
             }
             throw TransportException.badRequest("address " + serverAddress.text()
                     + " cannot be reached through link=udp-proxy: it is not a host and port");

@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.relay;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.Blackout;
 import java.time.Duration;
@@ -15,8 +15,8 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The thread that forwards packets for a user-space link. It runs until closed. If forwarding throws, it stops
- * forwarding and {@link #errorMessage()} returns the error. Thread-safe.
+ * The thread that forwards packets for a user-space link. It runs until closed. If the forwarder throws an exception,
+ * forwarding stops and {@link #errorMessage()} returns the error. Thread-safe.
  */
 public final class RelayThread implements AutoCloseable {
 
@@ -76,12 +76,12 @@ public final class RelayThread implements AutoCloseable {
     }
 
     private static TransportException failure(final String message, final Exception cause) {
-        return new TransportException(NextStep.FAIL_RUN, message, cause);
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, message, cause);
     }
 
     /** Replaces the paths. Must be called from a task passed to {@link #call}. */
-    public void setPaths(final LinkPaths next) {
-        paths = next;
+    public void setPaths(final LinkPaths newPaths) {
+        paths = newPaths;
     }
 
     /** Returns the paths. Must be called from a task passed to {@link #call}. */
@@ -125,7 +125,7 @@ public final class RelayThread implements AutoCloseable {
             for (FutureTask<?> task = requests.poll(); task != null; task = requests.poll()) {
                 task.run();
             }
-            // After an error only serve requests: continuing to forward would hide the lost packet.
+            // After an error, only serve requests: continuing to forward would hide that a packet was lost.
             return errorMessage.isEmpty() ? forwarder.forward(paths) : 0;
         }
 

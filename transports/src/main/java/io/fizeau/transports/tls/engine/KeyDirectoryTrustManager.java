@@ -20,8 +20,8 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * Trusts a peer whose certificate is in the key directory and is currently valid. Host names are not verified, because
- * addresses differ between links. Chain validation is delegated to the JDK; this class adds the expiry check that the
- * JDK skips for trust anchors. Thread-safe.
+ * a host's address depends on the network topology of the run. Chain validation is delegated to the JDK; this class
+ * adds the expiry check that the JDK skips for trust anchors. Thread-safe.
  */
 final class KeyDirectoryTrustManager extends X509ExtendedTrustManager {
     private final X509TrustManager delegate;
@@ -97,7 +97,7 @@ final class KeyDirectoryTrustManager extends X509ExtendedTrustManager {
             } catch (final CertificateExpiredException e) {
                 throw new CertificateException(
                         describe(certificate) + " expired on " + utcDate(certificate.getNotAfter())
-                                + ": delete the key directory on its host, and the next use creates new keys",
+                                + ": delete the key directory on its host to regenerate the keys",
                         e);
             } catch (final CertificateNotYetValidException e) {
                 throw new CertificateException(

@@ -20,16 +20,19 @@ import javax.net.ssl.SSLException;
  * handshake message lengths.
  */
 final class TlsChannel implements ConnectionChannel {
-    /** The engine with its session and ciphers. */
+    /** The estimated heap size of the engine, its session and its ciphers. */
     private static final int STATE_BYTES = 8 << 10;
 
     private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
     /**
-     * The max bytes that a client may send without application data, about forty KeyUpdate requests. The JDK's engine
-     * queues a response with its own cipher for each one.
+     * The maximum number of bytes that a client may send without application data, about forty KeyUpdate requests. For
+     * each request, the JDK's engine queues a response with its own cipher.
      */
     private static final int MAX_CLIENT_CONTROL_BYTES = 1 << 10;
-    /** The same limit for a server. It is higher because session tickets contain the client's certificate. */
+    /**
+     * The maximum number of bytes that a server may send without application data. It is higher than the client's limit
+     * because session tickets contain the client's certificate.
+     */
     private static final int MAX_SERVER_CONTROL_BYTES = 32 << 10;
 
     private final SocketChannel socket;
@@ -38,14 +41,14 @@ final class TlsChannel implements ConnectionChannel {
     private final TlsOutput output;
     private final boolean isSingleThreaded;
 
-    // Confined to the polling thread.
+    // Confined to the polling thread. All connections of a node share networkIn and plaintext.
     private final ByteBuffer networkIn;
     private final ByteBuffer plaintext;
     private final TlsSpillBuffer pendingCiphertext = new TlsSpillBuffer();
     private final TlsSpillBuffer pendingPlaintext = new TlsSpillBuffer();
     private boolean canUnwrap;
     private boolean isInboundClosed;
-    private boolean hasReceived;
+    private boolean hasReceivedData;
     private int controlBytes; // received since the last application data
 
     private volatile boolean isHandshakeStarted; // written by the polling thread
@@ -66,7 +69,7 @@ final class TlsChannel implements ConnectionChannel {
     }
 
     @Override
-    public int stateBytes() {
+    public int retainedHeapBytes() {
         return STATE_BYTES;
     }
 
@@ -83,13 +86,13 @@ final class TlsChannel implements ConnectionChannel {
         } catch (final SSLException | RuntimeException e) {
             throw TlsErrors.toRejection(e);
         } catch (final IOException e) {
-            if (hasReceived == engine.getUseClientMode()) {
-                throw e; // a client that closed without sending anything, or a server that did respond
+            if (hasReceivedData == engine.getUseClientMode()) {
+                throw e; // not a rejection: the client closed before sending, or the server closed after responding
             }
             throw new PeerRejectedException(
-                    hasReceived
-                            ? "it closed the connection during the handshake"
-                            : "it closed the connection after the ClientHello: start both ends with the same transport",
+                    hasReceivedData
+                            ? "the peer closed the connection during the handshake"
+                            : "the peer closed the connection after the ClientHello: start both ends with the same transport",
                     e);
         }
     }
@@ -123,7 +126,7 @@ final class TlsChannel implements ConnectionChannel {
 
     /** Reads at most once and returns whether the handshake made progress. */
     private boolean readHandshake() throws IOException {
-        final int count = fill(true);
+        final int bytesRead = fillNetworkIn(true);
         boolean madeProgress = false;
         HandshakeStatus status = HandshakeStatus.NEED_UNWRAP;
         while (status == HandshakeStatus.NEED_UNWRAP || status == HandshakeStatus.NEED_UNWRAP_AGAIN) {
@@ -140,7 +143,7 @@ final class TlsChannel implements ConnectionChannel {
             madeProgress = true;
         }
         pendingCiphertext.store(networkIn);
-        if (count < 0 && !madeProgress) {
+        if (bytesRead < 0 && !madeProgress) {
             throw new IOException("the peer closed the connection during the handshake");
         }
         return madeProgress;
@@ -169,12 +172,12 @@ final class TlsChannel implements ConnectionChannel {
     }
 
     private int unwrap(final ByteBuffer target) throws IOException {
-        final int count = fill(!canUnwrap);
-        if (count == 0 && !canUnwrap) {
+        final int bytesRead = fillNetworkIn(!canUnwrap);
+        if (bytesRead == 0 && !canUnwrap) {
             pendingCiphertext.store(networkIn);
             return 0;
         }
-        final int start = target.position();
+        final int startPosition = target.position();
         Status status = Status.OK;
         while (status == Status.OK && networkIn.hasRemaining() && target.hasRemaining() && pendingPlaintext.isEmpty()) {
             SSLEngineResult result = engine.unwrap(networkIn, target);
@@ -189,14 +192,14 @@ final class TlsChannel implements ConnectionChannel {
         isInboundClosed = status == Status.CLOSED;
         canUnwrap = isInboundClosed || (status == Status.OK && networkIn.hasRemaining());
         pendingCiphertext.store(networkIn);
-        final int producedBytes = target.position() - start;
+        final int producedBytes = target.position() - startPosition;
         if (producedBytes > 0) {
             return producedBytes;
         }
         if (isInboundClosed) {
             return -1;
         }
-        if (count < 0) {
+        if (bytesRead < 0) {
             throw new IOException("the TLS stream was truncated without close_notify");
         }
         return 0;
@@ -229,13 +232,13 @@ final class TlsChannel implements ConnectionChannel {
         }
     }
 
-    private void onControlRecord(final int bytes, final boolean needsWrap) throws PeerRejectedException {
-        controlBytes += bytes;
-        final int unansweredBytes = needsWrap ? output.requestWrap(bytes) : 0;
+    private void onControlRecord(final int recordBytes, final boolean needsWrap) throws PeerRejectedException {
+        controlBytes += recordBytes;
+        final int pendingRequestBytes = needsWrap ? output.requestWrap(recordBytes) : 0;
         final int maxBytes = engine.getUseClientMode() ? MAX_SERVER_CONTROL_BYTES : MAX_CLIENT_CONTROL_BYTES;
-        if (controlBytes > maxBytes || unansweredBytes > maxBytes) {
+        if (controlBytes > maxBytes || pendingRequestBytes > maxBytes) {
             throw new PeerRejectedException(
-                    "it sent too many records without application data, such as KeyUpdate requests");
+                    "the peer sent too many records without application data, such as KeyUpdate requests");
         }
     }
 
@@ -246,18 +249,18 @@ final class TlsChannel implements ConnectionChannel {
     }
 
     /**
-     * Moves buffered ciphertext into the node's buffer and optionally appends a socket read, which is unnecessary while
-     * complete records remain.
+     * Moves buffered ciphertext into {@link #networkIn}, and optionally appends the bytes of one socket read. A read is
+     * unnecessary while complete records remain.
      *
-     * @return the result of the read, or 0 without one.
+     * @return the result of the socket read, or 0 if the socket was not read.
      */
-    private int fill(final boolean shouldRead) throws IOException {
+    private int fillNetworkIn(final boolean shouldRead) throws IOException {
         networkIn.clear();
         pendingCiphertext.moveTo(networkIn);
-        final int count = shouldRead ? socket.read(networkIn) : 0;
-        hasReceived |= count > 0;
+        final int bytesRead = shouldRead ? socket.read(networkIn) : 0;
+        hasReceivedData |= bytesRead > 0;
         networkIn.flip();
-        return count;
+        return bytesRead;
     }
 
     @Override

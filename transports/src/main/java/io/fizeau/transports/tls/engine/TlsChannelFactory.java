@@ -12,7 +12,7 @@ import java.nio.channels.SocketChannel;
  * thread.
  */
 public final class TlsChannelFactory implements ChannelFactory {
-    /** Holds four max-size records, which one system call can transfer. */
+    /** The buffer size: four records of the maximum size, which one system call can transfer. */
     private static final int BUFFER_BYTES = 4 * (17 << 10);
 
     private final TlsContexts contexts;
@@ -36,7 +36,8 @@ public final class TlsChannelFactory implements ChannelFactory {
     }
 
     @Override
-    public ConnectionChannel channel(final SocketChannel socket, final Address peer, final boolean isAccepted) {
+    public ConnectionChannel newChannel(
+            final SocketChannel socket, final Address remoteAddress, final boolean isAccepted) {
         return new TlsChannel(
                 socket, contexts.newEngine(isAccepted), networkIn, plaintext, networkOut, isSingleThreaded);
     }

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS configuration shared by all transports: TLS 1.3 only, peer verification against the key directory, and
- * optional client authentication. Servers issue no session tickets and resume no sessions, so every handshake costs the
- * same and no peer is accepted after its certificate has expired.
+ * optional client authentication. Servers issue no session tickets and resume no sessions, so every handshake has the
+ * same cost and no peer is accepted after its certificate has expired.
  *
- * <p>A transport adds {@link #options()} to its own, delegates to {@link #availability(Settings)}, and creates one
- * instance per node, which loads the keys. Immutable and thread-safe.
+ * <p>A transport adds {@link #options()} to its own options, delegates to {@link #availability(Settings)}, and creates
+ * one instance per node, which loads the keys. Immutable and thread-safe.
  */
 public final class TlsContexts {
     /** The JSSE provider. */
@@ -43,28 +43,28 @@ public final class TlsContexts {
     private static final String PROTOCOL = "TLSv1.3";
     private static final int MAX_TICKET_LIFETIME_SECONDS = Math.toIntExact(TimeUnit.DAYS.toSeconds(7));
     /**
-     * Hardware-accelerated suites first, so that both providers are compared on the same cipher. Conscrypt uses this
-     * order for TLS 1.3 by itself and does not allow configuring it: given only these suites, it finds no matching
-     * certificate.
+     * The cipher suites, hardware-accelerated ones first, so that both providers are compared on the same cipher.
+     * Conscrypt uses this order for TLS 1.3 by default and does not allow configuring it: when restricted to these
+     * suites, Conscrypt finds no matching certificate.
      */
     private static final String[] CIPHER_SUITES = {
         "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"
     };
 
-    private final SSLContext server;
-    private final SSLContext client;
+    private final SSLContext serverContext;
+    private final SSLContext clientContext;
     private final boolean needsClientAuth;
-    private final boolean setsCipherSuites;
+    private final boolean isJdkProvider;
 
     private TlsContexts(
-            final SSLContext server,
-            final SSLContext client,
+            final SSLContext serverContext,
+            final SSLContext clientContext,
             final boolean needsClientAuth,
-            final boolean setsCipherSuites) {
-        this.server = server;
-        this.client = client;
+            final boolean isJdkProvider) {
+        this.serverContext = serverContext;
+        this.clientContext = clientContext;
         this.needsClientAuth = needsClientAuth;
-        this.setsCipherSuites = setsCipherSuites;
+        this.isJdkProvider = isJdkProvider;
     }
 
     /** Returns the options that a TLS transport adds to its own. */
@@ -75,9 +75,9 @@ public final class TlsContexts {
     /** Checks that the keys are usable or can be created, and that the provider is available. */
     public static Availability availability(final Settings settings) {
         if (settings.get(PROVIDER) == TlsProvider.CONSCRYPT) {
-            final Availability conscrypt = ConscryptProvider.availability();
-            if (!conscrypt.isAvailable()) {
-                return conscrypt;
+            final Availability conscryptAvailability = ConscryptProvider.availability();
+            if (!conscryptAvailability.isAvailable()) {
+                return conscryptAvailability;
             }
         }
         return KeyDirectory.availability(settings);
@@ -111,7 +111,7 @@ public final class TlsContexts {
      * {@link #serverParameters()}.
      */
     public SSLContext serverContext() {
-        return server;
+        return serverContext;
     }
 
     /**
@@ -119,7 +119,7 @@ public final class TlsContexts {
      * {@link #clientParameters()}. Its trust manager does not verify host names.
      */
     public SSLContext clientContext() {
-        return client;
+        return clientContext;
     }
 
     /** Returns new server parameters: TLS 1.3 only, with client authentication if {@link #CLIENT_AUTH} is set. */
@@ -134,7 +134,7 @@ public final class TlsContexts {
 
     /** Returns new client parameters: TLS 1.3 only. */
     public SSLParameters clientParameters() {
-        return new SSLParameters(setsCipherSuites ? CIPHER_SUITES.clone() : null, new String[] {PROTOCOL});
+        return new SSLParameters(isJdkProvider ? CIPHER_SUITES.clone() : null, new String[] {PROTOCOL});
     }
 
     /**
@@ -143,10 +143,10 @@ public final class TlsContexts {
      * @param isAccepted true for the server side.
      */
     public SSLEngine newEngine(final boolean isAccepted) {
-        final SSLEngine newEngine = (isAccepted ? server : client).createSSLEngine();
-        newEngine.setUseClientMode(!isAccepted);
-        newEngine.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
-        return newEngine;
+        final SSLEngine engine = (isAccepted ? serverContext : clientContext).createSSLEngine();
+        engine.setUseClientMode(!isAccepted);
+        engine.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
+        return engine;
     }
 
     /**
@@ -157,7 +157,7 @@ public final class TlsContexts {
      */
     public SSLSocket newSocket(final Socket socket, final boolean isAccepted) throws IOException {
         // Omit host and port, by which a client would look up a cached session.
-        if ((isAccepted ? server : client).getSocketFactory().createSocket(socket, null, -1, true)
+        if ((isAccepted ? serverContext : clientContext).getSocketFactory().createSocket(socket, null, -1, true)
                 instanceof SSLSocket sslSocket) {
             sslSocket.setUseClientMode(!isAccepted);
             sslSocket.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
@@ -168,7 +168,7 @@ public final class TlsContexts {
 
     /** Returns whether the provider performs better with direct buffers than with heap buffers. */
     public boolean prefersNativeMemory() {
-        return !setsCipherSuites;
+        return !isJdkProvider;
     }
 
     /**
@@ -181,11 +181,11 @@ public final class TlsContexts {
     }
 
     private static SSLContext newContext(
-            final @Nullable Provider provider, final KeyManager[] keys, final TrustManager[] trustManagers)
+            final @Nullable Provider provider, final KeyManager[] keyManagers, final TrustManager[] trustManagers)
             throws GeneralSecurityException {
         final SSLContext context =
                 provider == null ? SSLContext.getInstance(PROTOCOL) : SSLContext.getInstance(PROTOCOL, provider);
-        context.init(keys, trustManagers, null);
+        context.init(keyManagers, trustManagers, null);
         return context;
     }
 

@@ -25,9 +25,9 @@ public final class TlsErrors {
             }
         }
         final String message = toSingleLine(String.valueOf(thrown.getMessage()));
-        final String lowerCase = message.toLowerCase(Locale.ROOT);
+        final String lowerCaseMessage = message.toLowerCase(Locale.ROOT);
         if (containsAny(
-                lowerCase,
+                lowerCaseMessage,
                 "plaintext connection",
                 "unsupported or unrecognized ssl message",
                 "wrong_version_number",
@@ -36,17 +36,22 @@ public final class TlsErrors {
             return "it does not speak TLS (" + message + "): start both ends with the same transport";
         }
         if (containsAny(
-                lowerCase, "protocol_version", "unsupported_protocol", "supported_versions", "protocol version")) {
+                lowerCaseMessage,
+                "protocol_version",
+                "unsupported_protocol",
+                "supported_versions",
+                "protocol version")) {
             return "it does not speak TLS 1.3 (" + message + ")";
         }
-        if (containsAny(lowerCase, "empty client certificate chain", "peer_did_not_return_a_certificate")) {
+        if (containsAny(lowerCaseMessage, "empty client certificate chain", "peer_did_not_return_a_certificate")) {
             return "it presented no certificate (" + message + "): start it with clientAuth=true";
         }
-        if (containsAny(lowerCase, "certificate_required")) {
-            return "it requires a client certificate (" + message + "): set clientAuth=true on this side";
+        if (containsAny(lowerCaseMessage, "certificate_required")) {
+            return "the peer requires a client certificate (" + message + "): set clientAuth=true on this side";
         }
-        if (containsAny(lowerCase, "certificate_unknown", "bad_certificate", "certificate_expired", "unknown_ca")) {
-            return "it does not trust the local certificate (" + message + ")";
+        if (containsAny(
+                lowerCaseMessage, "certificate_unknown", "bad_certificate", "certificate_expired", "unknown_ca")) {
+            return "the peer does not trust the local certificate (" + message + ")";
         }
         return "TLS protocol error (" + message + ")";
     }

@@ -33,7 +33,7 @@ final class TlsOutput {
     private final int maxRecordBytes;
     private boolean isShutdown;
 
-    private final AtomicInteger unansweredBytes =
+    private final AtomicInteger pendingRequestBytes =
             new AtomicInteger(); // incremented by the polling thread, cleared under the lock
     private volatile boolean hasUnwritten; // writes guarded by writeLock
     private volatile boolean needsWrap; // set by the polling thread, or under writeLock
@@ -49,11 +49,12 @@ final class TlsOutput {
     /**
      * Records that the engine has a control record to send. Called by the polling thread.
      *
-     * @param bytes the length of the peer's record that requested it, or 0 if unsolicited.
-     * @return the total length of the peer's unanswered requests.
+     * @param requestBytes the length of the peer's record that requested the control record, or 0 if the control record is
+     *     unsolicited.
+     * @return the total length of the peer's requests to which no response has been sent yet.
      */
-    int requestWrap(final int bytes) {
-        final int totalBytes = unansweredBytes.addAndGet(bytes);
+    int requestWrap(final int requestBytes) {
+        final int totalBytes = pendingRequestBytes.addAndGet(requestBytes);
         needsWrap = true;
         return totalBytes;
     }
@@ -66,7 +67,7 @@ final class TlsOutput {
         return hasUnwritten || needsWrap;
     }
 
-    /** Switches from the node's shared output buffer to a private one, so that other threads can write. */
+    /** Switches from the node's shared output buffer to a private buffer, so that other threads can write. */
     void usePrivateBuffer() {
         writeLock.lock();
         try {
@@ -83,7 +84,7 @@ final class TlsOutput {
             if (hasUnwritten && !writeToSocket(unwritten.bytes())) {
                 return 0;
             }
-            final int start = source.position();
+            final int startPosition = source.position();
             do {
                 encrypt(source);
                 if (!writeToSocket(networkOut.flip())) {
@@ -92,7 +93,7 @@ final class TlsOutput {
                 }
                 unwritten.releaseIfIdle();
             } while (source.hasRemaining());
-            return source.position() - start;
+            return source.position() - startPosition;
         } catch (final MemoryBudgetExceededException e) {
             throw PeerRejectedException.memoryBudgetExceeded(e);
         } finally {
@@ -124,7 +125,7 @@ final class TlsOutput {
             needsWrap = false;
         }
         while (networkOut.remaining() >= maxRecordBytes && (source.hasRemaining() || needsWrap)) {
-            final int before = source.remaining();
+            final int previousRemaining = source.remaining();
             final boolean wasWrapNeeded = needsWrap;
             if (wasWrapNeeded) {
                 // Clear before wrapping, so that a concurrent request is not lost.
@@ -134,9 +135,9 @@ final class TlsOutput {
             if (result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
                 needsWrap = true;
             } else if (wasWrapNeeded) {
-                unansweredBytes.set(0);
+                pendingRequestBytes.set(0);
             }
-            if (source.remaining() == before) {
+            if (source.remaining() == previousRemaining) {
                 if (result.getStatus() == Status.CLOSED) {
                     throw new IOException("the TLS output is closed");
                 }
@@ -171,8 +172,8 @@ final class TlsOutput {
     }
 
     /**
-     * Makes one attempt to send a pending alert or close_notify. Skips it after a partially written record or during a
-     * concurrent write; the peer still sees end of stream.
+     * Makes one attempt to send a pending alert or close_notify. Sends nothing after a partially written record or
+     * during a concurrent write; the peer still sees end of stream.
      */
     void trySendCloseNotify() {
         if (!writeLock.tryLock()) {

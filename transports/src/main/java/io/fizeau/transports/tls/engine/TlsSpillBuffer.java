@@ -33,9 +33,10 @@ final class TlsSpillBuffer {
             return;
         }
         if (bytes.capacity() < count) {
-            final ByteBuffer larger = lease.acquire(Math.min(Integer.highestOneBit(count) << 1, source.capacity()));
+            final ByteBuffer largerBuffer =
+                    lease.acquire(Math.min(Integer.highestOneBit(count) << 1, source.capacity()));
             lease.release(bytes);
-            bytes = larger;
+            bytes = largerBuffer;
         }
         bytes.clear().put(source).flip();
     }
@@ -43,9 +44,9 @@ final class TlsSpillBuffer {
     /** Releases the memory if the buffer is empty and the budget is under pressure. */
     void releaseIfIdle() {
         if (isEmpty() && lease.shouldReleaseWhenIdle(bytes.capacity())) {
-            final ByteBuffer unused = bytes;
+            final ByteBuffer spareBuffer = bytes;
             bytes = EMPTY;
-            lease.cacheSpare(unused);
+            lease.cacheSpare(spareBuffer);
         }
     }
 

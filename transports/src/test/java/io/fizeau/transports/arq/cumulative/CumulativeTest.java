@@ -243,7 +243,7 @@ class CumulativeTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void shouldAdaptToRttIncrease(final ReliabilityProtocolFactory kind) {
-        // The handshake measures 2 ms, which gives the min RTO of 10 ms. Queueing then raises the RTT above 60 ms.
+        // The handshake measures 2 ms, which gives the minimum RTO of 10 ms. Queueing then raises the RTT above 60 ms.
         final EndpointPair pair =
                 new EndpointPair(kind, WINDOW, false, "delay=1ms:rate=1mbit:queue=1m", NEAR_WRAP).connect();
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
-import io.fizeau.transports.link.theory.ArqEfficiency;
+import io.fizeau.transports.link.model.ArqEfficiency;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -12,8 +12,8 @@ import io.fizeau.transports.arq.nak.NakTransport.NakBased;
 import io.fizeau.transports.arq.selective.CongestionAlgorithm;
 import io.fizeau.transports.arq.selective.SelectiveOptions;
 import io.fizeau.transports.arq.selective.SelectiveRepeat;
-import io.fizeau.transports.link.theory.ArqEfficiency;
-import io.fizeau.transports.link.theory.LossFormulas;
+import io.fizeau.transports.link.model.ArqEfficiency;
+import io.fizeau.transports.link.model.LossFormulas;
 import java.util.concurrent.TimeUnit;
 
 /** Link utilization of each protocol as a function of the loss rate. */

@@ -205,7 +205,7 @@ public final class SimulatedFlow {
             view.putInt(offset + FLOW_INDEX_OFFSET, index);
             final boolean isFiltered = direction == LinkDirection.TO_SERVER && !filter.test(sent);
             sent++;
-            isLost = network.offer(direction, view, offset, length, isFiltered) != PacketDisposition.HELD;
+            isLost = network.offer(direction, view, offset, length, isFiltered) != PacketDisposition.QUEUED;
             return true;
         }
 

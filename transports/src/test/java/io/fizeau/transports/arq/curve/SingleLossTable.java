@@ -4,7 +4,7 @@ import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
 import io.fizeau.transports.arq.cumulative.StopAndWaitTransport.StopAndWait;
 import io.fizeau.transports.arq.nak.NakTransport.NakBased;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
-import io.fizeau.transports.link.theory.RecoveryLatency;
+import io.fizeau.transports.link.model.RecoveryLatency;
 import java.util.Locale;
 
 /** Recovery latency of a single lost segment, mid-flow or at the tail, on the link of {@link RecoveryCurves}. */

@@ -8,7 +8,7 @@ import io.fizeau.transports.arq.selective.SelectiveOptions;
 import io.fizeau.transports.arq.selective.SelectiveRepeat;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.link.impair.Impairment;
-import io.fizeau.transports.link.theory.TcpThroughput;
+import io.fizeau.transports.link.model.TcpThroughput;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.link.theory.LossFormulas;
+import io.fizeau.transports.link.model.LossFormulas;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

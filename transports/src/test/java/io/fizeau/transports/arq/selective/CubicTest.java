@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.transports.arq.stream.RttEstimator;
-import io.fizeau.transports.link.theory.TcpThroughput;
+import io.fizeau.transports.link.model.TcpThroughput;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

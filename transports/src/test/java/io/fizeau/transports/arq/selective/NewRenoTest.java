@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.arq.selective.CongestionAlgorithm.NewReno;
 import io.fizeau.transports.arq.stream.RttEstimator;
-import io.fizeau.transports.link.theory.TcpThroughput;
+import io.fizeau.transports.link.model.TcpThroughput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

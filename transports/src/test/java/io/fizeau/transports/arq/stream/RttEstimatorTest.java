@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.link.theory.RecoveryLatency;
+import io.fizeau.transports.link.model.RecoveryLatency;
 import java.util.Random;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class RttEstimatorTest {
         // 140 - 20: variation 3/4 50 + 1/4 20, smoothed 100 + 20/8.
         rtt.onSample(140 * MS, 20 * MS, MAX_ACK_DELAY);
         check(140, 100, 102.5, 42.5);
-        // 110 - 20 is below the min RTT, so 110: 3/4 42.5 + 1/4 7.5, 102.5 + 7.5/8.
+        // 110 - 20 is below the minimum RTT, so 110: 3/4 42.5 + 1/4 7.5, 102.5 + 7.5/8.
         rtt.onSample(110 * MS, 20 * MS, MAX_ACK_DELAY);
         check(110, 100, 103.4375, 33.75);
         // The ACK delay of 60 is capped at 25, so 175: 3/4 33.75 + 1/4 71.5625, 103.4375 + 71.5625/8.

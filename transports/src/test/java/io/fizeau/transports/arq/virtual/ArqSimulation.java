@@ -255,7 +255,7 @@ final class ArqSimulation {
 
     private void scheduleBlackouts(final LinkDirection direction, final List<BlackoutWindow> windows) {
         for (final BlackoutWindow window : windows) {
-            link.path(direction).blackout(clock.nowNs + window.fromNs(), clock.nowNs + window.untilNs());
+            link.path(direction).blackout(clock.nowNs + window.startNs(), clock.nowNs + window.endNs());
         }
     }
 

@@ -4,7 +4,7 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 
 /** The delivery guarantee that a simulation checks. */
 enum ExpectedDelivery {
-    /** No guarantee, because datagrams are forged: any content up to the max message length. */
+    /** No guarantee, because datagrams are forged: any content up to the maximum message length. */
     ARBITRARY,
     /** Messages are intact, but may be lost, duplicated or reordered. */
     INTACT,

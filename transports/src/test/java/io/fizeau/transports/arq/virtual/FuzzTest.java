@@ -97,7 +97,8 @@ class FuzzTest {
                 assertThat(footprint(simulation)).isLessThanOrEqualTo(maxFootprint);
             }
             assertThat(simulation.endpoint.size()).isLessThanOrEqualTo(1);
-            malformed[0] += simulation.clientTools.counters().malformed + simulation.serverTools.counters().malformed;
+            malformed[0] +=
+                    simulation.clientTools.dropCounters().malformed + simulation.serverTools.dropCounters().malformed;
             closed[0] += isClosed(simulation) ? 1 : 0;
         });
         if (Long.getLong("fizeau.schedule.seed") == null) {

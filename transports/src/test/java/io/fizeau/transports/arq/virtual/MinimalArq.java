@@ -66,7 +66,7 @@ final class MinimalArq implements ReliabilityProtocolFactory {
 
         MinimalArqProtocol(final ProtocolEnvironment context) {
             final ProtocolSettings settings = context.settings();
-            this.output = context.sender();
+            this.output = context.protocolContext();
             this.counters = context.counters();
             final int payload = settings.maxDatagramBytes() - HEADROOM;
             queue = new SendQueue(settings, HEADROOM, payload);
@@ -91,7 +91,7 @@ final class MinimalArq implements ReliabilityProtocolFactory {
         @Override
         public SendStatus flush(final long nowNs) {
             now = nowNs;
-            queue.closeLast();
+            queue.closeLastSegment();
             sendData();
             return SendStatus.ACCEPTED;
         }

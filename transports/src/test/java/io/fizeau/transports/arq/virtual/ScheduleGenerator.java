@@ -142,7 +142,7 @@ final class ScheduleGenerator {
                         random.nextDurationNs(US, 400 * MS), random.nextDurationNs(100 * US, maxNs)));
             }
         }
-        windows.sort(Comparator.comparingLong(BlackoutWindow::fromNs));
+        windows.sort(Comparator.comparingLong(BlackoutWindow::startNs));
         return windows;
     }
 

@@ -120,12 +120,12 @@ final class ScheduleRun {
     }
 
     private void checkCounts() {
-        final long invalidCountAtClient = invalidCount(simulation.clientTools.counters());
-        final long invalidCountAtServer = invalidCount(simulation.serverTools.counters());
+        final long invalidCountAtClient = invalidCount(simulation.clientTools.dropCounters());
+        final long invalidCountAtServer = invalidCount(simulation.serverTools.dropCounters());
         checkInvalidCount(LinkDirection.TO_CLIENT, invalidCountAtClient - invalidAtClient);
         checkInvalidCount(LinkDirection.TO_SERVER, invalidCountAtServer - invalidAtServer);
         for (final DatagramDropCounters counters :
-                List.of(simulation.clientTools.counters(), simulation.serverTools.counters())) {
+                List.of(simulation.clientTools.dropCounters(), simulation.serverTools.dropCounters())) {
             if (counters.malformed + counters.forged + counters.wrongAddress + counters.refused != 0) {
                 throw new AssertionError("an endpoint rejected valid datagrams: " + counters.values());
             }

@@ -107,7 +107,7 @@ class SessionLifecycleTest {
         assertThat(old.closeReason()).isEqualTo(CloseReason.PEER_LOST);
         assertThat(simulation.endpoint.size()).isZero();
         assertThat(simulation.accepted()).isEmpty();
-        assertThat(simulation.serverTools.counters().unknown).isPositive();
+        assertThat(simulation.serverTools.dropCounters().unknown).isPositive();
         final int received = old.received();
 
         simulation.reconnect(); // while datagrams of the old connection are in flight
@@ -129,7 +129,7 @@ class SessionLifecycleTest {
         new ScheduleRun(simulation, false).run();
         final List<DatagramRecorder.SentDatagram> datagrams = List.copyOf(old.all());
         final long oldId = datagrams.get(0).connectionId();
-        final long unknownAtClient = simulation.clientTools.counters().unknown;
+        final long unknownAtClient = simulation.clientTools.dropCounters().unknown;
         final long countedAtServer = counted(simulation);
 
         simulation.reconnect();
@@ -157,12 +157,12 @@ class SessionLifecycleTest {
         final long responseCount = responses.inDirection(LinkDirection.TO_CLIENT).stream()
                 .filter(sent -> sent.connectionId() == oldId)
                 .count();
-        assertThat(simulation.clientTools.counters().unknown - unknownAtClient)
+        assertThat(simulation.clientTools.dropCounters().unknown - unknownAtClient)
                 .isEqualTo(datagrams.size() - toServer + responseCount);
     }
 
     private static long counted(final ArqSimulation simulation) {
-        return simulation.serverTools.counters().unknown + simulation.serverTools.counters().stale;
+        return simulation.serverTools.dropCounters().unknown + simulation.serverTools.dropCounters().stale;
     }
 
     @ParameterizedTest
@@ -210,7 +210,7 @@ class SessionLifecycleTest {
                             () -> simulation.client.closeReason() != null, FixedSchedules.CONNECT_TIMEOUT_NS))
                     .isTrue();
             assertThat(simulation.client.closeReason()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertThat(simulation.serverTools.counters().refused).isEqualTo(1);
+            assertThat(simulation.serverTools.dropCounters().refused).isEqualTo(1);
             assertThat(simulation.endpoint.size()).isZero();
         }
     }
@@ -224,7 +224,7 @@ class SessionLifecycleTest {
                         () -> simulation.client.closeReason() != null, 2 * FixedSchedules.CONNECT_TIMEOUT_NS))
                 .isTrue();
         assertThat(simulation.client.closeReason()).isEqualTo(CloseReason.UNREACHABLE);
-        assertThat(simulation.serverTools.counters().foreign).isPositive();
+        assertThat(simulation.serverTools.dropCounters().foreign).isPositive();
         assertThat(simulation.endpoint.size()).isZero();
     }
 
@@ -255,7 +255,7 @@ class SessionLifecycleTest {
         assertThat(initialNs[0]).isIn(pathNs, 100 * FixedSchedules.MS);
     }
 
-    /** Records the min initial RTT that a handshake measured. */
+    /** Records the minimum initial RTT that a handshake measured. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record InitialRttRecorder(ReliabilityProtocolFactory kind, long[] minRttNs)
             implements ReliabilityProtocolFactory {

@@ -21,7 +21,7 @@ import java.util.List;
  * @param serverInitialSequence the server's initial sequence number.
  * @param toServer the client's messages.
  * @param toClient the server's messages.
- * @param batchSize the max datagrams that an endpoint receives before it checks its timers.
+ * @param batchSize the maximum datagrams that an endpoint receives before it checks its timers.
  * @param socketFullPpm the probability that a socket rejects a send.
  * @param serverCloses whether the server, rather than the client, closes at the end.
  */

@@ -11,7 +11,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * @param seed the seed of contents and lengths.
  * @param messages the number of messages.
- * @param maxMessageBytes the max message length.
+ * @param maxMessageBytes the maximum message length.
  * @param burst the messages per burst.
  * @param burstIntervalNs the interval between bursts.
  * @param isResponder whether message i is sent from the handler of the peer's message i.
@@ -36,7 +36,7 @@ record Traffic(
         return index / burst * burstIntervalNs;
     }
 
-    /** Returns the length of a message, biased towards 0 and the max. */
+    /** Returns the length of a message, biased towards 0 and the maximum. */
     int length(final int index) {
         final long mixed = SplitMix64.mix(seed + index);
         final int shape = (int) (mixed >>> 1) % SHAPES;
@@ -103,7 +103,7 @@ record Traffic(
     boolean isStalled(final long sinceOpenNs) {
         for (int i = 0; i < stalls.size(); i++) {
             final BlackoutWindow stall = stalls.get(i);
-            if (sinceOpenNs >= stall.fromNs() && sinceOpenNs < stall.untilNs()) {
+            if (sinceOpenNs >= stall.startNs() && sinceOpenNs < stall.endNs()) {
                 return true;
             }
         }

@@ -69,7 +69,7 @@ class UnknownPeerTest {
         assertThat(simulation.endpoint.size()).isEqualTo(1);
         assertThat(simulation.accepted()).hasSize(1);
         assertThat(simulation.server().session().state()).isEqualTo(ConnectionState.OPEN);
-        final DatagramDropCounters counters = simulation.serverTools.counters();
+        final DatagramDropCounters counters = simulation.serverTools.dropCounters();
         assertThat(counters.values().values().stream()
                         .mapToLong(Long::longValue)
                         .sum())
@@ -141,7 +141,7 @@ class UnknownPeerTest {
         simulation.runFor(SessionSettings.COOKIE_LIFETIME_NS);
         final int before = recorder.inDirection(LinkDirection.TO_CLIENT).size();
         simulation.inject(LinkDirection.TO_SERVER, simulation.link.client, open);
-        assertThat(simulation.serverTools.counters().stale).isEqualTo(1);
+        assertThat(simulation.serverTools.dropCounters().stale).isEqualTo(1);
         assertThat(simulation.endpoint.size()).isZero();
         assertThat(recorder.inDirection(LinkDirection.TO_CLIENT)).hasSize(before + 1);
         assertThat(recorder.inDirection(LinkDirection.TO_CLIENT).get(before).type())
@@ -153,12 +153,12 @@ class UnknownPeerTest {
         final ArqSimulation simulation = new ArqSimulation(FixedSchedules.of(KIND, 1, 0));
         final byte[] open = openWithCookie(simulation).bytes();
         simulation.inject(LinkDirection.TO_SERVER, unknownAddress(1), open);
-        assertThat(simulation.serverTools.counters().forged).isEqualTo(1);
+        assertThat(simulation.serverTools.dropCounters().forged).isEqualTo(1);
         final byte[] other = open.clone();
         DatagramForger.putConnectionId(other, 77);
         DatagramForger.fixChecksum(other);
         simulation.inject(LinkDirection.TO_SERVER, simulation.link.client, other);
-        assertThat(simulation.serverTools.counters().forged).isEqualTo(2);
+        assertThat(simulation.serverTools.dropCounters().forged).isEqualTo(2);
         assertThat(simulation.endpoint.size()).isZero();
         assertThat(simulation.link.bytesToOtherAddresses).isEmpty();
     }
@@ -174,7 +174,7 @@ class UnknownPeerTest {
             DatagramForger.fixChecksum(altered);
             simulation.inject(LinkDirection.TO_SERVER, simulation.link.client, altered);
         }
-        assertThat(simulation.serverTools.counters().forged).isEqualTo(bits);
+        assertThat(simulation.serverTools.dropCounters().forged).isEqualTo(bits);
         assertThat(simulation.endpoint.size()).isZero();
     }
 
@@ -190,6 +190,6 @@ class UnknownPeerTest {
         simulation.endpoint.remove(simulation.server().session(), simulation.clock.nowNs);
         simulation.inject(LinkDirection.TO_SERVER, simulation.link.client, open);
         assertThat(simulation.endpoint.size()).isZero();
-        assertThat(simulation.serverTools.counters().unknown).isEqualTo(1);
+        assertThat(simulation.serverTools.dropCounters().unknown).isEqualTo(1);
     }
 }

@@ -166,8 +166,8 @@ final class VirtualUser implements AcceptedSessionHandler {
         while (isMoved) {
             isMoved = false;
             for (final var stall : inbound.stalls()) {
-                if (at - openedNs >= stall.fromNs() && at - openedNs < stall.untilNs()) {
-                    at = openedNs + stall.untilNs();
+                if (at - openedNs >= stall.startNs() && at - openedNs < stall.endNs()) {
+                    at = openedNs + stall.endNs();
                     isMoved = true;
                 }
             }

@@ -62,9 +62,9 @@ class DatagramNodeIT {
     @Test
     void shouldRejectInapplicableOptions() {
         assertThatThrownBy(() -> Transports.installed().resolve("udp?windowDatagrams=8"))
-                .hasMessageContaining("no option");
+                .hasMessageContaining("unknown option");
         assertThatThrownBy(() -> Transports.installed().resolve("udp?maxMessage=8"))
-                .hasMessageContaining("no option");
+                .hasMessageContaining("unknown option");
     }
 
     @ParameterizedTest

@@ -86,7 +86,7 @@ class ImpairedPathTest {
         final Simulation simulation = new Simulation(text);
         final List<Integer> lost = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            if (simulation.offer(i * 50_000L, 64) == PacketDisposition.LOSS) {
+            if (simulation.offer(i * 50_000L, 64) == PacketDisposition.LOST) {
                 lost.add(i);
             }
         }
@@ -116,7 +116,7 @@ class ImpairedPathTest {
     void shouldDelayExactly() {
         final Simulation simulation = new Simulation("delay=5ms");
         for (int i = 0; i < 1_000; i++) {
-            assertThat(simulation.offer(i * 137L, 100)).isEqualTo(PacketDisposition.HELD);
+            assertThat(simulation.offer(i * 137L, 100)).isEqualTo(PacketDisposition.QUEUED);
         }
         simulation.finish();
         for (int i = 0; i < 1_000; i++) {
@@ -233,10 +233,11 @@ class ImpairedPathTest {
     void shouldLimitRateAndTailDrop() {
         final Simulation simulation = new Simulation("rate=8mbit:queue=10000");
         for (int i = 0; i < 30; i++) {
-            assertThat(simulation.offer(0, 1_000)).isEqualTo(i < 10 ? PacketDisposition.HELD : PacketDisposition.QUEUE);
+            assertThat(simulation.offer(0, 1_000))
+                    .isEqualTo(i < 10 ? PacketDisposition.QUEUED : PacketDisposition.TAIL_DROP);
         }
-        assertThat(simulation.offer(MS, 1_000)).as("one has left").isEqualTo(PacketDisposition.HELD);
-        assertThat(simulation.offer(MS, 1_000)).isEqualTo(PacketDisposition.QUEUE);
+        assertThat(simulation.offer(MS, 1_000)).as("one has left").isEqualTo(PacketDisposition.QUEUED);
+        assertThat(simulation.offer(MS, 1_000)).isEqualTo(PacketDisposition.TAIL_DROP);
         simulation.finish();
         for (int i = 0; i < 11; i++) {
             assertThat(simulation.times.get(i)).isEqualTo((i + 1) * MS);
@@ -264,7 +265,7 @@ class ImpairedPathTest {
             final boolean isInBlackout = (i >= 20 && i < 50) || (i >= 70 && i < 80);
             assertThat(simulation.path.offer(START_NS + i * MS, packet, 0, 10))
                     .as("at %d ms, across the clock overflow", i)
-                    .isEqualTo(isInBlackout ? PacketDisposition.BLACKOUT : PacketDisposition.HELD);
+                    .isEqualTo(isInBlackout ? PacketDisposition.BLACKOUT : PacketDisposition.QUEUED);
         }
         assertThat(simulation.path.counts().lostByBlackout()).isEqualTo(40);
         assertThatThrownBy(() -> simulation.path.blackout(5, 5))
@@ -371,11 +372,11 @@ class ImpairedPathTest {
                 Impairment.parse("delay=1s").newPath(LinkDirection.TO_SERVER, new PathLimits(10, 100, 0, 0));
         for (int i = 0; i < 15; i++) {
             assertThat(path.offer(0, packet, 0, 100))
-                    .isEqualTo(i < 10 ? PacketDisposition.HELD : PacketDisposition.OVERFLOW);
+                    .isEqualTo(i < 10 ? PacketDisposition.QUEUED : PacketDisposition.OVERFLOW);
         }
         path.poll(1_000 * MS, (b, o, l) -> true);
         assertThat(path.offer(1_000 * MS, packet, 0, 101)).as("too long").isEqualTo(PacketDisposition.OVERFLOW);
-        assertThat(path.offer(1_000 * MS, packet, 0, 100)).isEqualTo(PacketDisposition.HELD);
+        assertThat(path.offer(1_000 * MS, packet, 0, 100)).isEqualTo(PacketDisposition.QUEUED);
         assertThat(path.counts().lostByOverflow()).isEqualTo(6);
         assertThatThrownBy(() -> new PathLimits(0, 100, 0, 0))
                 .isInstanceOf(TransportException.class)

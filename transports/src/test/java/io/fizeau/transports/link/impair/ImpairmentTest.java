@@ -3,7 +3,7 @@ package io.fizeau.transports.link.impair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,7 +160,8 @@ class ImpairmentTest {
     void shouldReportInvalidTextInOneLine(final String text, final String message) {
         assertThatThrownBy(() -> Impairment.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
+                        TransportException.class,
+                        e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessageContaining(message)
                 .hasMessageContaining("the parameters are loss, burst, gilbert, drops")
                 .hasMessageNotContaining("\n");

@@ -49,7 +49,7 @@ class AddressReflectorTest {
         final byte[] bytes = header(AddressReflector.nodeAddress(2, 2), AddressReflector.nodeAddress(2, 5));
         final byte[] before = bytes.clone();
         final UnsafeBuffer packet = new UnsafeBuffer(bytes);
-        assertThat(AddressReflector.path(packet, LENGTH, paths)).isNotNull().isSameAs(paths.between(2, 5));
+        assertThat(AddressReflector.path(packet, LENGTH, paths)).isNotNull().isSameAs(paths.pathBetween(2, 5));
         AddressReflector.reflect(packet);
         assertThat(bytes).isEqualTo(header(AddressReflector.nodeAddress(5, 2), AddressReflector.nodeAddress(5, 5)));
         assertThat(sum(bytes)).isEqualTo(sum(before));

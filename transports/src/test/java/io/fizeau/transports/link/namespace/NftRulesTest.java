@@ -84,15 +84,17 @@ class NftRulesTest {
                 "blackout=1s+100ms"
             })
     void shouldRejectImpairmentsThatNeedRelay(final String impairment) {
-        assertThat(NftKind.refusal(Impairment.parse(impairment)).orElse(""))
+        assertThat(NftKind.unsupportedImpairmentReason(Impairment.parse(impairment))
+                        .orElse(""))
                 .contains("link=nft")
                 .contains("link=tun");
     }
 
     @Test
     void shouldRejectTimeBasedBursts() {
-        assertThat(NftKind.refusal(Impairment.parse("loss=1%:burst=4ms"))).isPresent();
-        assertThat(NftKind.refusal(Impairment.parse("loss=1%:burst=4:rate=50mbit")))
+        assertThat(NftKind.unsupportedImpairmentReason(Impairment.parse("loss=1%:burst=4ms")))
+                .isPresent();
+        assertThat(NftKind.unsupportedImpairmentReason(Impairment.parse("loss=1%:burst=4:rate=50mbit")))
                 .isEmpty();
     }
 }

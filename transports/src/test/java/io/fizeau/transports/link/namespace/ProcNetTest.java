@@ -27,10 +27,10 @@ class ProcNetTest {
 
     @Test
     void shouldFindACounterByItsName() {
-        assertThat(ProcNet.snmp(SNMP, "Tcp", "RetransSegs")).isEqualTo(116);
-        assertThat(ProcNet.snmp(SNMP, "Udp", "RcvbufErrors")).isEqualTo(7);
-        assertThat(ProcNet.snmp(SNMP, "Udp", "Unheard")).isZero();
-        assertThat(ProcNet.snmp(SNMP, "Sctp", "RetransSegs")).isZero();
+        assertThat(ProcNet.snmpCounter(SNMP, "Tcp", "RetransSegs")).isEqualTo(116);
+        assertThat(ProcNet.snmpCounter(SNMP, "Udp", "RcvbufErrors")).isEqualTo(7);
+        assertThat(ProcNet.snmpCounter(SNMP, "Udp", "Unheard")).isZero();
+        assertThat(ProcNet.snmpCounter(SNMP, "Sctp", "RetransSegs")).isZero();
     }
 
     @Test

@@ -51,7 +51,7 @@ class TlsChannelIT {
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         }
         socket.configureBlocking(false);
-        channel = new TlsChannelFactory(CONTEXTS, true).channel(socket, HostPort.loopback(), true);
+        channel = new TlsChannelFactory(CONTEXTS, true).newChannel(socket, HostPort.loopback(), true);
         peer = CONTEXTS.newSocket(clientSocket.socket(), false);
         final Thread client = new Thread(this::startClientHandshake);
         client.start();

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.selftest.correction;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,7 +11,10 @@ import java.util.List;
 
 /** Processes that compete for the default CPUs of the client and the server. Not thread-safe. */
 final class BusyProcesses {
-    /** Spins until the parent has exited or the process has used 60 s of CPU time. The count keeps it in user mode. */
+    /**
+     * A script that spins until its parent has exited or it has used 60 s of CPU time. The inner counting loop keeps
+     * the process mostly in user mode.
+     */
     private static final String SCRIPT =
             "ulimit -t 60; while kill -0 \"$0\"; do i=0; while [ $i -lt 1000 ]; do i=$((i + 1)); done; done";
 
@@ -30,26 +33,31 @@ final class BusyProcesses {
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         try {
             for (int i = 0; i < count; i++) {
-                // A child inherits the CPU affinity. Unpinned, it would move to an idle CPU of a large machine.
+                // A child inherits the CPU affinity. An unpinned child would migrate to an idle CPU on a large host.
                 CpuAffinity.set(CpuSet.of(i % 2 == 0 ? placement.client() : placement.server(), allowed));
                 processes.add(builder.start());
             }
         } catch (final IOException e) {
             stop();
-            throw new TransportException(NextStep.FAIL_RUN, "cannot start a busy process: " + e.getMessage(), e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "cannot start a busy process: " + e.getMessage(), e);
         } finally {
             CpuAffinity.set(allowed);
         }
     }
 
-    /** Kills the processes and waits for their exit. Throws if one exited early, because its case had too little load. */
+    /**
+     * Kills the processes and waits for them to exit. Throws if a process exited early, because the case then ran with
+     * too little CPU contention.
+     */
     void stop() {
         final boolean wereAlive = processes.stream().allMatch(Process::isAlive);
         processes.forEach(Process::destroyForcibly);
         processes.forEach(process -> process.onExit().join());
         processes.clear();
         if (!wereAlive) {
-            throw new TransportException(NextStep.FAIL_RUN, "a busy process exited before the end of its iteration");
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "a busy process exited before the end of its iteration");
         }
     }
 }

@@ -18,12 +18,12 @@ import org.openjdk.jmh.results.IterationResult;
  * The expected and the measured p99 of a validation case. Immutable.
  *
  * @param validationCase the case.
- * @param expectedMinNs the min of the expected p99 over the baseline iterations.
- * @param expectedMaxNs the max of the expected p99; it differs from the min because the host's speed varies between
+ * @param expectedMinNs the minimum of the expected p99 over the baseline iterations.
+ * @param expectedMaxNs the maximum of the expected p99; it differs from the minimum because the host's speed varies between
  *     iterations.
  * @param rawNs the raw p99.
  * @param corrected the stall-corrected p99 as shown in tables; empty if the fork reported none.
- * @param scalars the iteration's secondary results by label.
+ * @param scoresByLabel the iteration's secondary results by label.
  */
 public record CaseResult(
         ValidationCase validationCase,
@@ -31,38 +31,38 @@ public record CaseResult(
         double expectedMaxNs,
         double rawNs,
         Optional<CorrectedLatency> corrected,
-        Map<String, Double> scalars) {
-    private static final double POINT_TOLERANCE = 0.25;
+        Map<String, Double> scoresByLabel) {
+    private static final double POINT_ESTIMATE_TOLERANCE = 0.25;
 
     /**
      * Evaluates iterations of one fork that ran with the {@link ContentionProfiler}.
      *
      * @param baselines iterations without busy processes; only their raw latencies and logged pauses are used.
-     * @param measured the iteration of the case.
+     * @param caseIteration the iteration of the case.
      */
     public static CaseResult of(
             final ValidationCase validationCase,
             final List<IterationResult> baselines,
-            final IterationResult measured) {
+            final IterationResult caseIteration) {
         final FaultWorkload workload = validationCase.workload();
         final String rawLabel = workload.isOpenLoop() ? IterationMetrics.RESPONSE : IterationMetrics.SERVICE;
         // A case without busy processes is itself a baseline, and the only one with the same host speed.
-        final boolean isBaseline = validationCase.busyProcesses() == 0;
+        final boolean isBaseline = validationCase.busyProcessCount() == 0;
         final DoubleSummaryStatistics expectedNs = Stream.concat(
-                        baselines.stream(), isBaseline ? Stream.of(measured) : Stream.empty())
+                        baselines.stream(), isBaseline ? Stream.of(caseIteration) : Stream.empty())
                 .mapToDouble(iteration -> workload.expectedP99Ns(
                         latency(iteration, rawLabel).orElseThrow(),
-                        latency(iteration, ContentionProfiler.PAUSES).orElseThrow()))
+                        latency(iteration, ContentionProfiler.PAUSES_LABEL).orElseThrow()))
                 .summaryStatistics();
-        final double rawNs = p99Ns(measured, rawLabel).orElseThrow();
-        final Optional<CorrectedLatency> corrected = latency(measured, StallMetrics.CORRECTED_LOW)
-                .flatMap(low -> p99Ns(measured, StallMetrics.CORRECTED)
+        final double rawNs = p99Ns(caseIteration, rawLabel).orElseThrow();
+        final Optional<CorrectedLatency> corrected = latency(caseIteration, StallMetrics.CORRECTED_LOW)
+                .flatMap(low -> p99Ns(caseIteration, StallMetrics.CORRECTED)
                         .map(highNs -> CorrectedLatency.of(
                                 (double) low.percentileNs(99), highNs, rawNs, (double) low.percentileNs(50))));
-        final Map<String, Double> scalars = new LinkedHashMap<>();
-        measured.getSecondaryResults().forEach((label, result) -> scalars.put(label, result.getScore()));
+        final Map<String, Double> scoresByLabel = new LinkedHashMap<>();
+        caseIteration.getSecondaryResults().forEach((label, result) -> scoresByLabel.put(label, result.getScore()));
         return new CaseResult(
-                validationCase, expectedNs.getMin(), expectedNs.getMax(), rawNs, corrected, Map.copyOf(scalars));
+                validationCase, expectedNs.getMin(), expectedNs.getMax(), rawNs, corrected, Map.copyOf(scoresByLabel));
     }
 
     /** Compares the corrected p99 with the expected p99. */
@@ -71,9 +71,9 @@ public record CaseResult(
             return ValidationOutcome.UNCORRECTED;
         }
         final CorrectedLatency value = corrected.get();
-        final double tolerance = value.isPoint() ? POINT_TOLERANCE : 0;
+        final double tolerance = value.isPointEstimate() ? POINT_ESTIMATE_TOLERANCE : 0;
         if (value.lowNs() <= expectedMaxNs * (1 + tolerance) && value.highNs() >= expectedMinNs * (1 - tolerance)) {
-            return value.isPoint() ? ValidationOutcome.POINT : ValidationOutcome.RANGE;
+            return value.isPointEstimate() ? ValidationOutcome.POINT : ValidationOutcome.RANGE;
         }
         return validationCase.workload().isP99AtNoiseFloor() && value.highNs() < expectedMinNs
                 ? ValidationOutcome.UNDETERMINED
@@ -82,22 +82,24 @@ public record CaseResult(
 
     /** Formats the expected p99 with its unit. */
     public String expectedText() {
-        return text(expectedMinNs, expectedMaxNs);
+        return formatRange(expectedMinNs, expectedMaxNs);
     }
 
     /** Formats the corrected p99 with its unit. */
     public String correctedText() {
-        return corrected.map(value -> text(value.lowNs(), value.highNs())).orElse(NumberFormats.NONE);
+        return corrected
+                .map(value -> formatRange(value.lowNs(), value.highNs()))
+                .orElse(NumberFormats.NONE);
     }
 
-    private static String text(final double lowNs, final double highNs) {
+    private static String formatRange(final double lowNs, final double highNs) {
         final String low = NumberFormats.duration(lowNs);
         final String high = NumberFormats.duration(highNs);
         return low.equals(high) ? high : low + " to " + high;
     }
 
-    double scalar(final String label) {
-        return scalars.getOrDefault(label, Double.NaN);
+    double score(final String label) {
+        return scoresByLabel.getOrDefault(label, Double.NaN);
     }
 
     private static Optional<Double> p99Ns(final IterationResult iteration, final String label) {

@@ -23,10 +23,10 @@ import org.openjdk.jmh.runner.IterationType;
  */
 public final class ContentionProfiler implements InternalProfiler {
     /** The label of the distribution of the logged pauses. */
-    static final String PAUSES = "fault.pause";
+    static final String PAUSES_LABEL = "fault.pause";
 
     /** The index of the warm-up iteration that contains the adaptive warm-up. */
-    private static final int ADAPTIVE_WARM_UP = 1;
+    private static final int ADAPTIVE_WARM_UP_ITERATION = 1;
 
     private final BusyProcesses busyProcesses = new BusyProcesses();
     private final LatencyRecorder pauses = LatencyRecorder.withoutEpisodes();
@@ -36,7 +36,7 @@ public final class ContentionProfiler implements InternalProfiler {
     private int warmUpIndex; // written by beforeIteration
     private int measurementIndex; // written by beforeIteration
 
-    /** Creates the profiler; JMH passes the options that {@link #argument} wrote. */
+    /** Creates the profiler; JMH passes the options that {@link #profilerArgument} wrote. */
     public ContentionProfiler(final String options) {
         final String[] parts = options.split(";", 2);
         processCounts =
@@ -49,7 +49,7 @@ public final class ContentionProfiler implements InternalProfiler {
      *
      * @param processCounts the number of busy processes for each measurement iteration.
      */
-    public static String argument(final List<Integer> processCounts, final FaultPlugin plugin) {
+    public static String profilerArgument(final List<Integer> processCounts, final FaultPlugin plugin) {
         return ContentionProfiler.class.getName()
                 + ':'
                 + processCounts.stream().map(String::valueOf).collect(Collectors.joining("-"))
@@ -64,15 +64,15 @@ public final class ContentionProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
-        if (!startsInterval() || !isFaulty(benchmark)) {
+        if (!startsInterval() || !hasFaultLayer(benchmark)) {
             return;
         }
         if (iteration.getType() == IterationType.MEASUREMENT) {
             control.reset(false);
             busyProcesses.start(processCounts[measurementIndex++]);
         } else {
-            control.reset(warmUpIndex++ == ADAPTIVE_WARM_UP);
-            // Loads the classes now: later, they could deoptimise the hot path.
+            control.reset(warmUpIndex++ == ADAPTIVE_WARM_UP_ITERATION);
+            // Loads the process classes during the warm-up, because loading them later could deoptimize the hot path.
             busyProcesses.start(1);
             busyProcesses.stop();
         }
@@ -82,22 +82,24 @@ public final class ContentionProfiler implements InternalProfiler {
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
         iterationIndex++;
-        if (!isFaulty(benchmark)) {
+        if (!hasFaultLayer(benchmark)) {
             return List.of();
         }
         if (!startsInterval()) {
-            if (iterationIndex == ADAPTIVE_WARM_UP + 1 && iteration.getType() == IterationType.WARMUP) {
+            if (iterationIndex == ADAPTIVE_WARM_UP_ITERATION + 1 && iteration.getType() == IterationType.WARMUP) {
                 control.reset(false);
             }
             return List.of();
         }
         busyProcesses.stop();
         control.pausesNs().forEach(pauses::record);
-        return List.of(new LatencyResult(PAUSES, pauses.drain()));
+        return List.of(new LatencyResult(PAUSES_LABEL, pauses.drain()));
     }
 
-    /** Returns false in the fork with which a sliced fork alternates. */
-    private static boolean isFaulty(final BenchmarkParams benchmark) {
+    /**
+     * Returns whether the fork's transport has the fault layer. It does not in the second fork of a time-sliced pair.
+     */
+    private static boolean hasFaultLayer(final BenchmarkParams benchmark) {
         return benchmark.getParam("transport").contains("+fault");
     }
 

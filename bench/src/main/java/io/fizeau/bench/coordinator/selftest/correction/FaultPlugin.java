@@ -14,7 +14,7 @@ import java.util.Objects;
 
 /** A temporary installation of {@link FaultLayer} as a plug-in of this process and its forks. Not thread-safe. */
 public final class FaultPlugin implements AutoCloseable {
-    private final String previousPlugins = PluginLoader.installed();
+    private final String previousPlugins = PluginLoader.currentPropertyValue();
     private final Path directory;
 
     /**
@@ -40,7 +40,7 @@ public final class FaultPlugin implements AutoCloseable {
 
     /** Returns the file of the layer's {@link FaultControl}. */
     public Path controlFile() {
-        return directory.resolve(FaultControl.RESOURCE);
+        return directory.resolve(FaultControl.RESOURCE_NAME);
     }
 
     @Override

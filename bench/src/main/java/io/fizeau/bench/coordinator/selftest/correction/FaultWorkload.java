@@ -9,18 +9,19 @@ import java.util.Locale;
 import org.HdrHistogram.HistogramIterationValue;
 
 /**
- * A load with an injected fault, whose p99 without host stalls is known. Immutable.
+ * A workload with an injected fault, for which the p99 in the absence of host stalls is known. Immutable.
  *
- * @param fault the fault's name.
+ * @param faultName the fault's name.
  * @param action how the sender is delayed.
  * @param pauseUs the duration of a spin or sleep.
- * @param pauseEvery the number of sends per pause; 0 for no pauses. A timer uses the time of that many sends.
- * @param dropEvery the number of received messages per dropped one; 0 for no loss.
- * @param location the faulty end.
+ * @param pauseEvery the number of sends per pause; 0 for no pauses. For {@link FaultAction#TIMER}, the period is the
+ *     time that this many sends take at the offered rate.
+ * @param dropEvery the number of received messages per dropped message; 0 for no loss.
+ * @param location the side that injects the fault.
  * @param isOpenLoop whether messages are sent at a constant rate instead of one at a time.
  */
 public record FaultWorkload(
-        String fault,
+        String faultName,
         FaultAction action,
         int pauseUs,
         int pauseEvery,
@@ -28,30 +29,30 @@ public record FaultWorkload(
         FaultLocation location,
         boolean isOpenLoop) {
     private static final int RATE_PER_SECOND = 2_000;
-    private static final long INTERVAL_NS = 1_000_000_000L / RATE_PER_SECOND;
+    private static final long SEND_INTERVAL_NS = 1_000_000_000L / RATE_PER_SECOND;
     private static final Duration DEADLINE = Duration.ofMillis(200);
 
     /** The source of an expected p99. None of the sources depends on stall detection. */
     enum ExpectedP99Source {
         /** The configured pause or deadline. */
         MODEL,
-        /** The pauses that the layer timed in a baseline iteration. */
+        /** The pause durations that {@code FaultLayer} recorded in an iteration without CPU contention. */
         PAUSES,
-        /** The raw p99 of a baseline iteration. Host stalls in that iteration inflate it. */
+        /** The raw p99 of an iteration without CPU contention. Host stalls in that iteration inflate it. */
         BASELINE
     }
 
     /** Returns a name such as {@code spin-1ms/client/open}. */
     public String name() {
-        return fault + '/' + lowerCase(location) + (isOpenLoop ? "/open" : "/closed");
+        return faultName + '/' + label(location) + (isOpenLoop ? "/open" : "/closed");
     }
 
     /** Returns the transport's spec string, which requires the {@link FaultPlugin}. */
-    public String transport() {
-        return (dropEvery == 0 ? "tcp-nio" : "udp") + "+fault?action=" + lowerCase(action) + "&in="
-                + lowerCase(location) + "&us=" + pauseUs
+    public String transportSpec() {
+        return (dropEvery == 0 ? "tcp-nio" : "udp") + "+fault?action=" + label(action) + "&in="
+                + label(location) + "&us=" + pauseUs
                 + (action == FaultAction.TIMER
-                        ? "&periodUs=" + pauseEvery * INTERVAL_NS / 1_000
+                        ? "&periodUs=" + pauseEvery * SEND_INTERVAL_NS / 1_000
                         : "&every=" + pauseEvery)
                 + "&dropEvery=" + dropEvery;
     }
@@ -59,7 +60,7 @@ public record FaultWorkload(
     /** Returns the benchmark parameters for an open loop, each as {@code name=value}. */
     public String[] openLoopParams() {
         return new String[] {
-            "transport=" + transport(),
+            "transport=" + transportSpec(),
             "rate=" + RATE_PER_SECOND,
             "arrivals=constant",
             "deadline=" + DEADLINE.toMillis() + "ms"
@@ -74,7 +75,7 @@ public record FaultWorkload(
     }
 
     /**
-     * Returns the expected p99, given the raw latencies and the logged pauses of an iteration without busy processes.
+     * Returns the expected p99, given the raw latencies and the logged pauses of an iteration without CPU contention.
      */
     double expectedP99Ns(final LatencyDistribution baseline, final LatencyDistribution pauses) {
         if (lossPercent() > 1) {
@@ -86,23 +87,26 @@ public record FaultWorkload(
         final LatencyRecorder delays = LatencyRecorder.withoutEpisodes();
         for (final HistogramIterationValue pause : pauses.histogram().recordedValues()) {
             for (long i = 0; i < pause.getCountAtValueIteratedTo(); i++) {
-                recordPeriod(isSpinning() ? pauseUs * 1_000L : pause.getValueIteratedTo(), delays);
+                recordPausePeriod(isSpinning() ? pauseUs * 1_000L : pause.getValueIteratedTo(), delays);
             }
         }
-        // Lost messages take up the top of the distribution.
+        // Lost messages occupy the top of the distribution, so the percentile is shifted by the loss rate.
         return (double) baseline.percentileNs(50) + delays.drain().percentileNs(99 + lossPercent());
     }
 
-    /** Returns whether only the host determines p99, so that a baseline iteration gives no more than an upper bound. */
+    /** Returns whether p99 depends only on host noise. A baseline iteration then gives only an upper bound. */
     boolean isP99AtNoiseFloor() {
         return action == FaultAction.NONE && expectedP99Source() == ExpectedP99Source.BASELINE;
     }
 
-    /** Records the delays up to the next pause. In an open loop, each message queues one interval less than the last. */
-    private void recordPeriod(final long pauseNs, final LatencyRecorder delays) {
+    /**
+     * Records the delays of the messages from one pause to the next. In an open loop, each message waits one send
+     * interval less than its predecessor.
+     */
+    private void recordPausePeriod(final long pauseNs, final LatencyRecorder delays) {
         delays.record(pauseNs);
         for (int i = 1; i < pauseEvery; i++) {
-            delays.record(isOpenLoop ? Math.max(0, pauseNs - i * INTERVAL_NS) : 0);
+            delays.record(isOpenLoop ? Math.max(0, pauseNs - i * SEND_INTERVAL_NS) : 0);
         }
     }
 
@@ -114,7 +118,7 @@ public record FaultWorkload(
         return dropEvery == 0 ? 0 : 100.0 / dropEvery;
     }
 
-    static String lowerCase(final Enum<?> constant) {
+    static String label(final Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -13,24 +13,30 @@ import java.util.stream.IntStream;
  * One cell of the validation matrix. Immutable.
  *
  * @param workload the load and its fault.
- * @param busyProcesses the number of processes that compete with the client and the server.
+ * @param busyProcessCount the number of processes that compete with the client and the server.
  */
-public record ValidationCase(FaultWorkload workload, int busyProcesses) {
+public record ValidationCase(FaultWorkload workload, int busyProcessCount) {
     private static final Pattern DEFAULT_CASES = Pattern.compile(
             "(spin-2ms/client/closed|(spin-1ms|gc|timer-8ms)/server/open|loss-0.4-spin/client/open)/[02]");
 
-    /** Pauses 2% of the messages, which puts p99 at the median pause. */
+    /** The number of messages per pause. Pausing 2% of the messages makes p99 equal to the median pause. */
     private static final int PAUSE_PERIOD_MESSAGES = 50;
 
-    /** Lets the queue of an open loop drain between full collections, even with a third of a CPU. */
+    /**
+     * The number of messages per full collection in an open loop. The queue can drain between collections even if the
+     * process gets only a third of a CPU.
+     */
     private static final int OPEN_LOOP_GC_PERIOD_MESSAGES = 250;
 
-    /** A period of 250 ms. It is longer than a slice, so a timer that restarts at each resume never fires in one. */
+    /**
+     * The timer period in messages, which corresponds to 250 ms. The period is longer than a slice, so a timer that
+     * restarts whenever the fork is resumed would never fire.
+     */
     private static final int TIMER_PERIOD_MESSAGES = 500;
 
     /** Returns a name such as {@code spin-1ms/client/open/2}. */
     public String name() {
-        return workload.name() + '/' + busyProcesses;
+        return workload.name() + '/' + busyProcessCount;
     }
 
     /**
@@ -39,22 +45,22 @@ public record ValidationCase(FaultWorkload workload, int busyProcesses) {
      * @throws TransportException if a pattern matches no case.
      */
     public static List<ValidationCase> select(final List<Pattern> patterns) {
-        final List<ValidationCase> all = workloads().stream()
+        final List<ValidationCase> allCases = workloads().stream()
                 .flatMap(workload -> IntStream.of(0, 2, 4).mapToObj(count -> new ValidationCase(workload, count)))
                 .toList();
         for (final Pattern pattern : patterns) {
-            if (all.stream().noneMatch(each -> each.matches(pattern))) {
+            if (allCases.stream().noneMatch(validationCase -> validationCase.matches(pattern))) {
                 throw TransportException.badRequest("--cases " + pattern
                         + " matches no case. Names have the form FAULT/client|server/closed|open/0|2|4, and the faults are "
-                        + all.stream()
-                                .map(each -> each.workload.fault())
+                        + allCases.stream()
+                                .map(validationCase -> validationCase.workload.faultName())
                                 .distinct()
                                 .collect(Collectors.joining(", ")));
             }
         }
-        final List<Pattern> selected = patterns.isEmpty() ? List.of(DEFAULT_CASES) : patterns;
-        return all.stream()
-                .filter(each -> selected.stream().anyMatch(each::matches))
+        final List<Pattern> effectivePatterns = patterns.isEmpty() ? List.of(DEFAULT_CASES) : patterns;
+        return allCases.stream()
+                .filter(validationCase -> effectivePatterns.stream().anyMatch(validationCase::matches))
                 .toList();
     }
 
@@ -63,39 +69,40 @@ public record ValidationCase(FaultWorkload workload, int busyProcesses) {
     }
 
     private static List<FaultWorkload> workloads() {
-        final List<FaultWorkload> all = new ArrayList<>();
-        all.add(new FaultWorkload(
+        final List<FaultWorkload> workloads = new ArrayList<>();
+        workloads.add(new FaultWorkload(
                 "spin-2ms", FaultAction.SPIN, 2_000, PAUSE_PERIOD_MESSAGES, 0, FaultLocation.CLIENT, false));
-        for (final boolean isOpen : List.of(false, true)) {
+        for (final boolean isOpenLoop : List.of(false, true)) {
             for (final FaultLocation location : FaultLocation.values()) {
-                all.add(new FaultWorkload(
-                        "spin-0.3ms", FaultAction.SPIN, 300, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
-                all.add(new FaultWorkload(
-                        "spin-1ms", FaultAction.SPIN, 1_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
-                all.add(new FaultWorkload(
-                        "spin-3ms", FaultAction.SPIN, 3_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
-                all.add(new FaultWorkload(
-                        "sleep-1ms", FaultAction.SLEEP, 1_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
-                all.add(new FaultWorkload(
+                workloads.add(new FaultWorkload(
+                        "spin-0.3ms", FaultAction.SPIN, 300, PAUSE_PERIOD_MESSAGES, 0, location, isOpenLoop));
+                workloads.add(new FaultWorkload(
+                        "spin-1ms", FaultAction.SPIN, 1_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpenLoop));
+                workloads.add(new FaultWorkload(
+                        "spin-3ms", FaultAction.SPIN, 3_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpenLoop));
+                workloads.add(new FaultWorkload(
+                        "sleep-1ms", FaultAction.SLEEP, 1_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpenLoop));
+                workloads.add(new FaultWorkload(
                         "gc",
                         FaultAction.GC,
                         0,
-                        isOpen ? OPEN_LOOP_GC_PERIOD_MESSAGES : PAUSE_PERIOD_MESSAGES,
+                        isOpenLoop ? OPEN_LOOP_GC_PERIOD_MESSAGES : PAUSE_PERIOD_MESSAGES,
                         0,
                         location,
-                        isOpen));
-                all.add(new FaultWorkload("thread", FaultAction.THREAD, 0, 0, 0, location, isOpen));
+                        isOpenLoop));
+                workloads.add(new FaultWorkload("thread", FaultAction.THREAD, 0, 0, 0, location, isOpenLoop));
             }
         }
         for (final FaultLocation location : FaultLocation.values()) {
-            all.add(new FaultWorkload("loss-0.4", FaultAction.NONE, 0, 0, 250, location, true));
-            all.add(new FaultWorkload("loss-2", FaultAction.NONE, 0, 0, 50, location, true));
+            workloads.add(new FaultWorkload("loss-0.4", FaultAction.NONE, 0, 0, 250, location, true));
+            workloads.add(new FaultWorkload("loss-2", FaultAction.NONE, 0, 0, 50, location, true));
         }
         for (final FaultLocation location : FaultLocation.values()) {
-            all.add(new FaultWorkload("timer-8ms", FaultAction.TIMER, 8_000, TIMER_PERIOD_MESSAGES, 0, location, true));
+            workloads.add(
+                    new FaultWorkload("timer-8ms", FaultAction.TIMER, 8_000, TIMER_PERIOD_MESSAGES, 0, location, true));
         }
-        all.add(new FaultWorkload(
+        workloads.add(new FaultWorkload(
                 "loss-0.4-spin", FaultAction.SPIN, 1_000, PAUSE_PERIOD_MESSAGES, 250, FaultLocation.CLIENT, true));
-        return all;
+        return workloads;
     }
 }

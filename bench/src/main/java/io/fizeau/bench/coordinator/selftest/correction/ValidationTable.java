@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * @param results one for each case.
  */
 public record ValidationTable(List<CaseResult> results) {
-    private static final List<String> CSV_SCALARS = List.of(
+    private static final List<String> CSV_METRIC_LABELS = List.of(
             StallMetrics.FRACTION,
             StallMetrics.EXCLUDED,
-            StallMetrics.OWN_THREADS,
+            StallMetrics.BACKGROUND_THREADS,
             StallMetrics.DEPENDENT,
             "messages:lost",
             WarmUpMetrics.JIT,
@@ -31,19 +31,19 @@ public record ValidationTable(List<CaseResult> results) {
         results = List.copyOf(results);
     }
 
-    /** Returns the number of cases with an outcome. */
+    /** Returns the number of cases that have the given outcome. */
     public long count(final ValidationOutcome outcome) {
         return results.stream().filter(result -> result.outcome() == outcome).count();
     }
 
     /** Returns the table and the counts for a terminal. */
     public String text() {
-        return withCounts(grid().text());
+        return withCounts(grid().toText());
     }
 
     /** Returns the table and the counts as Markdown. */
     public String markdown() {
-        return withCounts(grid().markdown());
+        return withCounts(grid().toMarkdown());
     }
 
     /** Returns unrounded values, with diagnostics of the stalls and the warm-up. */
@@ -57,19 +57,19 @@ public record ValidationTable(List<CaseResult> results) {
                 "rawP99Ns",
                 "correctedP99LowNs",
                 "correctedP99HighNs"));
-        header.addAll(CSV_SCALARS);
+        header.addAll(CSV_METRIC_LABELS);
         final StringBuilder csv = new StringBuilder(Csv.line(header));
         for (final CaseResult result : results) {
             final List<String> fields = new ArrayList<>(List.of(
                     result.validationCase().name(),
-                    FaultWorkload.lowerCase(result.outcome()),
+                    FaultWorkload.label(result.outcome()),
                     expectedSource(result),
                     Csv.number(result.expectedMinNs()),
                     Csv.number(result.expectedMaxNs()),
                     Csv.number(result.rawNs()),
                     result.corrected().map(value -> Csv.number(value.lowNs())).orElse(""),
                     result.corrected().map(value -> Csv.number(value.highNs())).orElse("")));
-            CSV_SCALARS.forEach(label -> fields.add(Csv.number(result.scalar(label))));
+            CSV_METRIC_LABELS.forEach(label -> fields.add(Csv.number(result.score(label))));
             csv.append(Csv.line(fields));
         }
         return csv.toString();
@@ -78,7 +78,7 @@ public record ValidationTable(List<CaseResult> results) {
     private String withCounts(final List<String> lines) {
         return String.join("\n", lines) + "\n\n" + NumberFormats.pluralize(results.size(), "case")
                 + Stream.of(ValidationOutcome.values())
-                        .map(outcome -> count(outcome) + " " + FaultWorkload.lowerCase(outcome))
+                        .map(outcome -> count(outcome) + " " + FaultWorkload.label(outcome))
                         .collect(Collectors.joining(", ", ": ", ".\n"));
     }
 
@@ -98,13 +98,13 @@ public record ValidationTable(List<CaseResult> results) {
                     expectedSource(result),
                     NumberFormats.duration(result.rawNs()),
                     result.correctedText(),
-                    NumberFormats.percent(result.scalar(StallMetrics.FRACTION)),
-                    FaultWorkload.lowerCase(result.outcome())));
+                    NumberFormats.percent(result.score(StallMetrics.FRACTION)),
+                    FaultWorkload.label(result.outcome())));
         }
         return grid;
     }
 
     private static String expectedSource(final CaseResult result) {
-        return FaultWorkload.lowerCase(result.validationCase().workload().expectedP99Source());
+        return FaultWorkload.label(result.validationCase().workload().expectedP99Source());
     }
 }

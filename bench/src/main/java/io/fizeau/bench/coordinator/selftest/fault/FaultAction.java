@@ -6,7 +6,7 @@ public enum FaultAction {
     NONE,
     /** A send spins on the clock. */
     SPIN,
-    /** A send spins when a timer has expired, however few messages were sent since the last pause. */
+    /** A send spins if a timer has expired, regardless of the number of messages sent since the last pause. */
     TIMER,
     /** A send parks its thread. */
     SLEEP,

@@ -15,13 +15,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class FaultControl {
     /** The name of the file in the plug-in's class path. */
-    public static final String RESOURCE = "fault.control";
+    public static final String RESOURCE_NAME = "fault.control";
 
     /** The factor by which {@link #reset} can reduce the fault rate. */
     static final int THROTTLE_FACTOR = 200;
 
-    private static final int STEP_OFFSET = 0;
-    private static final int COUNT_OFFSET = Integer.BYTES;
+    private static final int COUNTDOWN_STEP_OFFSET = 0;
+    private static final int PAUSE_COUNT_OFFSET = Integer.BYTES;
     private static final int PAUSES_OFFSET = Long.BYTES;
     private static final int MAX_PAUSES = 4096;
 
@@ -48,24 +48,27 @@ public final class FaultControl {
      * @param isThrottled makes periodic faults rare, so that a warm-up can run the same code at a high message rate.
      */
     public void reset(final boolean isThrottled) {
-        buffer.putIntVolatile(COUNT_OFFSET, 0);
-        buffer.putIntVolatile(STEP_OFFSET, isThrottled ? 1 : THROTTLE_FACTOR);
+        buffer.putIntVolatile(PAUSE_COUNT_OFFSET, 0);
+        buffer.putIntVolatile(COUNTDOWN_STEP_OFFSET, isThrottled ? 1 : THROTTLE_FACTOR);
     }
 
     /** Returns the durations of the latest pauses since the last reset, in nanoseconds. */
     public LongStream pausesNs() {
-        return IntStream.range(0, Math.min(MAX_PAUSES, buffer.getIntVolatile(COUNT_OFFSET)))
+        return IntStream.range(0, Math.min(MAX_PAUSES, buffer.getIntVolatile(PAUSE_COUNT_OFFSET)))
                 .mapToLong(index -> buffer.getLong(PAUSES_OFFSET + index * Long.BYTES));
     }
 
-    /** Returns how far a message advances a countdown. Branching on a flag instead would deoptimise the hot path. */
-    int step() {
-        return buffer.getIntVolatile(STEP_OFFSET);
+    /**
+     * Returns the amount by which each message decrements a fault countdown. A smaller step makes faults rarer. A flag
+     * would add a branch that deoptimizes the hot path when the flag changes.
+     */
+    int countdownStep() {
+        return buffer.getIntVolatile(COUNTDOWN_STEP_OFFSET);
     }
 
     void logPause(final long durationNs) {
-        final int count = buffer.getInt(COUNT_OFFSET);
+        final int count = buffer.getInt(PAUSE_COUNT_OFFSET);
         buffer.putLong(PAUSES_OFFSET + (count % MAX_PAUSES) * Long.BYTES, durationNs);
-        buffer.putIntVolatile(COUNT_OFFSET, count + 1);
+        buffer.putIntVolatile(PAUSE_COUNT_OFFSET, count + 1);
     }
 }

@@ -19,7 +19,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * A layer that injects pauses, CPU contention or loss at one end of a connection. It is not a built-in layer: the
- * validation loads it as a plug-in whose class path contains {@link FaultControl#RESOURCE}. Stateless.
+ * validation loads it as a plug-in whose class path contains {@link FaultControl#RESOURCE_NAME}. Stateless.
  */
 public final class FaultLayer implements TransformLayer {
     private static final Option<FaultAction> ACTION =
@@ -28,16 +28,16 @@ public final class FaultLayer implements TransformLayer {
             Option.choice("in", FaultLocation.class, FaultLocation.CLIENT, "the side that injects the fault");
     private static final Option<Integer> PAUSE_US =
             Option.integer("us", 0, 0, 1_000_000, "the duration of a spin or sleep in microseconds");
-    private static final Option<Integer> EVERY =
-            Option.integer("every", 0, 0, 1_000_000, "pauses in every nth send; 0 for never");
+    private static final Option<Integer> PAUSE_EVERY =
+            Option.integer("every", 0, 0, 1_000_000, "the number of sends per pause; 0 disables these pauses");
     private static final Option<Integer> PERIOD_US = Option.integer(
             "periodUs",
             0,
             0,
             100_000_000,
-            "pauses in the first send this long after the last pause began; 0 for never");
-    private static final Option<Integer> DROP_EVERY =
-            Option.integer("dropEvery", 0, 0, 1_000_000, "drops every nth received message; 0 for never");
+            "the time in microseconds from the start of one pause until the next send that pauses; 0 disables the timer");
+    private static final Option<Integer> DROP_EVERY = Option.integer(
+            "dropEvery", 0, 0, 1_000_000, "the number of received messages per dropped message; 0 disables loss");
 
     /** Creates the layer; called by the service loader. */
     public FaultLayer() {}
@@ -54,7 +54,7 @@ public final class FaultLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(ACTION, LOCATION, PAUSE_US, EVERY, PERIOD_US, DROP_EVERY);
+        return List.of(ACTION, LOCATION, PAUSE_US, PAUSE_EVERY, PERIOD_US, DROP_EVERY);
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class FaultLayer implements TransformLayer {
     private static Path controlFile() {
         try {
             return Path.of(Objects.requireNonNull(
-                            FaultLayer.class.getResource('/' + FaultControl.RESOURCE), FaultControl.RESOURCE)
+                            FaultLayer.class.getResource('/' + FaultControl.RESOURCE_NAME), FaultControl.RESOURCE_NAME)
                     .toURI());
         } catch (final URISyntaxException e) {
             throw new IllegalStateException(e);
@@ -95,7 +95,7 @@ public final class FaultLayer implements TransformLayer {
             remaining = period;
         }
 
-        boolean expiresAfter(final int step) {
+        boolean decrementAndCheck(final int step) {
             remaining -= step;
             if (remaining > 0) {
                 return false;
@@ -110,9 +110,9 @@ public final class FaultLayer implements TransformLayer {
         private final FaultAction action;
         private final long pauseNs;
         private final long periodNs;
-        private long lastPauseNs = System.nanoTime(); // written by the sending thread
-        private final Countdown nextPause;
-        private final Countdown nextDrop;
+        private long lastPauseStartNs = System.nanoTime(); // written by the sending thread
+        private final Countdown pauseCountdown;
+        private final Countdown dropCountdown;
         private volatile boolean isClosed; // written by close
 
         Injector(final Settings settings, final FaultControl control) {
@@ -120,10 +120,11 @@ public final class FaultLayer implements TransformLayer {
             action = settings.get(ACTION);
             pauseNs = settings.get(PAUSE_US) * 1_000L;
             periodNs = settings.get(PERIOD_US) * 1_000L;
-            nextPause = new Countdown(settings.get(EVERY));
-            nextDrop = new Countdown(settings.get(DROP_EVERY));
+            pauseCountdown = new Countdown(settings.get(PAUSE_EVERY));
+            dropCountdown = new Countdown(settings.get(DROP_EVERY));
             if (action == FaultAction.THREAD) {
-                // Like a library's thread, it bypasses the node's factory and inherits its creator's CPU affinity.
+                // Like a third-party library's thread, this thread bypasses the node's thread factory and inherits its
+                // creator's CPU affinity.
                 final Thread thread = new Thread(this::spinUntilClosed, "fault-background");
                 thread.setDaemon(true);
                 thread.start();
@@ -133,8 +134,8 @@ public final class FaultLayer implements TransformLayer {
         @Override
         public int encode(
                 final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {
-            if (nextPause.expiresAfter(control.step())
-                    || (periodNs > 0 && System.nanoTime() - lastPauseNs >= periodNs)) {
+            if (pauseCountdown.decrementAndCheck(control.countdownStep())
+                    || (periodNs > 0 && System.nanoTime() - lastPauseStartNs >= periodNs)) {
                 pause();
             }
             target.putBytes(0, message, offset, length);
@@ -145,7 +146,9 @@ public final class FaultLayer implements TransformLayer {
         public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
             message.wrap(encoded, offset, length);
-            return nextDrop.expiresAfter(control.step()) ? DecodeResult.DROPPED : DecodeResult.MESSAGE;
+            return dropCountdown.decrementAndCheck(control.countdownStep())
+                    ? DecodeResult.DROPPED
+                    : DecodeResult.MESSAGE;
         }
 
         @Override
@@ -160,7 +163,7 @@ public final class FaultLayer implements TransformLayer {
 
         private void pause() {
             final long startNs = System.nanoTime();
-            lastPauseNs = startNs;
+            lastPauseStartNs = startNs;
             if (action == FaultAction.GC) {
                 System.gc();
             }

@@ -6,7 +6,7 @@ import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.many.ConnectionSetupSlot.ConnectionAttempt;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.CloseReason;
@@ -17,16 +17,16 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection churn load. Each connection is opened, carries one request and its response, and is closed; a given
- * number is in flight at once. A connection counts only after the response, because the kernel completes a connect
- * before the server has accepted it.
+ * A connection churn load. Each connection is opened, carries one request and its response, and is closed; a fixed
+ * number of connection attempts is in flight at once. A connection counts only after its response has arrived, because
+ * the kernel completes a connect before the server has accepted the connection.
  *
  * <p>The full payload of every response is verified. Confined to the thread that polls the node.
  */
 public final class ConnectionSetupLoad implements AutoCloseable {
     private static final int POLL_LIMIT = 64;
-    private static final int IDLES_PER_CHECK = 1024;
-    /** The min number of connections before ephemeral port exhaustion is a plausible cause of a failure. */
+    private static final int IDLES_PER_LIVENESS_CHECK = 1024;
+    /** The minimum number of connections before ephemeral port exhaustion is a plausible cause of a failure. */
     private static final long MIN_EPHEMERAL_PORTS = 1_000;
 
     private final ClientContext context;
@@ -36,44 +36,44 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     private final IdleStrategy idleStrategy;
     private long startedCount;
     private long completedCount;
-    private long target;
-    private int idlesUntilCheck = IDLES_PER_CHECK;
+    private long targetCount;
+    private int idlesUntilLivenessCheck = IDLES_PER_LIVENESS_CHECK;
 
     /**
      * Creates the load without connecting.
      *
-     * @param inFlight the number of concurrent connection setups.
+     * @param concurrency the number of concurrent connection setups.
      * @throws TransportException if the transport does not support this load.
      */
-    public ConnectionSetupLoad(final ClientContext context, final int inFlight) {
+    public ConnectionSetupLoad(final ClientContext context, final int concurrency) {
         // A single setup also works with a blocking connect and a blocking read on the calling thread.
-        if (inFlight > 1 || context.usesInternalThreads()) {
+        if (concurrency > 1 || context.usesInternalThreads()) {
             context.checkMultiConnectionSupport();
         }
         this.context = context;
         // Yield the CPU to the transport's internal threads.
         this.idleStrategy = (context.usesInternalThreads()
                         ? IdleMode.YIELD
-                        : context.settings().idle())
+                        : context.settings().idleMode())
                 .newStrategy();
-        for (int i = 0; i < inFlight; i++) {
+        for (int i = 0; i < concurrency; i++) {
             slots.add(new ConnectionSetupSlot(context));
         }
     }
 
     /**
-     * Blocks until the given number of additional connections has been opened, used and closed. A surplus carries over
-     * to the next call.
+     * Blocks until the given number of additional connections has been opened, used and closed. Connections that
+     * complete beyond that number count towards the next call.
      *
-     * @return the number of connections since {@link #reset()}.
+     * @return the number of completed connections since {@link #reset()}.
      * @throws TransportException if a connection fails, times out, or returns a corrupt response.
      */
-    public long advance(final int connections) {
-        target += connections;
-        while (completedCount < target) {
+    public long advance(final int connectionCount) {
+        targetCount += connectionCount;
+        while (completedCount < targetCount) {
             if (doWork() == 0) {
                 idleStrategy.idle();
-                if (--idlesUntilCheck <= 0) {
+                if (--idlesUntilLivenessCheck <= 0) {
                     checkLiveness();
                 }
             }
@@ -82,21 +82,21 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     }
 
     /** Returns and resets the times from the connect call until the connection was open on the client. */
-    public LatencyDistribution takeConnectTimes() {
+    public LatencyDistribution drainConnectTimes() {
         return connectTimes.drain();
     }
 
     /** Returns and resets the times from the connect call until the first response. */
-    public LatencyDistribution takeFirstResponseTimes() {
+    public LatencyDistribution drainFirstResponseTimes() {
         return firstResponseTimes.drain();
     }
 
     /** Closes the pending connections and resets the recorders. */
     public void reset() {
-        slots.forEach(ConnectionSetupSlot::closeCurrent);
+        slots.forEach(ConnectionSetupSlot::closeCurrentAttempt);
         poll();
         completedCount = 0;
-        target = 0;
+        targetCount = 0;
         connectTimes.reset();
         firstResponseTimes.reset();
     }
@@ -104,17 +104,17 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     /** Closes the pending connections; the node stays open. */
     @Override
     public void close() {
-        slots.forEach(ConnectionSetupSlot::closeCurrent);
+        slots.forEach(ConnectionSetupSlot::closeCurrentAttempt);
     }
 
     private int doWork() {
-        int work = 0;
+        int workCount = 0;
         for (int i = 0; i < slots.size(); i++) {
             final ConnectionSetupSlot slot = slots.get(i);
-            final ConnectionAttempt attempt = slot.current;
+            final ConnectionAttempt attempt = slot.currentAttempt;
             if (attempt == null) {
                 slot.start(startedCount++);
-                work++;
+                workCount++;
                 continue;
             }
             switch (attempt.state) {
@@ -126,9 +126,9 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                 case COMPLETED -> {
                     connectTimes.record(attempt.openNs - attempt.startNs);
                     firstResponseTimes.record(attempt.responseNs - attempt.startNs);
-                    slot.closeCurrent();
+                    slot.closeCurrentAttempt();
                     completedCount++;
-                    work++;
+                    workCount++;
                 }
                 case FAILED -> {
                     final CloseReason reason = attempt.connection().closeReason();
@@ -136,29 +136,30 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                 }
             }
         }
-        return work + poll();
+        return workCount + poll();
     }
 
     private int poll() {
         if (context.usesInternalThreads()) {
             return 0;
         }
-        final int work = context.node().poll(POLL_LIMIT);
-        // Polling the connection is the fastest way to the response, and for some transports the only one.
-        final ConnectionAttempt only = slots.size() == 1 ? slots.get(0).current : null;
-        return work == 0 && only != null && only.state == ConnectionAttemptState.IN_FLIGHT
-                ? only.connection().poll(1)
-                : work;
+        final int workCount = context.node().poll(POLL_LIMIT);
+        // Polling the connection directly receives the response soonest, and some transports deliver it in no other
+        // way.
+        final ConnectionAttempt singleAttempt = slots.size() == 1 ? slots.get(0).currentAttempt : null;
+        return workCount == 0 && singleAttempt != null && singleAttempt.state == ConnectionAttemptState.IN_FLIGHT
+                ? singleAttempt.connection().poll(1)
+                : workCount;
     }
 
     private void checkLiveness() {
-        idlesUntilCheck = IDLES_PER_CHECK;
-        if (!context.peerWatch().isAlive()) {
+        idlesUntilLivenessCheck = IDLES_PER_LIVENESS_CHECK;
+        if (!context.peerMonitor().isAlive()) {
             throw failure("the server is gone");
         }
         final long nowNs = System.nanoTime();
         for (final ConnectionSetupSlot slot : slots) {
-            final ConnectionAttempt attempt = slot.current;
+            final ConnectionAttempt attempt = slot.currentAttempt;
             if (attempt != null
                     && attempt.state == ConnectionAttemptState.IN_FLIGHT
                     && nowNs - attempt.startNs > context.settings().timeoutNs()) {
@@ -170,9 +171,9 @@ public final class ConnectionSetupLoad implements AutoCloseable {
 
     private TransportException failure(final String message) {
         return new TransportException(
-                NextStep.FAIL_RUN,
-                context.peerWatch()
-                        .explain("connection " + startedCount + " to "
+                RecoveryAction.FAIL_BENCHMARK,
+                context.peerMonitor()
+                        .appendServerError("connection " + startedCount + " to "
                                 + context.address().text() + ": " + message));
     }
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A slot that runs one connection attempt at a time: connect, one round trip, close. The benchmark thread starts and
- * polls it. Callbacks run on the delivering thread and publish their results through the volatile state.
+ * polls the attempt. Callbacks run on the delivery thread and publish their results through the volatile field
+ * {@code state}.
  */
 final class ConnectionSetupSlot {
 
@@ -26,7 +27,7 @@ final class ConnectionSetupSlot {
     private final MessageContent content = new MessageContent();
 
     @Nullable
-    ConnectionAttempt current; // confined to the benchmark thread
+    ConnectionAttempt currentAttempt; // confined to the benchmark thread
 
     ConnectionSetupSlot(final ClientContext context) {
         this.context = context;
@@ -38,25 +39,29 @@ final class ConnectionSetupSlot {
         BenchmarkFrame.writeHeader(message, 0, context.runId(), 0, sequence, 0, messageBytes);
         content.fill(message, 0);
         final ConnectionAttempt attempt = new ConnectionAttempt(sequence);
-        current = attempt;
+        currentAttempt = attempt;
         attempt.connection = context.node().connect(context.address(), attempt);
     }
 
     /** Closes the connection, if there is one. */
-    void closeCurrent() {
-        final ConnectionAttempt attempt = current;
-        current = null;
+    void closeCurrentAttempt() {
+        final ConnectionAttempt attempt = currentAttempt;
+        currentAttempt = null;
         if (attempt != null && attempt.connection != null) {
             attempt.connection.close();
         }
     }
 
-    /** The handler of one connection. Each has its own, so late callbacks of a previous connection have no effect. */
+    /**
+     * The handler of one connection. Each connection has its own handler, so late callbacks of a previous connection
+     * have no effect.
+     */
     final class ConnectionAttempt implements ConnectionHandler {
         private final long sequence;
         private @Nullable Connection connection; // confined to the benchmark thread
         final long startNs = System.nanoTime();
-        long openNs; // this and the next three are written by the delivering thread and published by state
+        long openNs; // this and the next three fields are written by the delivery thread and published by the write
+        // to state
         long responseNs;
         boolean isSendPending; // the first message was back-pressured
         String error = "";
@@ -71,16 +76,16 @@ final class ConnectionSetupSlot {
         }
 
         @Override
-        public void onOpen(final Connection opened) {
+        public void onOpen(final Connection openConnection) {
             openNs = System.nanoTime();
-            send(opened);
+            send(openConnection);
         }
 
-        void send(final Connection opened) {
-            final SendStatus status = opened.send(message, 0, messageBytes);
+        void send(final Connection openConnection) {
+            final SendStatus status = openConnection.send(message, 0, messageBytes);
             isSendPending = status == SendStatus.BACK_PRESSURED;
             if (status == SendStatus.ACCEPTED) {
-                opened.flush();
+                openConnection.flush();
             } else if (!isSendPending) {
                 fail("the first message was rejected: " + status);
             }
@@ -88,9 +93,9 @@ final class ConnectionSetupSlot {
 
         @Override
         public Delivery onMessage(
-                final Connection from, final DirectBuffer buffer, final int offset, final int length) {
+                final Connection source, final DirectBuffer buffer, final int offset, final int length) {
             if (length == messageBytes
-                    && BenchmarkFrame.run(buffer, offset) == context.runId()
+                    && BenchmarkFrame.runId(buffer, offset) == context.runId()
                     && BenchmarkFrame.sequence(buffer, offset) == sequence
                     && content.isIntact(buffer, offset, length)) {
                 responseNs = System.nanoTime();
@@ -102,7 +107,7 @@ final class ConnectionSetupSlot {
         }
 
         @Override
-        public void onClosed(final Connection closed, final CloseReason reason) {
+        public void onClosed(final Connection closedConnection, final CloseReason reason) {
             if (state == ConnectionAttemptState.IN_FLIGHT) {
                 fail("closed before the first response (" + reason + ")");
             }

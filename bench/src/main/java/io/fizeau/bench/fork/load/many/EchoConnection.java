@@ -15,9 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of a {@link MultiConnectionEchoLoad}, with one message in flight. Each response triggers the next send on
- * the delivering thread. The owning client thread starts and ends phases; with internal threads, a lock serialises the
- * sends.
+ * One connection of a {@link MultiConnectionEchoLoad}, with one message in flight. Each response triggers the next send
+ * on the delivery thread. The owning client thread starts and ends phases. If the transport uses internal threads, a
+ * lock serializes the sends.
  */
 final class EchoConnection extends LoadConnection {
     private final EchoPhaseState phaseState;
@@ -25,7 +25,7 @@ final class EchoConnection extends LoadConnection {
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final @Nullable ReentrantLock lock;
-    private long sequence; // this and the next two are written by the sending thread
+    private long sequence; // this and the next two fields are written by the sending thread
     private long sentNs;
     private boolean isSendPending;
     volatile boolean isInFlight; // written by the sending thread
@@ -35,19 +35,20 @@ final class EchoConnection extends LoadConnection {
      *
      * @param phaseState the phase state, which controls sending.
      * @param recorder the recorder of the responses.
-     * @param shared the shared send buffer if one thread serves all connections; otherwise null.
+     * @param sharedMessage the shared send buffer if one thread serves all connections; otherwise null.
      */
     EchoConnection(
             final ClientContext context,
             final EchoPhaseState phaseState,
             final EchoRecorder recorder,
-            final @Nullable RandomMessage shared) {
+            final @Nullable RandomMessage sharedMessage) {
         super(context);
         this.phaseState = phaseState;
         this.recorder = recorder;
-        this.randomMessage = shared == null ? new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES) : shared;
+        this.randomMessage =
+                sharedMessage == null ? new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES) : sharedMessage;
         this.message = randomMessage.buffer();
-        this.lock = shared == null ? new ReentrantLock() : null;
+        this.lock = sharedMessage == null ? new ReentrantLock() : null;
     }
 
     /** Sends the first message of a phase. */
@@ -90,14 +91,14 @@ final class EchoConnection extends LoadConnection {
 
     @Override
     public void onClosed(final Connection connection, final CloseReason reason) {
-        recorder.hasClosed = true;
+        recorder.hasClosedConnection = true;
         isInFlight = false;
     }
 
     private Delivery recordAndSendNext(final DirectBuffer buffer, final int offset, final int length) {
         final long nowNs = System.nanoTime();
         if (!isSendPending) {
-            if (BenchmarkFrame.phase(buffer, offset) != phaseState.phase
+            if (BenchmarkFrame.phaseId(buffer, offset) != phaseState.phase
                     || BenchmarkFrame.sequence(buffer, offset) != sequence
                     || !isInFlight) {
                 recorder.staleCount.incrementAndGet();

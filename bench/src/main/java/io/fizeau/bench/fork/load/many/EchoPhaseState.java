@@ -3,30 +3,30 @@ package io.fizeau.bench.fork.load.many;
 import io.fizeau.bench.protocol.MessageCheck;
 
 /**
- * The current phase of an echo load, and whether connections keep sending. Written by the benchmark thread, read by the delivering
- * threads.
+ * The current phase of an echo load, and whether connections keep sending. Written by the benchmark thread, read by the
+ * delivery threads.
  */
 final class EchoPhaseState {
-    boolean isContentChecked; // this and limit are published by isOpen
+    boolean isContentChecked; // this field and maxMessages are published by the write to isRunning
     volatile int phase;
-    volatile boolean isOpen; // nothing is sent while false
-    private long limit;
+    volatile boolean isRunning; // nothing is sent while false
+    private long maxMessages;
 
     /**
      * Starts a phase.
      *
      * @param check how responses are validated.
-     * @param newLimit the max number of messages per connection.
+     * @param newMaxMessages the maximum number of messages per connection.
      */
-    void open(final int newPhase, final MessageCheck check, final long newLimit) {
+    void start(final int newPhase, final MessageCheck check, final long newMaxMessages) {
         isContentChecked = check == MessageCheck.CONTENT;
-        limit = newLimit;
+        maxMessages = newMaxMessages;
         phase = newPhase;
-        isOpen = true;
+        isRunning = true;
     }
 
     /** Returns whether a connection may send again after the given number of messages. */
-    boolean canSend(final long sent) {
-        return isOpen && sent < limit;
+    boolean canSend(final long sentCount) {
+        return isRunning && sentCount < maxMessages;
     }
 }

@@ -7,14 +7,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The response recorder of a client thread. With internal threads, it is striped over the connections to reduce
- * lock contention.
+ * Records the responses of a client thread. If the transport uses internal threads, the connections are striped over
+ * several recorders to reduce lock contention.
  */
 final class EchoRecorder {
     final LatencyRecorder serviceTimes;
     final AtomicLong staleCount = new AtomicLong();
     final AtomicLong corruptCount = new AtomicLong();
-    volatile boolean hasClosed; // written by the thread on which a connection closes
+    volatile boolean hasClosedConnection; // written by the thread on which a connection closes
     private final AtomicLong responseCount = new AtomicLong(); // written by one thread at a time
     private final ReentrantLock lock = new ReentrantLock();
     private final boolean isShared;
@@ -59,7 +59,7 @@ final class EchoRecorder {
         }
     }
 
-    private LatencyDistribution take() {
+    private LatencyDistribution drain() {
         lock.lock();
         try {
             return serviceTimes.drain();
@@ -69,8 +69,8 @@ final class EchoRecorder {
     }
 
     /** Drains concurrent recorders into one distribution. */
-    static LatencyDistribution take(final List<EchoRecorder> recorders) {
+    static LatencyDistribution drain(final List<EchoRecorder> recorders) {
         return LatencyDistribution.mergeConcurrent(
-                recorders.stream().map(EchoRecorder::take).toList());
+                recorders.stream().map(EchoRecorder::drain).toList());
     }
 }

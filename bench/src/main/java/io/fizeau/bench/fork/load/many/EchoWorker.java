@@ -17,19 +17,21 @@ import org.jspecify.annotations.Nullable;
 /** The node and the connections of one client thread. Confined to that thread, except for the counters. */
 final class EchoWorker {
     private static final int POLL_LIMIT = 256;
-    /** With internal threads, the client thread only needs to check progress occasionally. */
+    /**
+     * The time between progress checks of the client thread if the transport's internal threads receive the responses.
+     */
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** Limited because each recorder takes about 1 MB. */
+    /** The maximum number of recorders, each of which takes about 1 MB. */
     private static final int MAX_RECORDERS = 16;
 
     private final ClientContext context;
     private final EchoPhaseState phaseState;
     final List<EchoRecorder> recorders = new ArrayList<>();
     private final List<EchoConnection> connections = new ArrayList<>();
-    private final @Nullable RandomMessage message;
-    private long polls; // this and usefulPolls are read by another thread after the phase has ended
-    private long usefulPolls;
+    private final @Nullable RandomMessage sharedMessage;
+    private long pollCount; // this and the next field are read by another thread after the phase has ended
+    private long usefulPollCount;
 
     EchoWorker(final ClientContext context, final EchoPhaseState phaseState) {
         this.context = context;
@@ -39,7 +41,7 @@ final class EchoWorker {
         for (int i = 0; i < (context.usesInternalThreads() ? stripeCount : 1); i++) {
             recorders.add(new EchoRecorder(context.usesInternalThreads() ? stripeCount : 1));
         }
-        this.message = context.usesInternalThreads()
+        this.sharedMessage = context.usesInternalThreads()
                 ? null
                 : new RandomMessage(context.settings().messageBytes(), BenchmarkFrame.HEADER_BYTES);
     }
@@ -53,10 +55,10 @@ final class EchoWorker {
         return responseCount;
     }
 
-    void growTo(final int count) {
-        while (connections.size() < count) {
+    void growTo(final int connectionCount) {
+        while (connections.size() < connectionCount) {
             final EchoConnection connection = new EchoConnection(
-                    context, phaseState, recorders.get(connections.size() % recorders.size()), message);
+                    context, phaseState, recorders.get(connections.size() % recorders.size()), sharedMessage);
             connection.connect(DeliveryThread.LOOP);
             connections.add(connection);
             context.pollNodePeriodically(connections.size());
@@ -65,8 +67,8 @@ final class EchoWorker {
 
     void begin(final MessageCheck check) {
         recorders.forEach(EchoRecorder::reset);
-        polls = 0;
-        usefulPolls = 0;
+        pollCount = 0;
+        usefulPollCount = 0;
         for (int i = 0; i < connections.size(); i++) {
             connections.get(i).controlChannel().begin(ServerRole.ECHO, check, context.runId(), phaseState.phase, 0);
             context.pollNodePeriodically(i + 1);
@@ -87,27 +89,27 @@ final class EchoWorker {
             LockSupport.parkNanos(PARK_NS);
             firstControlChannel().onDutyCycle(responseCount());
         } else {
-            polls++;
-            final int work = connections.size() == 1
+            pollCount++;
+            final int workCount = connections.size() == 1
                     ? firstControlChannel().connection().poll(POLL_LIMIT)
                     : context.node().poll(POLL_LIMIT);
-            if (work > 0) {
-                usefulPolls++;
+            if (workCount > 0) {
+                usefulPollCount++;
                 firstControlChannel().onDutyCycle(responseCount());
             } else {
                 firstControlChannel().idle(responseCount());
             }
         }
         for (int i = 0; i < recorders.size(); i++) {
-            if (recorders.get(i).hasClosed) {
-                throw firstControlChannel().failure("one of " + connections.size() + " connections is closed");
+            if (recorders.get(i).hasClosedConnection) {
+                throw firstControlChannel().failure("one of " + connections.size() + " connections was closed");
             }
         }
     }
 
     /** Polls until the phase has ended and all responses have arrived. */
     void runPhase() {
-        while (phaseState.isOpen) {
+        while (phaseState.isRunning) {
             doWork();
         }
         drain();
@@ -146,9 +148,9 @@ final class EchoWorker {
 
     /** Returns the fraction of this phase's polls that did work, or NaN. */
     double usefulPollFraction() {
-        return polls == 0 || context.settings().guarantees().has(Guarantee.BLOCKING_DELIVERY)
+        return pollCount == 0 || context.settings().guarantees().has(Guarantee.BLOCKING_DELIVERY)
                 ? Double.NaN
-                : (double) usefulPolls / polls;
+                : (double) usefulPollCount / pollCount;
     }
 
     void close() {

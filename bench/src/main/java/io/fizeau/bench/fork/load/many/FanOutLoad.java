@@ -24,9 +24,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A closed-loop fan-out load. The client sends a message, the server sends it to every connection, and the next message
- * follows when all copies have arrived. It measures the latency per receiver and to the last receiver. Both are
- * measured on the client, so they include the path to the server.
+ * A closed-loop fan-out load. The client sends a message, the server sends a copy to every connection, and the next
+ * message follows when all copies have arrived. The load measures the latency per receiver and the latency to the last
+ * receiver. Both are measured on the client, so they include the path to the server.
  *
  * <p>Confined to the thread that polls the node.
  */
@@ -49,19 +49,19 @@ public final class FanOutLoad implements AutoCloseable {
      *
      * @throws TransportException if a connection times out, or the transport does not support this load.
      */
-    public FanOutLoad(final ClientContext context, final int receivers) {
+    public FanOutLoad(final ClientContext context, final int receiverCount) {
         context.checkMultiConnectionSupport();
         if (!context.settings().guarantees().has(Guarantee.DUPLEX)) {
-            throw TransportException.badRequest(
-                    "fan-out requires a full-duplex transport:" + " this one does not let the server send at any time");
+            throw TransportException.badRequest("fan-out requires a full-duplex transport:"
+                    + " this transport does not let the server send at any time");
         }
         this.context = context;
-        this.tracker = new FanOutTracker(receivers);
+        this.tracker = new FanOutTracker(receiverCount);
         this.messageBytes = context.settings().messageBytes();
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
         try {
-            for (int i = 0; i < receivers; i++) {
+            for (int i = 0; i < receiverCount; i++) {
                 final FanOutConnection connection = new FanOutConnection(context, tracker);
                 connection.connect(DeliveryThread.LOOP);
                 connections.add(connection);
@@ -112,12 +112,13 @@ public final class FanOutLoad implements AutoCloseable {
         randomMessage.refresh();
         while (!tracker.isComplete) {
             if (context.usesInternalThreads() || context.node().poll(POLL_LIMIT) == 0) {
-                firstControlChannel().idle(sequence + tracker.copies());
+                firstControlChannel().idle(sequence + tracker.copyCount());
             } else {
-                firstControlChannel().onDutyCycle(sequence + tracker.copies());
+                firstControlChannel().onDutyCycle(sequence + tracker.copyCount());
             }
-            if (tracker.hasClosed) {
-                throw firstControlChannel().failure("one of " + connections.size() + " receivers is closed");
+            if (tracker.hasClosedConnection) {
+                throw firstControlChannel()
+                        .failure("one of " + connections.size() + " receiver connections was closed");
             }
         }
         return sequence;
@@ -144,25 +145,25 @@ public final class FanOutLoad implements AutoCloseable {
     /**
      * Runs a phase that verifies the full payload of every copy.
      *
-     * @param messages the number of messages to publish.
+     * @param messageCount the number of messages to publish.
      * @throws TransportException on a corrupt message or a timeout.
      */
-    public void verify(final int messages) {
+    public void verify(final int messageCount) {
         begin(MessageCheck.CONTENT);
-        for (int i = 0; i < messages; i++) {
+        for (int i = 0; i < messageCount; i++) {
             publish();
         }
         endPhase();
     }
 
     /** Returns and resets the latencies from the send to each copy. */
-    public LatencyDistribution takePerReceiverLatencies() {
-        return tracker.takePerReceiverLatencies();
+    public LatencyDistribution drainPerReceiverLatencies() {
+        return tracker.drainPerReceiverLatencies();
     }
 
     /** Returns and resets the latencies from the send to the last copy of each message. */
-    public LatencyDistribution takeLastReceiverLatencies() {
-        return tracker.takeLastReceiverLatencies();
+    public LatencyDistribution drainLastReceiverLatencies() {
+        return tracker.drainLastReceiverLatencies();
     }
 
     /** Closes the connections; the node stays open. */
@@ -175,7 +176,7 @@ public final class FanOutLoad implements AutoCloseable {
         return connections.get(0).controlChannel();
     }
 
-    /** One receiver. Its callbacks run on the delivering thread. */
+    /** One receiver. Its callbacks run on the delivery thread. */
     private static final class FanOutConnection extends LoadConnection {
         private final FanOutTracker tracker;
 
@@ -187,7 +188,7 @@ public final class FanOutLoad implements AutoCloseable {
         @Override
         protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
             final boolean isIntact = !tracker.isContentChecked || new MessageContent().isIntact(buffer, offset, length);
-            tracker.onCopy(BenchmarkFrame.phase(buffer, offset), BenchmarkFrame.sequence(buffer, offset), isIntact);
+            tracker.onCopy(BenchmarkFrame.phaseId(buffer, offset), BenchmarkFrame.sequence(buffer, offset), isIntact);
             return Delivery.CONSUMED;
         }
 
@@ -198,35 +199,35 @@ public final class FanOutLoad implements AutoCloseable {
 
         @Override
         public void onClosed(final Connection connection, final CloseReason reason) {
-            tracker.hasClosed = true;
+            tracker.hasClosedConnection = true;
         }
     }
 
     /**
-     * Counts and times the copies of the message in flight, discarding stale ones. Synchronised because copies may
+     * Counts and times the copies of the message in flight, discarding stale copies. Synchronized because copies may
      * arrive on multiple threads.
      */
     private static final class FanOutTracker {
         private final LatencyRecorder perReceiverLatencies = LatencyRecorder.withEpisodes();
         private final LatencyRecorder lastReceiverLatencies = LatencyRecorder.withEpisodes();
-        private final int receivers;
+        private final int receiverCount;
         private int phase; // this and the following fields are guarded by this
         private long sequence;
         private long sentNs;
-        private int copies;
+        private int copyCount;
         private long staleCount;
         private long corruptCount;
         private volatile boolean isContentChecked; // written by the benchmark thread between phases
         private volatile boolean isComplete; // writes are guarded by this
-        private volatile boolean hasClosed; // written by the thread on which a connection closes
+        private volatile boolean hasClosedConnection; // written by the thread on which a connection closes
 
-        FanOutTracker(final int receivers) {
-            this.receivers = receivers;
+        FanOutTracker(final int receiverCount) {
+            this.receiverCount = receiverCount;
         }
 
-        synchronized void begin(final int newPhase, final boolean checksContent) {
+        synchronized void begin(final int newPhase, final boolean shouldCheckContent) {
             phase = newPhase;
-            isContentChecked = checksContent;
+            isContentChecked = shouldCheckContent;
             sequence = -1;
             staleCount = 0;
             corruptCount = 0;
@@ -237,7 +238,7 @@ public final class FanOutLoad implements AutoCloseable {
         /** Prepares for a message; call it just before the send. */
         synchronized void expect(final long newSequence) {
             sequence = newSequence;
-            copies = 0;
+            copyCount = 0;
             isComplete = false;
             sentNs = System.nanoTime();
         }
@@ -250,7 +251,7 @@ public final class FanOutLoad implements AutoCloseable {
             }
             corruptCount += isIntact ? 0 : 1;
             perReceiverLatencies.record(nowNs - sentNs);
-            if (++copies == receivers) {
+            if (++copyCount == receiverCount) {
                 lastReceiverLatencies.record(nowNs - sentNs);
                 isComplete = true;
             }
@@ -260,8 +261,8 @@ public final class FanOutLoad implements AutoCloseable {
             corruptCount++;
         }
 
-        synchronized int copies() {
-            return copies;
+        synchronized int copyCount() {
+            return copyCount;
         }
 
         synchronized long staleCount() {
@@ -272,11 +273,11 @@ public final class FanOutLoad implements AutoCloseable {
             return corruptCount;
         }
 
-        synchronized LatencyDistribution takePerReceiverLatencies() {
+        synchronized LatencyDistribution drainPerReceiverLatencies() {
             return perReceiverLatencies.drain();
         }
 
-        synchronized LatencyDistribution takeLastReceiverLatencies() {
+        synchronized LatencyDistribution drainLastReceiverLatencies() {
             return lastReceiverLatencies.drain();
         }
     }

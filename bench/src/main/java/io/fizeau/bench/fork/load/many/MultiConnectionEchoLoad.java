@@ -4,7 +4,7 @@ import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.protocol.MessageCheck;
-import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,33 +21,34 @@ import java.util.function.Function;
  * A closed-loop load over many connections to one server, each with one message in flight. It measures throughput and
  * latency for that number of concurrent clients.
  *
- * <p>If caller-driven, each client thread has its own node and a subset of the connections; the calling thread is the
- * first client thread. With internal threads, those receive each response and send the next message.
+ * <p>If the transport is caller-driven, each client thread has its own node and a subset of the connections; the
+ * calling thread is the first client thread. Otherwise the transport's internal threads receive each response and send
+ * the next message.
  */
 public final class MultiConnectionEchoLoad implements AutoCloseable {
     private final EchoPhaseState phaseState = new EchoPhaseState();
     private final List<EchoWorker> workers = new ArrayList<>();
     private final List<ExecutorService> executors = new ArrayList<>();
     private final List<Future<?>> workerFutures = new ArrayList<>();
-    private int connections;
+    private int connectionCount;
     private int phase;
-    private long earlyResponses; // responses that arrived before start returned
-    private long target;
+    private long earlyResponseCount; // responses that arrived before start() returned
+    private long targetCount;
 
     /**
      * Opens one connection per client thread.
      *
      * @param contexts one context per client thread, each with its own node; the first belongs to the calling thread.
-     * @param threads the factory of the other client threads.
+     * @param threadFactory the factory of the other client threads.
      * @throws TransportException if a connection times out, or the transport does not support this load.
      */
-    public MultiConnectionEchoLoad(final List<ClientContext> contexts, final ThreadFactory threads) {
+    public MultiConnectionEchoLoad(final List<ClientContext> contexts, final ThreadFactory threadFactory) {
         for (final ClientContext context : contexts) {
             context.checkMultiConnectionSupport();
             workers.add(new EchoWorker(context, phaseState));
         }
         for (int i = 1; i < workers.size(); i++) {
-            executors.add(Executors.newSingleThreadExecutor(threads));
+            executors.add(Executors.newSingleThreadExecutor(threadFactory));
         }
         try {
             growTo(workers.size());
@@ -60,7 +61,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     /**
      * Opens more connections. Call it between phases.
      *
-     * @param count the target number; connections are never closed.
+     * @param count the total number of connections to reach; a lower number does not close any.
      * @throws TransportException if a connection times out.
      */
     public void growTo(final int count) {
@@ -70,12 +71,12 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
         }
         final int workerCount = workers.size();
         runOnAllWorkers(worker -> worker.growTo((count - workers.indexOf(worker) + workerCount - 1) / workerCount));
-        connections = Math.max(connections, count);
+        connectionCount = Math.max(connectionCount, count);
     }
 
     /** Returns the number of connections. */
-    public int connections() {
-        return connections;
+    public int connectionCount() {
+        return connectionCount;
     }
 
     /**
@@ -88,10 +89,10 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
         begin(check, Long.MAX_VALUE);
     }
 
-    private void begin(final MessageCheck check, final long limit) {
-        phaseState.open(++phase, check, limit);
-        target = 0;
-        earlyResponses = 0;
+    private void begin(final MessageCheck check, final long maxMessagesPerConnection) {
+        phaseState.start(++phase, check, maxMessagesPerConnection);
+        targetCount = 0;
+        earlyResponseCount = 0;
         runOnAllWorkers(worker -> worker.begin(check));
     }
 
@@ -108,19 +109,19 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
             }));
         }
         workers.get(0).start();
-        earlyResponses = responseCount();
+        earlyResponseCount = responseCount();
     }
 
     /**
-     * Blocks until the given number of additional responses has arrived over all connections. A surplus carries over to
-     * the next call.
+     * Blocks until the given number of additional responses has arrived over all connections. Responses beyond that
+     * number count towards the next call.
      *
      * @return the cumulative number of responses awaited in this phase.
      * @throws TransportException on a timeout, a closed connection or an exited server.
      */
-    public long advance(final long messages) {
-        target += messages;
-        while (responseCount() - earlyResponses < target) {
+    public long advance(final long messageCount) {
+        targetCount += messageCount;
+        while (responseCount() - earlyResponseCount < targetCount) {
             workers.get(0).doWork();
             for (int i = 0; i < workerFutures.size(); i++) {
                 if (workerFutures.get(i).isDone()) {
@@ -128,7 +129,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
                 }
             }
         }
-        return target;
+        return targetCount;
     }
 
     /**
@@ -138,7 +139,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
      * @throws TransportException if a response times out.
      */
     public void finish() {
-        phaseState.isOpen = false;
+        phaseState.isRunning = false;
         workers.get(0).drain();
         workerFutures.forEach(MultiConnectionEchoLoad::await);
         workerFutures.clear();
@@ -157,30 +158,30 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
             throw workers.get(0)
                     .firstControlChannel()
                     .failure("the transport corrupts messages: " + corruptCount
-                            + " had a wrong length or content at the client or the server, over " + connections
+                            + " had a wrong length or content at the client or the server, over " + connectionCount
                             + " connections");
         }
         return new PhaseCounts(responseCount(), responseCount(), sum(recorder -> recorder.staleCount), 0);
     }
 
     /** Returns and resets the round-trip times of the phase. */
-    public LatencyDistribution takeServiceTimes() {
-        return EchoRecorder.take(recorders());
+    public LatencyDistribution drainServiceTimes() {
+        return EchoRecorder.drain(recorders());
     }
 
     /**
      * Runs a phase in which client and server verify the full payload.
      *
-     * @param messages the number of messages per connection.
+     * @param messageCount the number of messages per connection.
      * @throws TransportException on a corrupt message or a timeout.
      */
-    public void verify(final int messages) {
-        begin(MessageCheck.CONTENT, messages);
+    public void verify(final int messageCount) {
+        begin(MessageCheck.CONTENT, messageCount);
         runOnAllWorkers(worker -> {
             worker.start();
             worker.drain();
         });
-        phaseState.isOpen = false;
+        phaseState.isRunning = false;
         counts();
     }
 
@@ -194,7 +195,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     /** Closes the connections and stops the client threads; the nodes stay open. */
     @Override
     public void close() {
-        phaseState.isOpen = false;
+        phaseState.isRunning = false;
         executors.forEach(ExecutorService::shutdownNow);
         workers.forEach(EchoWorker::close);
     }
@@ -219,13 +220,13 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
 
     /** Runs a task for all workers in parallel, each on its own thread, and waits for them. */
     private void runOnAllWorkers(final Consumer<EchoWorker> task) {
-        final List<Future<?>> running = new ArrayList<>();
+        final List<Future<?>> futures = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
             final EchoWorker worker = workers.get(i + 1);
-            running.add(executors.get(i).submit(() -> task.accept(worker)));
+            futures.add(executors.get(i).submit(() -> task.accept(worker)));
         }
         task.accept(workers.get(0));
-        running.forEach(MultiConnectionEchoLoad::await);
+        futures.forEach(MultiConnectionEchoLoad::await);
     }
 
     private static void await(final Future<?> future) {
@@ -233,12 +234,13 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
             future.get();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(NextStep.FAIL_RUN, "interrupted while waiting for a client thread", e);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "interrupted while waiting for a client thread", e);
         } catch (final ExecutionException e) {
             final Throwable cause = e.getCause();
             throw cause instanceof TransportException transportException
                     ? transportException
-                    : new TransportException(NextStep.FAIL_RUN, "a client thread failed: " + cause, e);
+                    : new TransportException(RecoveryAction.FAIL_BENCHMARK, "a client thread failed: " + cause, e);
         }
     }
 }

@@ -91,7 +91,7 @@ class ValidationCaseTest {
             assertThat(plugin.controlFile()).exists();
             assertThat(select("/0$"))
                     .allSatisfy(each -> assertThat(transports
-                                    .resolve(each.workload().transport())
+                                    .resolve(each.workload().transportSpec())
                                     .guarantees()
                                     .has(Guarantee.RELIABLE))
                             .isEqualTo(each.workload().dropEvery() == 0));

@@ -31,13 +31,13 @@ class ConnectionSetupLoadTest {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
                 ConnectionSetupLoad load = new ConnectionSetupLoad(rig.clientContext(threadingMode), inFlight)) {
             assertThat(load.advance(CONNECTIONS)).isGreaterThanOrEqualTo(CONNECTIONS);
-            final long responseCount = load.takeFirstResponseTimes().count();
+            final long responseCount = load.drainFirstResponseTimes().count();
             assertThat(responseCount).isBetween((long) CONNECTIONS, (long) CONNECTIONS + inFlight);
-            assertThat(load.takeConnectTimes().count()).isEqualTo(responseCount);
+            assertThat(load.drainConnectTimes().count()).isEqualTo(responseCount);
 
             load.reset();
             load.advance(1);
-            assertThat(load.takeFirstResponseTimes().count()).isPositive();
+            assertThat(load.drainFirstResponseTimes().count()).isPositive();
         }
     }
 
@@ -53,7 +53,7 @@ class ConnectionSetupLoadTest {
             for (int i = 0; i < calls; i++) {
                 load.advance(1);
             }
-            assertThat(load.takeFirstResponseTimes().count()).isBetween((long) calls, (long) calls + inFlight);
+            assertThat(load.drainFirstResponseTimes().count()).isBetween((long) calls, (long) calls + inFlight);
         }
     }
 

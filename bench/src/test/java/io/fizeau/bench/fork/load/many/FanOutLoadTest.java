@@ -33,8 +33,8 @@ class FanOutLoadTest {
                 PhaseCounts counts = fanOut.endPhase();
                 assertThat(counts.sent()).isEqualTo(MESSAGES);
                 assertThat(counts.outOfOrder()).isZero();
-                assertThat(fanOut.takePerReceiverLatencies().count()).isEqualTo(MESSAGES * RECEIVERS);
-                assertThat(fanOut.takeLastReceiverLatencies().count()).isEqualTo(MESSAGES);
+                assertThat(fanOut.drainPerReceiverLatencies().count()).isEqualTo(MESSAGES * RECEIVERS);
+                assertThat(fanOut.drainLastReceiverLatencies().count()).isEqualTo(MESSAGES);
             }
         }
     }
@@ -48,7 +48,7 @@ class FanOutLoadTest {
             }
             // Same run and phase: the closed connections must neither receive copies nor be waited for.
             remaining.verify(2);
-            assertThat(remaining.takePerReceiverLatencies().count()).isEqualTo(4);
+            assertThat(remaining.drainPerReceiverLatencies().count()).isEqualTo(4);
         }
     }
 

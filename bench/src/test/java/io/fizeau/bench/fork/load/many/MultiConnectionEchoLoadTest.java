@@ -42,9 +42,9 @@ class MultiConnectionEchoLoadTest {
                 PhaseCounts counts = load.counts();
                 assertThat(counts.received()).isGreaterThanOrEqualTo(2 * MESSAGES);
                 assertThat(counts.outOfOrder()).isZero();
-                assertThat(load.takeServiceTimes().count()).isEqualTo(counts.received());
+                assertThat(load.drainServiceTimes().count()).isEqualTo(counts.received());
             }
-            assertThat(load.connections()).isEqualTo(CONNECTIONS);
+            assertThat(load.connectionCount()).isEqualTo(CONNECTIONS);
         }
     }
 
@@ -65,7 +65,7 @@ class MultiConnectionEchoLoadTest {
                 assertThat(load.advance(MESSAGES)).isEqualTo(MESSAGES);
                 assertThat(node.delivered - early).isGreaterThanOrEqualTo(MESSAGES);
                 load.finish();
-                assertThat(load.takeServiceTimes().count())
+                assertThat(load.drainServiceTimes().count())
                         .isEqualTo(load.counts().received())
                         .isGreaterThanOrEqualTo(2 * MESSAGES);
             }
@@ -88,7 +88,7 @@ class MultiConnectionEchoLoadTest {
                 load.finish();
                 long arrived = load.counts().received();
                 assertThat(arrived).isGreaterThanOrEqualTo(MESSAGES);
-                assertThat(load.takeServiceTimes().count()).isEqualTo(arrived);
+                assertThat(load.drainServiceTimes().count()).isEqualTo(arrived);
             }
         }
     }
@@ -160,7 +160,7 @@ class MultiConnectionEchoLoadTest {
         }
     }
 
-    /** A node that, while eager, keeps polling until a min amount of work is done. */
+    /** A node that, while eager, keeps polling until a minimum amount of work is done. */
     private static final class EagerNode implements Node {
         private final Node inner;
         private final int minWork;

@@ -1,4 +1,4 @@
-package io.fizeau.transports.link.theory;
+package io.fizeau.transports.link.model;
 
 /**
  * Loss formulas for the Gilbert model and for FEC block codes. The functions are pure and throw

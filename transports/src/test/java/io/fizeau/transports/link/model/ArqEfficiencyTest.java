@@ -1,4 +1,4 @@
-package io.fizeau.transports.link.theory;
+package io.fizeau.transports.link.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

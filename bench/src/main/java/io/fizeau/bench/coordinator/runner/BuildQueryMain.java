@@ -23,37 +23,37 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Reports the properties of a build: the guarantees of its transports, their TCK results, and the serial form of its
- * fork results. To inspect another build, its own {@link #main} runs in a separate process.
- * Stateless.
+ * Responds to a {@link BuildQuery} with the properties of this build: the guarantees of its transports, their TCK
+ * results, and the serialized form of its fork results. To inspect another build, the coordinator runs that build's
+ * {@link #main} in a separate process. Stateless.
  */
-public final class BuildStatement {
-    /** The query for transport metadata, followed by specs. */
-    public static final String TRANSPORTS = "transports";
+public final class BuildQueryMain {
+    /** The name of the query for transport metadata. Its arguments are transport specs. */
+    public static final String TRANSPORTS_QUERY = "transports";
 
-    /** The query for a TCK result, followed by a spec. */
-    public static final String TCK = "tck";
+    /** The name of the query for a TCK result. Its argument is a transport spec. */
+    public static final String TCK_QUERY = "tck";
 
     /** The prefix of the last line of a response. A JSON object follows it. */
-    public static final String RESPONSE_PREFIX = "fizeau-answer ";
+    public static final String RESPONSE_PREFIX = "fizeau-response ";
 
     /** The prefix of a line that names a finished TCK test. */
     public static final String TEST_PREFIX = "fizeau-test ";
 
-    private BuildStatement() {}
+    private BuildQueryMain() {}
 
     /**
      * Runs one query and prints the response to standard output.
      *
-     * @param args {@link #TRANSPORTS} or {@link #TCK}, followed by specs.
+     * @param args {@link #TRANSPORTS_QUERY} or {@link #TCK_QUERY}, followed by specs.
      * @throws IOException if the response cannot be written.
      */
     public static void main(final String[] args) throws IOException {
-        // Transports under test may print too.
+        // The transports under test may also write to standard output, so each response line has a prefix.
         final PrintStream out = System.out;
         final List<String> specs = Arrays.asList(args).subList(1, args.length);
         final Map<String, Object> response;
-        if (args[0].equals(TCK)) {
+        if (args[0].equals(TCK_QUERY)) {
             response = runTck(
                     specs.get(0),
                     Thread.currentThread().getContextClassLoader(),
@@ -66,11 +66,11 @@ public final class BuildStatement {
             for (final String spec : specs) {
                 transports.put(spec, transportOrError(registry, spec));
             }
-            response.put(TRANSPORTS, transports);
+            response.put(TRANSPORTS_QUERY, transports);
         }
         out.println(RESPONSE_PREFIX + new ObjectMapper().writeValueAsString(response));
         out.flush();
-        // A transport may have left a thread behind.
+        // Exits explicitly, because a transport may have left a non-daemon thread running.
         System.exit(0);
     }
 
@@ -111,10 +111,10 @@ public final class BuildStatement {
      * @throws TransportException if the TCK cannot run.
      */
     static Map<String, Object> runTck(final String spec, final ClassLoader loader, final Consumer<String> onTest) {
-        return verdict(TckRunner.run(spec, loader, outcome -> onTest.accept(outcome.name())));
+        return tckFields(TckRunner.run(spec, loader, outcome -> onTest.accept(outcome.name())));
     }
 
-    static Map<String, Object> verdict(final TckReport report) {
+    static Map<String, Object> tckFields(final TckReport report) {
         final Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("verdict", report.isPassed() ? "PASSED" : "FAILED");
         fields.put("passed", report.count(TckTestStatus.PASSED));

@@ -1,4 +1,4 @@
-package io.fizeau.transports.link.theory;
+package io.fizeau.transports.link.model;
 
 /**
  * Models the steady-state throughput of a TCP connection, in segments per second. {@code p} is the loss event rate: the
@@ -36,7 +36,7 @@ public final class TcpThroughput {
      *
      * @param timeoutNs the initial RTO, T0.
      * @param packetsPerAck b: 1, or 2 with delayed ACKs.
-     * @param maxWindowPackets the max window, at least 1.
+     * @param maxWindowPackets the maximum window, at least 1.
      * @param p the loss event rate, in [0, 1).
      * @return segments per second; one max window per RTT at p = 0.
      */
@@ -59,9 +59,9 @@ public final class TcpThroughput {
         final boolean isLimited = unconstrainedWindow >= maxWindowPackets;
         final double window = isLimited ? maxWindowPackets : unconstrainedWindow;
         final double rounds = isLimited ? b / 8 * window + (1 - p) / (p * window) + 2 : b / 2 * window + 1;
-        final double timeouts = timeoutProbability(window, p);
-        final double packets = (1 - p) / p + window + timeouts / (1 - p);
-        final double cycleNs = rttNs * rounds + timeouts * timeoutNs * backoffFactor(p) / (1 - p);
+        final double timeoutProbability = timeoutProbability(window, p);
+        final double packets = (1 - p) / p + window + timeoutProbability / (1 - p);
+        final double cycleNs = rttNs * rounds + timeoutProbability * timeoutNs * backoffFactor(p) / (1 - p);
         return packets / cycleNs * NS_PER_SECOND;
     }
 

@@ -17,23 +17,23 @@ import java.util.Set;
 /**
  * The configuration of a blocking-socket node. Immutable and thread-safe.
  *
- * @param transport the transport name, for error messages.
+ * @param transportName the transport name, for error messages.
  * @param sockets the socket factory.
- * @param threads the threading configuration.
- * @param maxMessageBytes the max message length.
+ * @param threadConfig the threading configuration.
+ * @param maxMessageBytes the maximum message length.
  * @param batchBytes the batch size, or 0 to write each message immediately.
  * @param handshakeTimeoutNs the time allowed for an accepted peer's handshake and preface.
- * @param messageTimeoutNs the max time that an accepted peer may stall in the middle of a message.
+ * @param messageTimeoutNs the maximum time that an accepted peer may stall in the middle of a message.
  */
-public record BlockingStack(
-        String transport,
+public record BlockingNodeConfig(
+        String transportName,
         BlockingSockets sockets,
-        BlockingThreadConfig threads,
+        BlockingThreadConfig threadConfig,
         int maxMessageBytes,
         int batchBytes,
         long handshakeTimeoutNs,
         long messageTimeoutNs) {
-    /** The max time for which a poll blocks. */
+    /** The maximum time for which a poll blocks. */
     public static final Option<Duration> READ_TIMEOUT = Option.duration(
             "readTimeout",
             Duration.ofMillis(100),
@@ -42,23 +42,23 @@ public record BlockingStack(
             "max time for which a poll blocks, in whole milliseconds; 0 blocks indefinitely and saves two system calls per read");
 
     /** The supported threading modes. Accepted connections use internal threads; clients may also be caller-driven. */
-    public static final ThreadingSupport THREADING =
+    public static final ThreadingSupport THREADING_SUPPORT =
             new ThreadingSupport(Set.of(ThreadingMode.INTERNAL), EnumSet.allOf(ThreadingMode.class));
 
     /**
-     * Creates a stack over TCP.
+     * Creates the configuration of a TCP transport.
      *
-     * @param transport the transport name, for error messages.
-     * @param settings the transport's and the common options, including {@link #READ_TIMEOUT} and
+     * @param transportName the transport name, for error messages.
+     * @param settings the transport's options and the common options, including {@link #READ_TIMEOUT} and
      *     {@link ThreadKind#THREADS}.
      * @param decorator the decorator for each socket, such as TLS.
      */
-    public static BlockingStack overTcp(
-            final String transport, final Settings settings, final SocketDecorator decorator) {
+    public static BlockingNodeConfig overTcp(
+            final String transportName, final Settings settings, final SocketDecorator decorator) {
         final SocketOptions options = SocketOptions.of(settings);
-        return new BlockingStack(
-                transport,
-                new InetSockets(transport, options, readTimeoutMs(settings), decorator),
+        return new BlockingNodeConfig(
+                transportName,
+                new InetSockets(transportName, options, readTimeoutMs(settings), decorator),
                 BlockingThreadConfig.of(settings),
                 options.maxMessageBytes(),
                 options.batchBytes(),
@@ -74,12 +74,12 @@ public record BlockingStack(
     /**
      * Returns the guarantees common to all blocking-socket transports.
      *
-     * @param livenessNs the max time to detect that a peer is gone.
+     * @param livenessTimeoutNs the maximum time to detect that a peer is gone.
      */
-    public static Guarantees guarantees(final int maxMessageBytes, final long livenessNs) {
-        return BaseTransport.reliable(
+    public static Guarantees guarantees(final int maxMessageBytes, final long livenessTimeoutNs) {
+        return BaseTransport.reliableGuarantees(
                 maxMessageBytes,
-                livenessNs,
+                livenessTimeoutNs,
                 Guarantee.DUPLEX,
                 Guarantee.CROSSES_PROCESSES,
                 Guarantee.REJECTS_GARBAGE,

@@ -1,4 +1,4 @@
-package io.fizeau.transports.link.theory;
+package io.fizeau.transports.link.model;
 
 /**
  * Models the link utilization of ARQ protocols: the fraction of time spent sending frames that are delivered for the
@@ -57,7 +57,7 @@ public final class ArqEfficiency {
      * = 22 it gives .900 where a simulation gives .554. Approaching it takes a window of about three times the
      * bandwidth-delay product.
      *
-     * @param windowFrames W, the max number of frames in flight.
+     * @param windowFrames W, the maximum number of frames in flight.
      */
     public static double selectiveRepeat(final double a, final double p, final double windowFrames) {
         RangeChecks.checkAtLeast("a", a, 0);

@@ -1,4 +1,4 @@
-package io.fizeau.transports.link.theory;
+package io.fizeau.transports.link.model;
 
 /**
  * Models the latency from first transmission to delivery of a message whose packet is lost exactly once. Assumes a
@@ -22,7 +22,7 @@ public final class RecoveryLatency {
      * @param nakDelayNs the receiver's delay before it sends a NAK.
      */
     public static double nakNs(final double rttNs, final double gapNs, final double nakDelayNs) {
-        check(rttNs, gapNs);
+        checkRttAndGap(rttNs, gapNs);
         RangeChecks.checkAtLeast("nakDelayNs", nakDelayNs, 0);
         return 1.5 * rttNs + gapNs + nakDelayNs;
     }
@@ -32,19 +32,19 @@ public final class RecoveryLatency {
      * 9002 section 6.1.1, RFC 6675). Assumes no delayed ACKs.
      */
     public static double packetThresholdNs(final double rttNs, final double gapNs) {
-        check(rttNs, gapNs);
+        checkRttAndGap(rttNs, gapNs);
         return 1.5 * rttNs + PACKET_THRESHOLD * gapNs;
     }
 
     /**
      * Returns the latency of time-threshold loss detection (RFC 9002 section 6.1.2):
      * {@code max(9/8 RTT, granularity, RTT + gap) + RTT/2}. RACK (RFC 8985) uses a reordering window of a quarter of
-     * the min RTT instead of an eighth.
+     * the minimum RTT instead of an eighth.
      *
-     * @param granularityNs the min time threshold; RFC 9002 recommends 1 ms.
+     * @param granularityNs the minimum time threshold; RFC 9002 recommends 1 ms.
      */
     public static double timeThresholdNs(final double rttNs, final double gapNs, final double granularityNs) {
-        check(rttNs, gapNs);
+        checkRttAndGap(rttNs, gapNs);
         RangeChecks.checkAtLeast("granularityNs", granularityNs, 0);
         return Math.max(Math.max(TIME_THRESHOLD * rttNs, granularityNs), rttNs + gapNs) + rttNs / 2;
     }
@@ -52,7 +52,7 @@ public final class RecoveryLatency {
     /**
      * Returns the latency of SACK-based recovery, which uses the packet or time threshold, whichever is reached first.
      *
-     * @param granularityNs the min time threshold.
+     * @param granularityNs the minimum time threshold.
      */
     public static double sackNs(final double rttNs, final double gapNs, final double granularityNs) {
         return Math.min(packetThresholdNs(rttNs, gapNs), timeThresholdNs(rttNs, gapNs, granularityNs));
@@ -82,15 +82,15 @@ public final class RecoveryLatency {
 
     /**
      * Returns the RTO of RFC 6298 section 2 without backoff: {@code max(min RTO, SRTT + max(granularity, 4 RTTVAR))}.
-     * The RFC's min RTO is 1 s. Linux applies its minimum (200 ms, or the route's rto_min) to the second term instead
-     * of the sum; to model that, pass it as the granularity and 0 as the min RTO.
+     * The RFC's minimum RTO is 1 s. Linux applies its minimum (200 ms, or the route's rto_min) to the second term
+     * instead of the sum; to model Linux, pass that minimum as {@code granularityNs} and 0 as {@code minRtoNs}.
      */
     public static double retransmissionTimeoutNs(
             final double smoothedRttNs, final double rttVarNs, final double granularityNs, final double minRtoNs) {
         RangeChecks.checkAtLeast("smoothedRttNs", smoothedRttNs, 0);
-        RangeChecks.checkAtLeast("variationNs", rttVarNs, 0);
+        RangeChecks.checkAtLeast("rttVarNs", rttVarNs, 0);
         RangeChecks.checkAtLeast("granularityNs", granularityNs, 0);
-        RangeChecks.checkAtLeast("floorNs", minRtoNs, 0);
+        RangeChecks.checkAtLeast("minRtoNs", minRtoNs, 0);
         return Math.max(minRtoNs, smoothedRttNs + Math.max(granularityNs, RTTVAR_MULTIPLIER * rttVarNs));
     }
 
@@ -101,12 +101,12 @@ public final class RecoveryLatency {
      * @param blockPackets n, the number of source and repair packets per block, at least 1.
      */
     public static double fecNs(final double rttNs, final double gapNs, final int blockPackets) {
-        check(rttNs, gapNs);
+        checkRttAndGap(rttNs, gapNs);
         RangeChecks.checkAtLeast("blockPackets", blockPackets, 1);
         return rttNs / 2 + blockPackets * gapNs;
     }
 
-    private static void check(final double rttNs, final double gapNs) {
+    private static void checkRttAndGap(final double rttNs, final double gapNs) {
         RangeChecks.checkAtLeast("rttNs", rttNs, 0);
         RangeChecks.checkAtLeast("gapNs", gapNs, 0);
     }

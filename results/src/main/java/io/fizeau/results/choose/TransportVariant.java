@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * A transport and its variant, as the newest run describes them.
  *
- * @param variant empty if the transport ran with the default build and JVM.
- * @param plugins the plug-ins of a run without variants.
- * @param jvmArgs the JVM options of a run without variants.
+ * @param variant the variant, or empty if the transport ran with the default build and JVM.
+ * @param plugins the run-level plug-ins; used only if {@code variant} is empty.
+ * @param jvmArgs the run-level JVM options; used only if {@code variant} is empty.
  */
-record CandidateSubject(
+record TransportVariant(
         ManifestTransport transport, Optional<Variant> variant, List<String> plugins, List<String> jvmArgs) {
     String variantName() {
         return variant.map(Variant::name).orElse("");
