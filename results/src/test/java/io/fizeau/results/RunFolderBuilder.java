@@ -35,7 +35,7 @@ public final class RunFolderBuilder {
 
     public RunFolderBuilder(final Path folder) {
         this.folder = folder;
-        manifest.put("schema", "fizeau.manifest/1")
+        manifest.put("schema", "fizeau.manifest/2")
                 .put("label", "test")
                 .put("complete", true)
                 .put("incompleteReason", "")

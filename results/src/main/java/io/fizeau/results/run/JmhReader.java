@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +38,11 @@ public final class JmhReader {
     private static final String FIZEAU_PACKAGE_PREFIX = "io.fizeau.";
 
     private final RunFile file;
+    private final Predicate<String> hasLegacyNames;
     private final RunMemoryBudget budget;
 
-    private JmhReader(final RunFile file) {
+    private JmhReader(final RunFile file, final Predicate<String> hasLegacyNames) {
+        this.hasLegacyNames = hasLegacyNames;
         this.file = file;
         this.budget = file.budget();
     }
@@ -50,8 +53,15 @@ public final class JmhReader {
      * @throws ResultsException if the file is unreadable, not JSON, or not a JMH result.
      */
     public static List<JmhResult> read(final RunFile file) {
+        // Without a manifest the build is unknown. The mapping leaves the current names of built-in suites unchanged.
+        return read(file, benchmark -> benchmark.startsWith(FIZEAU_PACKAGE_PREFIX));
+    }
+
+    /** Reads a file, and maps the old names of the benchmarks that the predicate selects. */
+    static List<JmhResult> read(final RunFile file, final Predicate<String> hasLegacyNames) {
         // Syntax errors are reported before content errors.
-        final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).readResults(json));
+        final Optional<List<JmhResult>> results =
+                JsonFile.parse(file, json -> new JmhReader(file, hasLegacyNames).readResults(json));
         if (results.isEmpty()) {
             throw file.invalid("is not a JMH result: a JSON array was expected");
         }
@@ -117,7 +127,7 @@ public final class JmhReader {
         if (benchmark.isEmpty() || primary == null) {
             throw file.invalid("is not a JMH result: entry " + index + " lacks \"benchmark\" or \"primaryMetric\"");
         }
-        if (benchmark.startsWith(FIZEAU_PACKAGE_PREFIX)) {
+        if (hasLegacyNames.test(benchmark)) {
             benchmark = LegacyNames.benchmark(benchmark);
             params = Collections.unmodifiableMap(LegacyNames.params(params));
             final Map<String, JmhMetric> originalSecondary = Map.copyOf(secondary);

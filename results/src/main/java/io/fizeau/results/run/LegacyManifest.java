@@ -18,7 +18,7 @@ final class LegacyManifest {
 
     /** The order in which the benchmarks declared these values when manifests did not record it. */
     private static final Map<String, List<String>> DECLARED_ORDER = Map.of(
-            "policy", List.of("random", "round-robin", "least-outstanding", "two-choices", "hbracketd", "tied"),
+            "policy", List.of("random", "round-robin", "least-outstanding", "two-choices", "hedged", "tied"),
             "codec", List.of("hand-written", "sbe", "protobuf", "json", "kryo", "java"),
             "fault",
                     List.of(

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * Current names map to themselves. Stateless.
  */
 final class LegacyNames {
+    /** The manifest schema of the runs that use the old names. */
+    static final String SCHEMA = "fizeau.manifest/1";
+
     /** In each old name, {@code ^} and {@code $} match the start and the end; all other characters are literal. */
     private static final List<Rename> RENAMES = List.of(
             new Rename(Kind.BENCHMARK, "ConnectionBenchmark.fannedOut", "ConnectionBenchmark.fanOut"),
@@ -84,8 +87,8 @@ final class LegacyNames {
             new Rename(Kind.SETTING, "^state=NONE_HELD$", "state=NONE_SUSTAINED"),
             new Rename(Kind.SETTING, "^state=DISPUTED$", "state=INCONSISTENT"),
             new Rename(Kind.SETTING, "^unit=share$", "unit=fraction"),
-            new Rename(Kind.SETTING, "=LESS$", "=LOWER"),
-            new Rename(Kind.SETTING, "=MORE$", "=HIGHER"),
+            new Rename(Kind.SETTING, "^better=LESS$", "better=LOWER"),
+            new Rename(Kind.SETTING, "^better=MORE$", "better=HIGHER"),
             new Rename(Kind.SETTING, ":places=", ":distance="),
             new Rename(Kind.SETTING, ".places=", ".distance="),
             new Rename(Kind.AERON_OPTION, "^window=", "windowBytes="),
@@ -139,9 +142,16 @@ final class LegacyNames {
         };
     }
 
-    /** Renames the fields and values of a manifest in place. */
+    /** Returns whether a manifest belongs to a run with the old names. */
+    static boolean appliesTo(final JsonNode manifest) {
+        return JsonFile.isVersionOf(JsonFile.text(manifest, "schema"), SCHEMA);
+    }
+
+    /** Renames the fields and values of an old manifest in place. Leaves a current one unchanged. */
     static void upgrade(final JsonNode manifest) {
-        upgrade("", manifest);
+        if (appliesTo(manifest)) {
+            upgrade("", manifest);
+        }
     }
 
     private static JsonNode upgrade(final String field, final JsonNode node) {
@@ -170,7 +180,7 @@ final class LegacyNames {
         return SPEC_PART.matcher(text).replaceAll(part -> {
             final String owner = part.group(1);
             final Kind kind = Stream.of(Kind.values())
-                    .filter(each -> each.owners.stream().anyMatch(owner::startsWith))
+                    .filter(each -> each.owners.contains(owner))
                     .findFirst()
                     .orElse(Kind.SETTING);
             final StringJoiner options = new StringJoiner("&", owner + '?', "");
@@ -188,13 +198,13 @@ final class LegacyNames {
         FIELD,
         /** A field or an option of any transport, as {@code name=value}. */
         SETTING,
-        AERON_OPTION("aeron-"),
-        ARQ_OPTION("arq-"),
+        AERON_OPTION("aeron-udp", "aeron-ipc"),
+        ARQ_OPTION("arq-stop-and-wait", "arq-go-back-n", "arq-selective", "arq-nak", "arq-fec"),
         HTTP_OPTION("http1", "http2"),
         CIPHER_OPTION("aes-gcm", "chacha20"),
         CLUSTER_OPTION("raft", "multi-paxos", "microraft", "copies");
 
-        /** The name prefixes of the transports and layers that have such options. */
+        /** The names of the built-in transports and layers that have such options. */
         @SuppressWarnings("ImmutableEnumChecker")
         private final List<String> owners;
 

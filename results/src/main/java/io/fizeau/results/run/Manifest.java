@@ -9,6 +9,7 @@ import java.util.Optional;
  * The content of {@code manifest.json}, schema {@value #SCHEMA}. Only the schema is mandatory; an absent field is an
  * empty string, an empty collection or NaN.
  *
+ * @param hasLegacyNames whether the files of the run use the names of earlier builds, which the readers map.
  * @param label the user-defined name of the run.
  * @param complete false if the run was interrupted or had a failure.
  * @param incompleteReason the reason why the run is incomplete; empty for a complete run.
@@ -34,6 +35,7 @@ import java.util.Optional;
  * @param comparison the baseline and the variants that the run compares.
  */
 public record Manifest(
+        boolean hasLegacyNames,
         String label,
         boolean complete,
         String incompleteReason,
@@ -58,7 +60,7 @@ public record Manifest(
         String impairment,
         ComparisonPlan comparison) {
     /** The supported schema; its minor versions are accepted too. */
-    public static final String SCHEMA = "fizeau.manifest/1";
+    public static final String SCHEMA = "fizeau.manifest/2";
 
     /**
      * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local

@@ -47,6 +47,7 @@ final class ManifestReader {
             final String incompleteReason,
             final List<Suite> suites) {
         return new Manifest(
+                LegacyNames.appliesTo(root),
                 label,
                 complete,
                 incompleteReason,

@@ -34,14 +34,16 @@ public final class RecordedLatencies {
      *
      * @param intervalCount the number of intervals in a complete log.
      */
-    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final int intervalCount) {
+    static RecordedLatencies of(
+            final RunFiles files, final ForkEntry fork, final int intervalCount, final boolean hasLegacyNames) {
         final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
         final Map<String, RunFile> logs = new HashMap<>();
         for (final RunFile log : files.list(prefix)) {
             final String fileSuffix = log.name().substring(prefix.length());
             if (fileSuffix.endsWith(SUFFIX)) {
                 files.budget().reserve(HANDLE_BYTES + log.toString().length());
-                logs.put(LegacyNames.metric(fileSuffix.substring(0, fileSuffix.length() - SUFFIX.length())), log);
+                final String label = fileSuffix.substring(0, fileSuffix.length() - SUFFIX.length());
+                logs.put(hasLegacyNames ? LegacyNames.metric(label) : label, log);
             }
         }
         return new RecordedLatencies(Map.copyOf(logs), fork.key().benchmark(), intervalCount);

@@ -79,7 +79,7 @@ public final class RunParts {
 
     private void readPart(final RunFile file, final int number, final String directory) {
         try {
-            final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA);
+            final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA, LegacyNames.SCHEMA);
             if (!manifest.path(FORKS).valueStream().allMatch(JsonNode::isObject)) {
                 throw file.invalid("is damaged: each entry of \"forks\" must be an object");
             }

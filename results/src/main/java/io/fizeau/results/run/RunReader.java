@@ -64,7 +64,7 @@ public final class RunReader {
     public static JsonNode manifestJson(final RunFiles files) {
         return RunParts.isSubmitted(files)
                 ? new RunParts(files).manifest()
-                : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA);
+                : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA, LegacyNames.SCHEMA);
     }
 
     /**
@@ -132,7 +132,11 @@ public final class RunReader {
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // Parsing the fork files dominates the read time, and there may be thousands.
         final List<ForkResult> forks = Slices.withFittedMedians(manifest.forks().parallelStream()
-                .map(entry -> readFork(files, entry, noiseByFork.getOrDefault(entry.index(), ForkNoise.NONE)))
+                .map(entry -> readFork(
+                        files,
+                        entry,
+                        noiseByFork.getOrDefault(entry.index(), ForkNoise.NONE),
+                        manifest.hasLegacyNames()))
                 .toList());
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
@@ -157,7 +161,8 @@ public final class RunReader {
         }
     }
 
-    private static ForkResult readFork(final RunFiles files, final ForkEntry entry, final ForkNoise noise) {
+    private static ForkResult readFork(
+            final RunFiles files, final ForkEntry entry, final ForkNoise noise, final boolean hasLegacyNames) {
         if (!entry.ok()) {
             return new ForkResult(entry, Optional.empty(), noise, 0);
         }
@@ -170,7 +175,7 @@ public final class RunReader {
                         .invalid("fork " + entry.index() + " names a file outside the run: " + entry.file());
             }
             final RunFile file = files.file(entry.file());
-            final JmhResult result = JmhReader.read(file).stream()
+            final JmhResult result = JmhReader.read(file, benchmark -> hasLegacyNames).stream()
                     .filter(r -> r.benchmark().equals(entry.key().benchmark()))
                     .findFirst()
                     .orElseThrow(() -> file.invalid(
@@ -180,7 +185,7 @@ public final class RunReader {
                     Optional.of(result),
                     noise,
                     0,
-                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result)),
+                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result), hasLegacyNames),
                     Double.NaN);
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());

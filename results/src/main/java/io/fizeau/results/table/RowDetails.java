@@ -90,7 +90,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 List.of(),
                 List.of(new LabeledText(
                         "legend",
-                        "stalled: fraction of run time in host stalls; longest: the longest stall; excluded: messages that the"
+                        "stalled: fraction of run time in host stalls; max stall: the longest stall; excluded: messages that the"
                                 + " correction excludes; background CPU: used by other threads of the client or server; JIT: CPU use of the"
                                 + " compilers during measurement; warm-up: duration of the adaptive warm-up.")));
     }

@@ -128,7 +128,7 @@ class ArtifactGeneratorTest {
             run.write();
             return new CommandExit(0, "");
         }));
-        assertThat(out.toString()).contains("quick: FAILED, manifest.json names " + tree.root());
+        assertThat(out.toString()).contains("quick: FAILED, manifest.json contains the local path " + tree.root());
     }
 
     @Test

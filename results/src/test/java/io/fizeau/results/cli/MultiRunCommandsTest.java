@@ -115,9 +115,9 @@ class MultiRunCommandsTest {
             closed(day, 8_000 + day).write();
         }
         Files.writeString(runs.resolve("r12").resolve("manifest.json"), "{\"schema\": \"fizeau.man");
-        closed(13, 8_000).manifest().put("schema", "fizeau.manifest/2");
+        closed(13, 8_000).manifest().put("schema", "fizeau.manifest/3");
         final RunFolderBuilder newer = closed(13, 8_000);
-        newer.manifest().put("schema", "fizeau.manifest/2");
+        newer.manifest().put("schema", "fizeau.manifest/3");
         newer.write();
         Files.createDirectory(runs.resolve("r20"));
         assertThat(execute("history", "--runs", runs.toString(), "--metric", "p50"))
@@ -127,7 +127,7 @@ class MultiRunCommandsTest {
                 .hasSize(3)
                 .anyMatch(line ->
                         line.startsWith("fizeau: " + runs.resolve("r12").resolve("manifest.json") + ": is truncated"))
-                .anyMatch(line -> line.contains("has schema \"fizeau.manifest/2\"; this version reads"))
+                .anyMatch(line -> line.contains("has schema \"fizeau.manifest/3\"; this version reads"))
                 .anyMatch(line -> line.contains(runs.resolve("r20") + ": is not a run folder"));
     }
 

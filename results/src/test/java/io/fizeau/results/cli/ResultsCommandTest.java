@@ -95,7 +95,7 @@ class ResultsCommandTest {
         builder.manifest().put("schema", "fizeau.manifest/10");
         assertBadInput(
                 "fizeau: " + temp.resolve("manifest.json")
-                        + ": has schema \"fizeau.manifest/10\"; this version reads \"fizeau.manifest/1\"",
+                        + ": has schema \"fizeau.manifest/10\"; this version reads \"fizeau.manifest/2\"",
                 "show",
                 builder.write().toString());
     }

@@ -161,7 +161,7 @@ public final class RunGenerator {
 
     private ObjectNode manifest(final String side, final String other) {
         final ObjectNode manifest = JSON.createObjectNode();
-        manifest.put("schema", "fizeau.manifest/1")
+        manifest.put("schema", "fizeau.manifest/2")
                 .put("label", label)
                 .put("complete", true)
                 .put("incompleteReason", "")

@@ -21,6 +21,8 @@ class LegacyNamesTest {
         "transport, my-wire?window=8&timeout=1s&sends=gathered, my-wire?window=8&timeout=1s&sends=batched",
         "variant, old tcp-nio+raft?members=5, old tcp-nio+raft?nodes=5",
         "impair, reorder=1%:places=2, reorder=1%:distance=2",
+        "transport, arq-acme?window=8&mode=MORE, arq-acme?window=8&mode=MORE",
+        "better, LESS, LOWER",
         "serverThreading, own, internal",
         "id, ledger:due, messages:scheduled",
         "id, hit.estimated:share, affected.estimated:fraction",
@@ -41,6 +43,29 @@ class LegacyNamesTest {
         assertThat(run.problems()).isEmpty();
         assertThat(paramNames).contains("inFlight").doesNotContain("underWay");
         assertThat(run.rows()).anyMatch(row -> row.key().benchmark().endsWith(".fanOut"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fizeau.manifest/1, messages:scheduled", "fizeau.manifest/2, ledger:due"})
+    void shouldMapThePluginSuitesOfOldRunsOnly(String schema, String label, @TempDir Path directory)
+            throws IOException {
+        Files.writeString(directory.resolve("manifest.json"), """
+                {"schema": "SCHEMA", "forks": [{"index": 0, "round": 0, "status": "OK", "file": "jmh/000.json",
+                 "benchmark": "org.example.Queue.offer"}]}
+                """.replace("SCHEMA", schema));
+        Files.writeString(Files.createDirectory(directory.resolve("jmh")).resolve("000.json"), """
+                [{"benchmark": "org.example.Queue.offer", "mode": "thrpt",
+                  "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": [[1]]},
+                  "secondaryMetrics": {"ledger:due": {"score": 1, "scoreUnit": "#", "rawData": [[1]]}}}]
+                """);
+
+        assertThat(RunReader.read(directory)
+                        .rows()
+                        .get(0)
+                        .successfulForks()
+                        .get(0)
+                        .secondary(label))
+                .isPresent();
     }
 
     @Test

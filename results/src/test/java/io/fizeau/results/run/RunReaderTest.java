@@ -108,9 +108,9 @@ class RunReaderTest {
         final Path manifest = temp.resolve("manifest.json");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/2\"}",
-                "has schema \"fizeau.manifest/2\"; this version reads \"fizeau.manifest/1\"");
-        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/1\"");
+                "{\"schema\": \"fizeau.manifest/3\"}",
+                "has schema \"fizeau.manifest/3\"; this version reads \"fizeau.manifest/2\"");
+        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/2\"");
         assertManifestRejected(manifest, "{\"schema\": \"fiz", "is truncated: the JSON ends unexpectedly in line 1");
         assertManifestRejected(
                 manifest,

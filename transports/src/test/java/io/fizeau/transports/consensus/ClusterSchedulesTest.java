@@ -112,7 +112,7 @@ class ClusterSchedulesTest {
                         ConsensusProtocol.RAFT,
                         0,
                         "ReplicatedLog",
-                        "voteMask |= 1 << voter;",
+                        "voteMask |= 1 << voterId;",
                         "voteMask = voteMask << 1 | 1;"),
                 mutant(
                         "an entry of an older term is committed by counting (Raft paper, figure 8)",

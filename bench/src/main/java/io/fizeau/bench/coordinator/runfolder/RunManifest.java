@@ -66,5 +66,5 @@ public record RunManifest(
         Map<String, List<String>> order,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Suite> suites) {
     /** The format version. It is incremented when a change would break existing readers. */
-    public static final String SCHEMA = "fizeau.manifest/1";
+    public static final String SCHEMA = "fizeau.manifest/2";
 }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A self-test with a server that spins for a mean of 1 ms under Poisson arrivals at 500/s, a utilisation of 50%. It
+ * A self-test with a server that spins for a mean of 1 ms under Poisson arrivals at 500/s, a utilization of 50%. It
  * compares the response times with the M/D/1 or M/M/1 model, and with Lindley's recursion over the same seeded arrival
  * and service times.
  *

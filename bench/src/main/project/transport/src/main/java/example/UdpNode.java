@@ -33,7 +33,7 @@ final class UdpNode implements Node {
         try {
             channel.bind(hostPort(address).resolve());
         } catch (IOException e) {
-            closeQuietly(channel);
+            closeUnchecked(channel);
             throw new TransportException(
                     RecoveryAction.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
@@ -85,7 +85,7 @@ final class UdpNode implements Node {
         }
     }
 
-    static void closeQuietly(DatagramChannel channel) {
+    static void closeUnchecked(DatagramChannel channel) {
         try {
             channel.close();
         } catch (IOException e) {

@@ -100,7 +100,7 @@ final class UdpSocket implements Listener {
     void remove(InetSocketAddress peer) {
         peers.remove(peer);
         if (!isAccepting && peers.isEmpty()) {
-            UdpNode.closeQuietly(channel);
+            UdpNode.closeUnchecked(channel);
         }
     }
 
@@ -111,7 +111,7 @@ final class UdpSocket implements Listener {
     void closeAll() {
         close();
         peers.values().forEach(UdpConnection::close);
-        UdpNode.closeQuietly(channel);
+        UdpNode.closeUnchecked(channel);
     }
 
     @Override
@@ -142,7 +142,7 @@ final class UdpSocket implements Listener {
     public void close() {
         isAccepting = false;
         if (peers.isEmpty()) {
-            UdpNode.closeQuietly(channel);
+            UdpNode.closeUnchecked(channel);
         }
     }
 }

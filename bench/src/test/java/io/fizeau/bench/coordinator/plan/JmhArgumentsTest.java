@@ -44,7 +44,7 @@ class JmhArgumentsTest {
         "-nonsense 1, nonsense",
         "-i abc, abc",
         "-o file, jmh.log",
-        "-l, measures nothing",
+        "-l, to list the benchmarks",
         ".*closed.*, --suites",
         "-p transport=tcp-nio, --transports",
         "-p messageBytes=1, --sizes"

@@ -44,10 +44,10 @@ class BuildQueryTest {
 
     private Map<String, Object> query(String lastStatement, long timeoutS) throws IOException {
         Path source = Files.createDirectories(directory.resolve("io/fizeau/bench/coordinator/runner"))
-                .resolve("BuildStatement.java");
+                .resolve("BuildQueryMain.java");
         Files.writeString(source, """
             package io.fizeau.bench.coordinator.runner;
-            public class BuildStatement {
+            public class BuildQueryMain {
                 public static void main(String[] question) throws Exception {
                     Process child = new ProcessBuilder("sleep", "%d").inheritIO().start();
                     System.out.write("fizeau-test \\u00e9t\\u00e9\\n".getBytes("UTF-8"));

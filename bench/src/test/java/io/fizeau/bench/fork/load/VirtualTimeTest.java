@@ -52,7 +52,7 @@ class VirtualTimeTest {
 
     @Test
     void shouldMatchMeanOfMD1Queue() {
-        // Pollaczek-Khinchine: at 50% utilisation, the mean wait is half the service time.
+        // Pollaczek-Khinchine: at 50% utilization, the mean wait is half the service time.
         final PhaseReport report =
                 run(new VirtualServer(sequence -> MS), Arrivals.parse("poisson", 500, SEED), 400_000, DEADLINE_NS);
         assertThat(report.responseTime().meanNs()).isCloseTo(1.5 * MS, Percentage.withPercentage(1));
