@@ -133,8 +133,8 @@ class ClusterSchedulesTest {
                         ConsensusProtocol.RAFT,
                         35287,
                         "ReplicatedLog",
-                        "            role = ReplicaRole.FOLLOWER;\n",
-                        "            role = ReplicaRole.FOLLOWER;\n            votedFor = NONE;\n"),
+                        "role = ReplicaRole.FOLLOWER; resetElectionTimer();",
+                        "role = ReplicaRole.FOLLOWER; votedFor = NONE; resetElectionTimer();"),
                 mutant(
                         "the match index survives a change of ballot",
                         ConsensusProtocol.RAFT,
