@@ -15,29 +15,29 @@ import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A base class for connections that adapt a callback-based library to the polling SPI.
+ * A base class for a connection of a callback-based library. The library's callbacks call {@link #dispatchOpen},
+ * {@link #dispatchMessage} and {@link #dispatchClose}, which never block.
  *
- * <p>The library's threads only enqueue events and never block, because their event loop also serves other connections.
- * The caller's poll dequeues the events and invokes the handler. If the handler returns {@link io.fizeau.core.transport.Delivery#RETRY RETRY}, the
- * message stays at the head of the queue.
+ * <p>The handler runs in place, on the library's buffer and without a copy, whenever the {@link CallbackNode} permits it.
+ * An event joins the connection's <em>backlog</em> only if it arrives outside a poll or beyond the poll's limit, if the
+ * handler returns {@link io.fizeau.core.transport.Delivery#RETRY RETRY}, or if earlier events are still in the backlog.
  *
- * <p><b>Flow control.</b> {@link #pauseReading} is called when the queue exceeds {@value #MAX_QUEUED_BYTES} bytes, and
+ * <p><b>Flow control.</b> {@link #pauseReading} is called when the backlog exceeds {@value #MAX_QUEUED_BYTES} bytes, and
  * {@link #resumeReading} when it has drained to half of that. A transport may declare
- * {@link io.fizeau.core.transport.Guarantee#FLOW_CONTROLLED} only if it implements both. Every transport based on this
- * class declares {@link io.fizeau.core.transport.Guarantee#LIBRARY_THREADS}.
+ * {@link io.fizeau.core.transport.Guarantee#FLOW_CONTROLLED} only if it implements both.
  *
- * <p><b>Thread safety.</b> The library's threads call {@link #enqueueOpen}, {@link #enqueueMessage} and {@link #enqueueClose}, never
- * concurrently for one connection. All other methods follow the rules of {@link Connection}.
+ * <p><b>Thread safety.</b> The open event and the messages of one connection must not be dispatched concurrently. Any thread
+ * may dispatch the close. All other methods follow the rules of {@link Connection}.
  */
 public abstract class CallbackConnection extends BaseConnection {
-    /** The queue size in bytes above which reading is paused. */
+    /** The size of the backlog in bytes above which reading is paused. */
     public static final int MAX_QUEUED_BYTES = 1 << 20;
 
     /** The estimated heap overhead of a queued message, in addition to its payload. */
@@ -45,106 +45,101 @@ public abstract class CallbackConnection extends BaseConnection {
 
     private static final Object OPEN_EVENT = new Object();
 
-    private final Queue<Object> events = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger queuedMessages = new AtomicInteger();
+    private final CallbackNode node;
+    private final Queue<Object> backlog = new ConcurrentLinkedQueue<>();
+    /** Decremented only after the callback has returned, so 0 also means that no queued event is being delivered. */
+    private final AtomicInteger queuedEvents = new AtomicInteger();
+
     private final AtomicLong queuedBytes = new AtomicLong();
+    private final AtomicBoolean isServiceRequested = new AtomicBoolean();
     private final MemoryAccount memoryAccount = new MemoryAccount();
-    private long reservedBytes; // accessed only by library threads, as is isOverBudget
+    private long reservedBytes; // accessed only by the dispatching thread, as is isOverBudget
     private boolean isOverBudget;
     private final Object flowControlLock = new Object();
     private volatile boolean isReadingPaused; // written under flowControlLock
-    private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
-    private final ErrorHandler errorHandler;
+    private final UnsafeBuffer dispatchedMessage = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer queuedMessage = new UnsafeBuffer(0, 0);
 
     /**
-     * Creates a connection in the {@link ConnectionState#CONNECTING} state.
+     * Creates a connection in the {@link ConnectionState#CONNECTING} state. Register it with {@link CallbackNode#add}.
      *
      * @param remoteAddress the peer's address, or the listener's if the peer has none.
      * @param handler receives the connection's callbacks.
-     * @param errorHandler receives the exceptions that the handler throws.
      * @param isAccepted whether a listener accepted the connection.
      */
     protected CallbackConnection(
+            final CallbackNode node,
             final Address remoteAddress,
             final int maxMessageBytes,
             final ConnectionHandler handler,
-            final ErrorHandler errorHandler,
             final boolean isAccepted) {
-        super(remoteAddress, ThreadingMode.CALLER, maxMessageBytes, handler, errorHandler, isAccepted);
-        this.errorHandler = errorHandler;
+        super(
+                remoteAddress,
+                node.threadingMode(),
+                maxMessageBytes,
+                handler,
+                node.context().errors(),
+                isAccepted);
+        this.node = node;
     }
 
-    /** Enqueues the event that the connection has opened. */
-    public final void enqueueOpen() {
-        events.add(OPEN_EVENT);
+    /** Dispatches the event that the connection has opened. */
+    public final void dispatchOpen() {
+        if (mayDeliverInPlace()) {
+            lifecycle.open();
+            node.onDeliveredInPlace();
+        } else {
+            enqueue(OPEN_EVENT);
+        }
     }
 
     /**
-     * Enqueues a received message. A message that precedes {@link #enqueueOpen} is discarded. If the memory budget is
-     * exhausted, the connection closes with {@link CloseReason#FAILED}.
+     * Dispatches a received message. A message that precedes {@link #dispatchOpen} is discarded. If the backlog exhausts
+     * the memory budget, the connection closes with {@link CloseReason#FAILED}.
+     *
+     * @param buffer contains the message. The caller may reuse or release it on return.
+     */
+    public final void dispatchMessage(final DirectBuffer buffer, final int offset, final int length) {
+        if (!tryDeliverInPlace(buffer, offset, length) && reserve(length)) {
+            final byte[] bytes = new byte[length];
+            buffer.getBytes(offset, bytes);
+            enqueueMessage(bytes);
+        }
+    }
+
+    /**
+     * Dispatches a received message, as {@link #dispatchMessage(DirectBuffer, int, int)} does.
      *
      * @param bytes the message. This connection takes ownership of the array.
      */
-    public final void enqueueMessage(final byte[] bytes) {
-        if (!lifecycle.isClosed() && reserve(bytes.length)) {
-            queuedMessages.incrementAndGet();
-            queuedBytes.addAndGet(bytes.length);
-            events.add(bytes);
-            if (queuedBytes.get() > MAX_QUEUED_BYTES && !isReadingPaused) {
-                updateFlowControl();
-            }
+    public final void dispatchMessage(final byte[] bytes) {
+        dispatchedMessage.wrap(bytes);
+        if (!tryDeliverInPlace(dispatchedMessage, 0, bytes.length) && reserve(bytes.length)) {
+            enqueueMessage(bytes);
         }
     }
 
     /**
-     * Reserves memory if the new message raises the queue's high-water mark. Returns false if the budget is exhausted.
-     */
-    private boolean reserve(final int messageBytes) {
-        final long requiredBytes = queuedBytes.get()
-                + MemoryBudget.arrayBytes(messageBytes)
-                + (queuedMessages.get() + 1L) * ENTRY_OVERHEAD_BYTES;
-        if (requiredBytes > reservedBytes && !isOverBudget) {
-            try {
-                memoryAccount.reserve(requiredBytes - reservedBytes, 0);
-                reservedBytes = requiredBytes;
-            } catch (final MemoryBudgetExceededException e) {
-                isOverBudget = true;
-                errorHandler.onError(new TransportException(
-                        RecoveryAction.CONTINUE,
-                        "closed the connection with " + remoteAddress().text() + ": " + e.getMessage()));
-                enqueueClose(CloseReason.FAILED);
-            }
-        }
-        return !isOverBudget;
-    }
-
-    /** Pauses or resumes reading. Producer and consumer both call this, so the check and the action share a lock. */
-    private void updateFlowControl() {
-        synchronized (flowControlLock) {
-            final long currentQueuedBytes = queuedBytes.get();
-            if (!isReadingPaused && currentQueuedBytes > MAX_QUEUED_BYTES) {
-                isReadingPaused = true;
-                pauseReading();
-            } else if (isReadingPaused && currentQueuedBytes <= MAX_QUEUED_BYTES / 2) {
-                isReadingPaused = false;
-                resumeReading();
-            }
-        }
-    }
-
-    /**
-     * Enqueues the event that the connection has closed. The handler receives all queued messages first. Has no effect
-     * after {@link #close()}.
+     * Dispatches the event that the connection has closed. The handler receives the backlog first. Has no effect after
+     * {@link #close()}.
      *
      * @param reason the close reason; {@link CloseReason#UNREACHABLE} if the connection never opened.
      */
-    public final void enqueueClose(final CloseReason reason) {
-        events.add(reason);
+    public final void dispatchClose(final CloseReason reason) {
+        if (lifecycle.isClosed()) {
+            return;
+        }
+        if (mayDeliverInPlace()) {
+            lifecycle.close(reason);
+            node.onDeliveredInPlace();
+        } else {
+            enqueue(reason);
+        }
     }
 
-    /** Returns the number of messages that await delivery to the handler. */
-    public final int queuedMessages() {
-        return queuedMessages.get();
+    /** Returns the number of events in the backlog. */
+    public final int queuedEvents() {
+        return queuedEvents.get();
     }
 
     /**
@@ -155,21 +150,18 @@ public abstract class CallbackConnection extends BaseConnection {
     protected abstract SendStatus write(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Closes the library's connection. This method is called once, from any thread, even if the library's connection is
-     * already closed, and possibly during a {@link #write} or a callback. Must not block.
+     * Closes the library's connection. This method is called once, by the closing thread, even if the library's connection
+     * is already closed, and possibly during a {@link #write} or a callback. Must not block.
      */
     protected abstract void disconnect();
 
-    /** Runs at the start of each poll. Override it if the library must be polled to receive or send. Must not block. */
-    protected void onPoll() {}
-
     /**
-     * Pauses reading on this connection. Called from a library thread; must not block. Messages that were already read
-     * may still be enqueued. The default does nothing, so the queue keeps growing.
+     * Pauses reading on this connection. Called by the dispatching thread; must not block. Messages that were already read
+     * may still be dispatched. The default does nothing, so the backlog keeps growing.
      */
     protected void pauseReading() {}
 
-    /** Resumes reading on this connection. Called from the polling thread; must not block. */
+    /** Resumes reading on this connection. Called by the thread that delivers the backlog; must not block. */
     protected void resumeReading() {}
 
     @Override
@@ -191,57 +183,160 @@ public abstract class CallbackConnection extends BaseConnection {
 
     @Override
     public final int poll(final int limit) {
-        if (!lifecycle.isClosed()) {
-            onPoll();
-            if (isReadingPaused) {
-                updateFlowControl();
-            }
+        if (threadingMode() == ThreadingMode.INTERNAL || lifecycle.isClosed()) {
+            return 0;
         }
-        int eventCount = 0;
-        while (eventCount < limit && !events.isEmpty() && dispatchNextEvent()) {
-            eventCount++;
+        if (queuedEvents.get() == 0) {
+            return node.pollFor(this, limit, true);
         }
-        return eventCount;
+        final int eventCount = deliverBacklog(limit);
+        // After RETRY, the library must still write, or the handler might never be able to send.
+        return eventCount > 0 ? eventCount : node.pollFor(this, limit, false);
     }
+
+    /**
+     * Flushes the messages that the handler sent while it received the backlog. Called only with internal threads, on the
+     * thread of {@link CallbackNode#schedule}. The default does nothing.
+     */
+    protected void flushCallbackSends() {}
 
     @Override
     protected final void release() {
+        node.remove(this);
         memoryAccount.close();
         disconnect();
     }
 
-    /** Waits for any running callback and then closes the connection, so {@code onClosed} has completed on return. */
+    /** Waits for a queued event that is being delivered, and closes the connection. */
     final synchronized void closeAfterCallback() {
         close();
     }
 
-    /** Dispatches the event at the head of the queue, and returns whether the event was consumed. */
-    private synchronized boolean dispatchNextEvent() {
-        final Object event = events.peek();
-        if (event == null || lifecycle.isClosed()) {
-            events.clear();
+    /** Delivers from the backlog on the node's request, and repeats the request if events remain. */
+    final int serviceBacklog(final int limit) {
+        isServiceRequested.set(false);
+        final int eventCount = deliverBacklog(limit);
+        if (queuedEvents.get() > 0) {
+            requestService();
+        }
+        return eventCount;
+    }
+
+    final void serviceBacklogAndFlush() {
+        if (serviceBacklog(Integer.MAX_VALUE) > 0) {
+            flushCallbackSends();
+        }
+    }
+
+    private boolean mayDeliverInPlace() {
+        return queuedEvents.get() == 0 && node.mayDeliverInPlace(this);
+    }
+
+    /** Returns true if the message was consumed, or discarded because the connection is closed. */
+    private boolean tryDeliverInPlace(final DirectBuffer buffer, final int offset, final int length) {
+        if (lifecycle.isClosed()) {
+            return true;
+        }
+        if (mayDeliverInPlace() && lifecycle.deliver(buffer, offset, length)) {
+            node.onDeliveredInPlace();
+            return true;
+        }
+        return false;
+    }
+
+    /** Reserves memory if a new message raises the backlog's high-water mark. Returns false if the budget is exhausted. */
+    private boolean reserve(final int messageBytes) {
+        final long requiredBytes = queuedBytes.get() + MemoryBudget.arrayBytes(messageBytes) + ENTRY_OVERHEAD_BYTES;
+        if (requiredBytes > reservedBytes && !isOverBudget) {
+            try {
+                memoryAccount.reserve(requiredBytes - reservedBytes, 0);
+                reservedBytes = requiredBytes;
+            } catch (final MemoryBudgetExceededException e) {
+                isOverBudget = true;
+                node.context()
+                        .errors()
+                        .onError(new TransportException(
+                                RecoveryAction.CONTINUE,
+                                "closed the connection with " + remoteAddress().text() + ": " + e.getMessage()));
+                enqueue(CloseReason.FAILED);
+            }
+        }
+        return !isOverBudget;
+    }
+
+    private void enqueueMessage(final byte[] bytes) {
+        final long totalBytes = queuedBytes.addAndGet((long) bytes.length + ENTRY_OVERHEAD_BYTES);
+        enqueue(bytes);
+        if (totalBytes > MAX_QUEUED_BYTES && !isReadingPaused) {
+            updateFlowControl();
+        }
+    }
+
+    private void enqueue(final Object event) {
+        queuedEvents.incrementAndGet();
+        backlog.add(event);
+        requestService();
+    }
+
+    private void requestService() {
+        if (!isServiceRequested.get() && isServiceRequested.compareAndSet(false, true)) {
+            node.onBacklog(this);
+        }
+    }
+
+    /**
+     * Pauses or resumes reading. The flag is set before the backlog is read again, so either the producer sees that the
+     * backlog has drained meanwhile, or the consumer sees the flag.
+     */
+    private void updateFlowControl() {
+        synchronized (flowControlLock) {
+            if (!isReadingPaused && queuedBytes.get() > MAX_QUEUED_BYTES) {
+                isReadingPaused = true;
+                pauseReading();
+            }
+            if (isReadingPaused && queuedBytes.get() <= MAX_QUEUED_BYTES / 2) {
+                isReadingPaused = false;
+                resumeReading();
+            }
+        }
+    }
+
+    private int deliverBacklog(final int limit) {
+        int eventCount = 0;
+        while (eventCount < limit && deliverNextEvent()) {
+            eventCount++;
+        }
+        if (isReadingPaused && !lifecycle.isClosed()) {
+            updateFlowControl();
+        }
+        return eventCount;
+    }
+
+    /** Delivers the event at the head of the backlog, and returns whether the event was consumed. */
+    private synchronized boolean deliverNextEvent() {
+        if (lifecycle.isClosed()) {
+            while (backlog.poll() != null) {
+                queuedEvents.decrementAndGet();
+            }
+            return false;
+        }
+        final Object event = backlog.peek();
+        if (event == null) {
             return false;
         }
         if (event instanceof byte[] bytes) {
-            if (!deliver(bytes)) {
+            queuedMessage.wrap(bytes);
+            if (!lifecycle.deliver(queuedMessage, 0, bytes.length)) {
                 return false;
             }
+            queuedBytes.addAndGet(-((long) bytes.length + ENTRY_OVERHEAD_BYTES));
         } else if (event instanceof CloseReason reason) {
             lifecycle.close(reason);
         } else {
             lifecycle.open();
         }
-        events.poll();
-        return true;
-    }
-
-    private boolean deliver(final byte[] bytes) {
-        message.wrap(bytes);
-        if (!lifecycle.deliver(message, 0, bytes.length)) {
-            return false;
-        }
-        queuedMessages.decrementAndGet();
-        queuedBytes.addAndGet(-bytes.length);
+        backlog.remove();
+        queuedEvents.decrementAndGet();
         return true;
     }
 }

@@ -1,4 +1,4 @@
-/** Base classes for transports whose library receives on its own threads and delivers through callbacks. */
+/** Base classes for transports whose library has an event loop or its own threads, and delivers through callbacks. */
 @NullMarked
 package io.fizeau.core.callback;
 

@@ -43,9 +43,15 @@ public enum Guarantee {
      */
     CONCURRENT_SEND("concurrent-send"),
     /**
-     * The threads of a third-party library receive the messages and hand them off to the polling thread. These threads
-     * block when idle, so each latency includes a thread wake-up. Results are comparable only with the results of other
-     * transports that declare this property.
+     * A caller-driven node belongs to the thread that opened it, because the library binds its event loop to one thread.
+     * Only that thread may listen, connect, send, poll and close, whatever {@link Node} and {@link Connection} otherwise
+     * permit. Accessors remain thread-safe. See {@link Transport#newEventLoopThread} and {@link OwnerThread}.
+     */
+    THREAD_CONFINED("thread-confined"),
+    /**
+     * The threads of a third-party library receive the messages, and either invoke the handler or hand them off to the
+     * polling thread. These threads block when idle, so each latency includes a thread wake-up. Results are comparable
+     * only with the results of other transports that declare this property.
      */
     LIBRARY_THREADS("library-threads"),
     /** A peer that violates the protocol is disconnected and counted in {@link Listener#rejectedCount()}. */

@@ -20,7 +20,7 @@ import io.fizeau.core.settings.ThreadingMode;
  * only one thread at a time may call {@code poll}, {@code connect} or {@code listen}, or poll the node's connections.
  * As an exception, {@link Guarantee#POLLED_PER_CONNECTION} allows one polling thread per connection. With internal
  * threads, any thread may call {@code connect} and {@code listen}. A callback must not call {@code poll},
- * {@code listen} or {@code close} on its node.
+ * {@code listen} or {@code close} on its node. {@link Guarantee#THREAD_CONFINED} restricts all these calls to one thread.
  */
 public interface Node extends AutoCloseable {
     /**

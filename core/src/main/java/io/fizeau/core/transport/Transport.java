@@ -115,6 +115,15 @@ public interface Transport {
     }
 
     /**
+     * Creates an unstarted thread that will open and poll a {@link Guarantee#THREAD_CONFINED} node. The load generator and the
+     * server run on such threads. Override this method if the library is faster on its own type of thread. The default is a
+     * plain thread.
+     */
+    default Thread newEventLoopThread(final Runnable task) {
+        return new Thread(task);
+    }
+
+    /**
      * Opens a node and starts the resources that its connections share, such as a media driver, a selector or threads.
      * This method may block while they start, but for no more than a few seconds.
      *

@@ -20,10 +20,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Assumptions;
 
 /** The fixture of one TCK test, which owns its nodes, servers and threads. Used by the test thread. */
@@ -81,14 +81,19 @@ public final class TckFixture implements AutoCloseable {
      */
     public Node open(final String name, final ThreadingMode mode, final SendMode sendMode) {
         final AtomicInteger count = new AtomicInteger();
-        final ThreadFactory threads = task -> {
-            final Thread thread = new Thread(task, "tck-" + name + '-' + count.getAndIncrement());
+        final UnaryOperator<Thread> register = thread -> {
+            thread.setName("tck-" + name + '-' + count.getAndIncrement());
             thread.setDaemon(true);
             nodeThreads.add(thread);
             return thread;
         };
         final ConfiguredTransport transport = configured(mode, sendMode);
-        final Node rawNode = transport.open(new NodeContext(name, threads, errors::add));
+        final NodeContext context = new NodeContext(name, task -> register.apply(new Thread(task)), errors::add);
+        final Node rawNode = transport.guarantees().has(Guarantee.THREAD_CONFINED)
+                ? new ConfinedNode(
+                        task -> register.apply(transport.transport().newEventLoopThread(task)),
+                        () -> transport.open(context))
+                : transport.open(context);
         final Node node =
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES) ? rawNode : new LengthPrefixedNode(rawNode);
         resources.push(node);
