@@ -27,6 +27,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.OwnerThread;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -36,11 +37,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A server in this JVM: a listening node with an {@link EchoHandler} and, if the transport is caller-driven, a polling
@@ -52,7 +53,7 @@ public final class ServerThread implements BenchmarkServer {
      * A single connection needs no fairness, so one poll may deliver all messages of a socket read. Undelivered
      * messages would have to be buffered.
      */
-    private static final int SINGLE_CONNECTION_POLL_LIMIT = 16 << 10;
+    private static final int SINGLE_CONNECTION_POLL_LIMIT = 32 << 10;
 
     private static final int POLLS_PER_NODE_POLL = 1024;
     private static final int WARM_UP_POLLS_PER_NODE_POLL = 8;
@@ -60,7 +61,6 @@ public final class ServerThread implements BenchmarkServer {
     private static final int MESSAGES_PER_NODE_POLL = 256 << 10;
 
     private static final long DRAIN_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     private final ServerSettings settings;
     private final PinnedThreads threads;
@@ -73,7 +73,8 @@ public final class ServerThread implements BenchmarkServer {
     private final Node node;
     private final Listener listener;
     private final EchoHandler echoHandler;
-    private final @Nullable Thread poller;
+    private final OwnerThread poller;
+    private final boolean isConfined;
     private final IdleMode transportIdleMode;
     private final ServerCosts costs;
 
@@ -123,19 +124,31 @@ public final class ServerThread implements BenchmarkServer {
                 ServiceTime.parse(settings.serviceTime()),
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
         echoHandler.setPauseListener(this::setPaused);
-        this.node = transport.open(new NodeContext("server", threads, this::onError));
+        this.isConfined = transport.guarantees().has(Guarantee.THREAD_CONFINED);
+        this.poller = new OwnerThread(
+                task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
+        final ConnectionHandler handler =
+                isPolledPerConnection ? withThreadPerConnection(echoHandler, servingCpus) : echoHandler;
         try {
-            this.listener = node.listen(
-                    bindAddress,
-                    isPolledPerConnection ? withThreadPerConnection(echoHandler, servingCpus) : echoHandler);
+            this.node = callAsOwner(() -> transport.open(new NodeContext("server", threads, this::onError)));
         } catch (final RuntimeException | Error e) {
-            node.close();
+            poller.close();
             throw e;
         }
-        this.poller = usesInternalThreads ? null : threads.newThread(this::serve, servingCpus);
-        if (poller != null) {
-            poller.start();
+        try {
+            this.listener = callAsOwner(() -> node.listen(bindAddress, handler));
+        } catch (final RuntimeException | Error e) {
+            close();
+            throw e;
         }
+        if (!usesInternalThreads) {
+            poller.execute(this::serve);
+        }
+    }
+
+    /** Runs an action on the polling thread if the node is confined to it. That thread must not be serving. */
+    private <T> T callAsOwner(final Supplier<T> action) {
+        return isConfined ? poller.call(action) : action.get();
     }
 
     /**
@@ -216,11 +229,13 @@ public final class ServerThread implements BenchmarkServer {
      * @param timeout the maximum time to wait for clients that do not read.
      */
     public void drain(final Duration timeout) {
-        listener.close();
+        if (!isConfined) {
+            listener.close();
+        }
         isDraining = true;
         final long startNs = System.nanoTime();
         while (isRunning && !isDrained && System.nanoTime() - startNs < timeout.toNanos()) {
-            if (poller == null) {
+            if (threadingMode == ThreadingMode.INTERNAL) {
                 isDrained = !supportsConcurrentSend || echoHandler.shutdownOutput();
             }
             LockSupport.parkNanos(DRAIN_PARK_NS);
@@ -230,21 +245,22 @@ public final class ServerThread implements BenchmarkServer {
     @Override
     public void close() {
         isRunning = false;
-        node.close();
-        if (poller != null) {
-            try {
-                poller.join(STOP_TIMEOUT_MS);
-            } catch (final InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        if (isConfined) {
+            poller.run(node::close);
+        } else {
+            node.close();
         }
+        poller.close();
     }
 
     private String waitStrategyName() {
-        if (isBlocking) {
+        final boolean usesInternalThreads = threadingMode == ThreadingMode.INTERNAL;
+        if (isBlocking || (usesInternalThreads && transport.guarantees().has(Guarantee.LIBRARY_THREADS))) {
             return "blocks";
         }
-        return (poller == null ? transportIdleMode : settings.idleMode()).name().toLowerCase(Locale.ROOT);
+        return (usesInternalThreads ? transportIdleMode : settings.idleMode())
+                .name()
+                .toLowerCase(Locale.ROOT);
     }
 
     private void onError(final Throwable error) {
@@ -284,7 +300,8 @@ public final class ServerThread implements BenchmarkServer {
                 if (soleConnection != null) {
                     pollSingleConnection(soleConnection, idleStrategy, counter);
                 }
-                final int workCount = node.poll(POLL_LIMIT);
+                final int workCount = node.poll(
+                        isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT);
                 if (soleConnection == null && !isBlocking) {
                     counter.add(1, workCount == 0 ? 0 : 1);
                 }
@@ -292,6 +309,9 @@ public final class ServerThread implements BenchmarkServer {
                     echoHandler.flush();
                 }
                 if (isDraining) {
+                    if (isConfined) {
+                        listener.close();
+                    }
                     isDrained = echoHandler.shutdownOutput();
                 }
                 final boolean hasClients = workCount > 0 || echoHandler.openCount() > 0;

@@ -31,6 +31,7 @@ public final class RequirementsParser {
             "blocking-send",
             "polled-per-connection",
             "concurrent-send",
+            "thread-confined",
             "library-threads",
             "rejects-garbage",
             "allocates");

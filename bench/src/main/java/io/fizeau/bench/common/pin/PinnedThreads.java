@@ -61,7 +61,12 @@ public final class PinnedThreads implements ThreadFactory {
 
     /** Creates an unstarted thread with the given affinity. */
     public Thread newThread(final Runnable task, final CpuSet affinity) {
-        final Thread thread = newDaemon(name + '-' + threadCounter.getAndIncrement(), () -> {
+        return newThread(task, affinity, Thread::new);
+    }
+
+    /** Creates an unstarted thread with the given affinity, of the type that the given factory creates. */
+    public Thread newThread(final Runnable task, final CpuSet affinity, final ThreadFactory threadType) {
+        final Thread thread = newDaemon(threadType, name + '-' + threadCounter.getAndIncrement(), () -> {
             final String error = CpuAffinity.set(affinity);
             if (!error.isEmpty()) {
                 pinningError = error;
@@ -81,7 +86,12 @@ public final class PinnedThreads implements ThreadFactory {
      * Creates an unstarted daemon thread for the harness. It inherits the caller's affinity and is not accounted for.
      */
     public static Thread newDaemon(final String name, final Runnable task) {
-        final Thread thread = new Thread(task, "fizeau-" + name);
+        return newDaemon(Thread::new, name, task);
+    }
+
+    private static Thread newDaemon(final ThreadFactory threadType, final String name, final Runnable task) {
+        final Thread thread = threadType.newThread(task);
+        thread.setName("fizeau-" + name);
         thread.setDaemon(true);
         return thread;
     }

@@ -141,6 +141,7 @@ final class PreparedRun {
             MultiConnectionParams.check(params);
         }
         OpenLoopParams.check(params, registry);
+        MultiConnectionParams.checkThreading(params, registry);
         TrialSettings.check(params);
         SimulatedServersParams.validate(params);
     }

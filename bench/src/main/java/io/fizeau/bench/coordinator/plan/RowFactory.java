@@ -381,7 +381,8 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         if (!benchmark.has(Params.CLIENT_THREADS)
                 || selectedParams.contains(Params.CLIENT_THREADS)
                 || selectedParams.contains(Params.CONNECTIONS)
-                || transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
+                || transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION)
+                || transport.guarantees().has(Guarantee.THREAD_CONFINED)) {
             return List.of();
         }
         final int maxConnections = rows.stream()

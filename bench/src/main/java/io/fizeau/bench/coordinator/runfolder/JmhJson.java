@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
+import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.datagram.trace.TraceSettings;
 import java.io.ByteArrayOutputStream;
@@ -227,6 +228,7 @@ public final class JmhJson {
                         && !argument.startsWith("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '=')
                         && !argument.startsWith("-D" + SliceSettings.PROPERTY + '=')
                         && !argument.startsWith(LINK_RESET_OPTION)
+                        && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
                         && !argument.startsWith("-D" + TraceSettings.DIRECTORY_PROPERTY + '=')
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))

@@ -3,8 +3,12 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.Suite;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +71,16 @@ public record ForkLaunch(
                 .flatMap(Collection::stream)
                 .toList();
         return BenchmarkJvm.override(declaredArgs, jvmArgs);
+    }
+
+    /** Returns whether a row's transport must run on one of its library's event loop threads. */
+    boolean isThreadConfined(final PlannedRow row) {
+        return !plugins.isEmpty()
+                && row.params().containsKey(Suite.TRANSPORT)
+                && Transports.load(ForkLaunch.class.getClassLoader(), plugins)
+                        .resolve(row.transport())
+                        .guarantees()
+                        .has(Guarantee.THREAD_CONFINED);
     }
 
     private BenchmarkListEntry entry(final String benchmark) {

@@ -12,6 +12,7 @@ import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.NoiseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
@@ -345,6 +346,9 @@ public final class ForkRunner implements AutoCloseable {
         }
         arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
+        if (launch.isThreadConfined(row)) {
+            arguments.addAll(EventLoopExecutor.jvmArguments(row.transport()));
+        }
         folder.traceDirectory(index)
                 .ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
         arguments.addAll(link.jvmArguments(row));

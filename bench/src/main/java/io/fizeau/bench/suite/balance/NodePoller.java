@@ -12,7 +12,6 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.ThreadingSupport;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -21,7 +20,6 @@ import org.agrona.concurrent.IdleStrategy;
  */
 final class NodePoller {
     private static final int POLL_LIMIT = 256;
-    private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     private final Node node;
     private final ThreadFactory threadFactory;
@@ -95,13 +93,5 @@ final class NodePoller {
     /** Stops the acceptor thread. Call when closing the node. */
     void close() {
         isOpen = false;
-    }
-
-    void join(final Thread thread) {
-        try {
-            thread.join(STOP_TIMEOUT_MS);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -11,6 +11,7 @@ import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.OwnerThread;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +34,7 @@ final class SimulatedServers implements ServerPool {
     private final List<SimulatedServer> servers = new ArrayList<>();
     private final ServerChannels channels;
     private final NodePoller poller;
-    private final Thread thread;
+    private final OwnerThread thread;
     private final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes(); // guarded by itself
     private final LongArrayList completionTimesNs =
             new LongArrayList(); // the completion times of this duty cycle's responses; guarded by scheduleLag
@@ -54,21 +55,25 @@ final class SimulatedServers implements ServerPool {
             final ThreadFactory threadFactory) {
         notes.put("serverTransport", transport.spec().text());
         this.channels = new ServerChannels(slowdowns.size(), messageBytes);
-        this.node = transport.open(context);
+        this.thread = new OwnerThread(threadFactory);
+        try {
+            this.node = thread.call(() -> transport.open(context));
+        } catch (final RuntimeException | Error e) {
+            thread.close();
+            throw e;
+        }
         this.poller = new NodePoller(transport, node, threadFactory, true);
         try {
             for (int i = 0; i < slowdowns.size(); i++) {
                 final SimulatedServer server = new SimulatedServer(i, slowdowns.get(i));
                 servers.add(server);
-                listeners.add(node.listen(addressSupplier.get(), server));
+                listeners.add(thread.call(() -> node.listen(addressSupplier.get(), server)));
             }
         } catch (final RuntimeException | Error e) {
-            poller.close();
-            node.close();
+            close();
             throw e;
         }
-        this.thread = threadFactory.newThread(this::serve);
-        thread.start();
+        thread.execute(this::serve);
     }
 
     @Override
@@ -120,9 +125,9 @@ final class SimulatedServers implements ServerPool {
     @Override
     public void close() {
         isRunning = false;
-        poller.join(thread);
         poller.close();
-        node.close();
+        thread.run(node::close);
+        thread.close();
     }
 
     private final class SimulatedServer implements ConnectionHandler, ServerQueueListener {

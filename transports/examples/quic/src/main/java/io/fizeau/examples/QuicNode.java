@@ -1,10 +1,10 @@
 package io.fizeau.examples;
 
-import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.callback.CallbackNode;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -43,7 +43,7 @@ import tech.kwik.core.server.ApplicationProtocolConnectionFactory;
 import tech.kwik.core.server.ServerConnectionConfig;
 import tech.kwik.core.server.ServerConnector;
 
-/** A QUIC node. The library's streams block, so each connection has a reader thread and a writer thread. */
+/** A QUIC node. The library's streams block, so each connection has a writer thread, and a reader thread that runs the handler. */
 final class QuicNode extends CallbackNode {
     private static final String PROTOCOL = "fizeau";
     private static final int IDLE_TIMEOUT_MS = 3_000;
@@ -71,6 +71,7 @@ final class QuicNode extends CallbackNode {
     private final NodeContext context;
 
     QuicNode(final Path keyDirectory, final NodeContext context) {
+        super(context, ThreadingMode.INTERNAL);
         this.keyDirectory = keyDirectory;
         this.context = context;
     }
@@ -94,8 +95,8 @@ final class QuicNode extends CallbackNode {
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final StreamConnection streamConnection = new StreamConnection(hostPort(address), handler, false);
-        streamConnection.start(streamConnection::connect);
-        return add(streamConnection);
+        add(streamConnection).start(streamConnection::connect);
+        return streamConnection;
     }
 
     @Override
@@ -132,7 +133,7 @@ final class QuicNode extends CallbackNode {
         private volatile @Nullable QuicConnection quicConnection; // written by the connecting or accepting thread
 
         StreamConnection(final HostPort remoteAddress, final ConnectionHandler handler, final boolean isAccepted) {
-            super(remoteAddress, QuicTransport.MAX_MESSAGE_BYTES, handler, context.errors(), isAccepted);
+            super(QuicNode.this, remoteAddress, QuicTransport.MAX_MESSAGE_BYTES, handler, isAccepted);
             this.remoteAddress = remoteAddress;
             streamConnections.add(this);
         }
@@ -162,7 +163,7 @@ final class QuicNode extends CallbackNode {
                 start(() -> write(out));
                 read(stream);
             } catch (final IOException e) {
-                enqueueClose(CloseReason.UNREACHABLE);
+                dispatchClose(CloseReason.UNREACHABLE);
             }
         }
 
@@ -178,23 +179,23 @@ final class QuicNode extends CallbackNode {
                 for (int length = in.readInt(); length != CLOSE_MARKER; length = in.readInt()) {
                     if (length == OPEN_MARKER) {
                         isOpenReceived = true;
-                        enqueueOpen();
+                        dispatchOpen();
                     } else {
                         if (length < 0 || length > QuicTransport.MAX_MESSAGE_BYTES) {
-                            enqueueClose(CloseReason.PROTOCOL_ERROR);
+                            dispatchClose(CloseReason.PROTOCOL_ERROR);
                             return;
                         }
-                        enqueueMessage(in.readNBytes(length));
+                        dispatchMessage(in.readNBytes(length));
                     }
                     // This thread serves only one connection, so it may block, which applies back pressure to the peer.
-                    while (queuedMessages() > MAX_QUEUED_MESSAGES && state() != ConnectionState.CLOSED) {
+                    while (queuedEvents() > MAX_QUEUED_MESSAGES && state() != ConnectionState.CLOSED) {
                         LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(50));
                     }
                 }
-                enqueueClose(CloseReason.PEER_CLOSED);
+                dispatchClose(CloseReason.PEER_CLOSED);
                 sendQueue.offer(CLOSE_SENTINEL); // acknowledge the close
             } catch (final IOException e) {
-                enqueueClose(isOpenReceived ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
+                dispatchClose(isOpenReceived ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             } finally {
                 isReaderDone = true;
             }
@@ -217,7 +218,7 @@ final class QuicNode extends CallbackNode {
                     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(200));
                 }
             } catch (final IOException e) {
-                enqueueClose(CloseReason.PEER_LOST);
+                dispatchClose(CloseReason.PEER_LOST);
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -329,7 +330,7 @@ final class QuicNode extends CallbackNode {
 
         @Override
         public ThreadingMode threadingMode() {
-            return ThreadingMode.CALLER;
+            return ThreadingMode.INTERNAL;
         }
 
         @Override

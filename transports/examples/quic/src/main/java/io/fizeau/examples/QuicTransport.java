@@ -2,15 +2,15 @@ package io.fizeau.examples;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import io.fizeau.transports.keys.KeyDirectory;
 import java.util.EnumSet;
@@ -61,7 +61,7 @@ public final class QuicTransport implements Transport {
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), EnumSet.of(ThreadingMode.CALLER));
+        return new ThreadingSupport(EnumSet.of(ThreadingMode.INTERNAL), EnumSet.of(ThreadingMode.INTERNAL));
     }
 
     @Override

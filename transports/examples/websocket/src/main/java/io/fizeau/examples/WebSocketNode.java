@@ -1,16 +1,17 @@
 package io.fizeau.examples;
 
-import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.callback.CallbackNode;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
+import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ import org.java_websocket.handshake.ServerHandshake;
 import org.java_websocket.protocols.Protocol;
 import org.java_websocket.server.WebSocketServer;
 
-/** A node that owns Java-WebSocket clients and servers, each of which runs its own threads. */
+/** A node that owns Java-WebSocket clients and servers, each of which runs its own threads. The handlers run on those threads. */
 final class WebSocketNode extends CallbackNode {
     private static final int STOP_TIMEOUT_MS = 1_000;
 
@@ -43,8 +44,9 @@ final class WebSocketNode extends CallbackNode {
     private final Queue<WebSocketServerAdapter> servers = new ConcurrentLinkedQueue<>();
     private final ErrorHandler errorHandler;
 
-    WebSocketNode(final ErrorHandler errorHandler) {
-        this.errorHandler = errorHandler;
+    WebSocketNode(final NodeContext context) {
+        super(context, ThreadingMode.INTERNAL);
+        this.errorHandler = context.errors();
     }
 
     @Override
@@ -57,7 +59,8 @@ final class WebSocketNode extends CallbackNode {
                 channel.close();
                 throw e;
             }
-            final WebSocketServerAdapter server = new WebSocketServerAdapter(channel, (InetSocketAddress) channel.getLocalAddress(), handler);
+            final WebSocketServerAdapter server =
+                    new WebSocketServerAdapter(channel, (InetSocketAddress) channel.getLocalAddress(), handler);
             servers.add(server);
             server.start();
             return server.listener;
@@ -73,8 +76,9 @@ final class WebSocketNode extends CallbackNode {
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final WebSocketClientAdapter client = new WebSocketClientAdapter(hostPort(address), handler);
         clients.add(client);
+        add(client.connection);
         client.connect();
-        return add(client.connection);
+        return client.connection;
     }
 
     @Override
@@ -110,9 +114,11 @@ final class WebSocketNode extends CallbackNode {
     }
 
     /** A connection over one WebSocket. */
-    private static final class WebSocketConnection extends CallbackConnection {
+    private final class WebSocketConnection extends CallbackConnection {
         /** The maximum number of messages in the library's send queue. */
         private static final int MAX_QUEUED_MESSAGES = 64;
+
+        private static final long RECHECK_INTERVAL_NS = 2_000_000;
 
         private final WebSocketImpl socket;
         private final WebSocketListener socketListener;
@@ -122,8 +128,8 @@ final class WebSocketNode extends CallbackNode {
                 final WebSocketListener socketListener,
                 final Address remoteAddress,
                 final ConnectionHandler handler,
-                final ErrorHandler errorHandler, final boolean isAccepted) {
-            super(remoteAddress, WebSocketTransport.MAX_MESSAGE_BYTES, handler, errorHandler, isAccepted);
+                final boolean isAccepted) {
+            super(WebSocketNode.this, remoteAddress, WebSocketTransport.MAX_MESSAGE_BYTES, handler, isAccepted);
             this.socket = (WebSocketImpl) socket;
             this.socketListener = socketListener;
         }
@@ -144,13 +150,15 @@ final class WebSocketNode extends CallbackNode {
         }
 
         /**
-         * Requests a write if messages are queued. The server of Java-WebSocket 1.6.0 sometimes misses a message that
+         * Periodically requests a write if messages are queued. The server of Java-WebSocket 1.6.0 sometimes misses a message that
          * is queued just as it finishes writing.
          */
-        @Override
-        protected void onPoll() {
+        void recheckWrites() {
             if (!socket.outQueue.isEmpty()) {
                 socketListener.onWriteDemand(socket);
+            }
+            if (!lifecycle.isClosed()) {
+                schedule(this::recheckWrites, RECHECK_INTERVAL_NS);
             }
         }
 
@@ -170,28 +178,28 @@ final class WebSocketNode extends CallbackNode {
             setDaemon(true);
             setTcpNoDelay(true);
             setConnectionLostTimeout(0);
-            connection = new WebSocketConnection(getConnection(), this, address, handler, errorHandler, false);
+            connection = new WebSocketConnection(getConnection(), this, address, handler, false);
         }
 
         @Override
         public void onOpen(final ServerHandshake handshake) {
             isOpened = true;
-            connection.enqueueOpen();
+            connection.dispatchOpen();
         }
 
         @Override
         public void onMessage(final ByteBuffer message) {
-            connection.enqueueMessage(toByteArray(message));
+            connection.dispatchMessage(toByteArray(message));
         }
 
         @Override
         public void onMessage(final String message) {
-            connection.enqueueClose(CloseReason.PROTOCOL_ERROR); // this transport sends no text
+            connection.dispatchClose(CloseReason.PROTOCOL_ERROR); // this transport sends no text
         }
 
         @Override
         public void onClose(final int code, final String reason, final boolean isRemote) {
-            connection.enqueueClose(isOpened ? CloseReason.PEER_CLOSED : CloseReason.UNREACHABLE);
+            connection.dispatchClose(isOpened ? CloseReason.PEER_CLOSED : CloseReason.UNREACHABLE);
             clients.remove(this);
         }
 
@@ -220,7 +228,8 @@ final class WebSocketNode extends CallbackNode {
         private final ConnectionHandler handler;
         private final Listener listener = new ServerListener();
 
-        WebSocketServerAdapter(final ServerSocketChannel channel, final InetSocketAddress address, final ConnectionHandler handler) {
+        WebSocketServerAdapter(
+                final ServerSocketChannel channel, final InetSocketAddress address, final ConnectionHandler handler) {
             super(channel);
             this.channel = channel;
             this.address = address;
@@ -237,31 +246,31 @@ final class WebSocketNode extends CallbackNode {
 
         @Override
         public void onOpen(final WebSocket socket, final ClientHandshake handshake) {
-            final WebSocketConnection connection = new WebSocketConnection(
-                    socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, errorHandler, true);
+            final WebSocketConnection connection =
+                    new WebSocketConnection(socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, true);
             socket.setAttachment(connection);
             acceptedCount.incrementAndGet();
-            connection.enqueueOpen();
-            add(connection);
+            add(connection).dispatchOpen();
+            connection.recheckWrites();
         }
 
         @Override
         public void onMessage(final WebSocket socket, final ByteBuffer message) {
             final WebSocketConnection connection = socket.getAttachment();
-            connection.enqueueMessage(toByteArray(message));
+            connection.dispatchMessage(toByteArray(message));
         }
 
         @Override
         public void onMessage(final WebSocket socket, final String message) {
             final WebSocketConnection connection = socket.getAttachment();
-            connection.enqueueClose(CloseReason.PROTOCOL_ERROR); // this transport sends no text
+            connection.dispatchClose(CloseReason.PROTOCOL_ERROR); // this transport sends no text
         }
 
         @Override
         public void onClose(final WebSocket socket, final int code, final String reason, final boolean isRemote) {
             final WebSocketConnection connection = socket.getAttachment();
             if (connection != null) {
-                connection.enqueueClose(CloseReason.PEER_CLOSED);
+                connection.dispatchClose(CloseReason.PEER_CLOSED);
             }
         }
 
@@ -284,7 +293,7 @@ final class WebSocketNode extends CallbackNode {
 
             @Override
             public ThreadingMode threadingMode() {
-                return ThreadingMode.CALLER;
+                return ThreadingMode.INTERNAL;
             }
 
             @Override

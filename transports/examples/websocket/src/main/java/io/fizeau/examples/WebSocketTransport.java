@@ -2,13 +2,13 @@ package io.fizeau.examples;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +53,7 @@ public final class WebSocketTransport implements Transport {
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), EnumSet.of(ThreadingMode.CALLER));
+        return new ThreadingSupport(EnumSet.of(ThreadingMode.INTERNAL), EnumSet.of(ThreadingMode.INTERNAL));
     }
 
     @Override
@@ -63,6 +63,6 @@ public final class WebSocketTransport implements Transport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return new WebSocketNode(context.errors());
+        return new WebSocketNode(context);
     }
 }

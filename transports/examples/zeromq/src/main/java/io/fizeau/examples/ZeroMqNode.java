@@ -1,10 +1,10 @@
 package io.fizeau.examples;
 
-import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.callback.CallbackNode;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -12,14 +12,15 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Listener;
+import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.DirectBuffer;
-import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
@@ -44,10 +45,10 @@ final class ZeroMqNode extends CallbackNode {
 
     private final ZContext zmqContext = new ZContext();
     private final List<Router> routers = new ArrayList<>(); // guarded by zmqContext
-    private final ErrorHandler errorHandler;
+    private final List<ZeroMqConnection> dealers = new CopyOnWriteArrayList<>();
 
-    ZeroMqNode(final ErrorHandler errorHandler) {
-        this.errorHandler = errorHandler;
+    ZeroMqNode(final NodeContext context) {
+        super(context, ThreadingMode.CALLER);
         zmqContext.setLinger(LINGER_MS);
     }
 
@@ -59,7 +60,8 @@ final class ZeroMqNode extends CallbackNode {
             // Otherwise the socket silently drops messages to a peer whose queue is full.
             socket.setRouterMandatory(true);
             try {
-                socket.bind("tcp://" + requestedAddress.host() + ':' + (requestedAddress.port() == 0 ? "*" : requestedAddress.port()));
+                socket.bind("tcp://" + requestedAddress.host() + ':'
+                        + (requestedAddress.port() == 0 ? "*" : requestedAddress.port()));
             } catch (final ZMQException e) {
                 socket.close();
                 throw new TransportException(
@@ -85,17 +87,20 @@ final class ZeroMqNode extends CallbackNode {
             socket.connect("tcp://" + hostPort(address).text());
             connection = new ZeroMqConnection(socket, null, address, handler);
         }
-        connection.enqueueOpen(); // the library does not report whether the peer is reachable
-        return add(connection);
+        dealers.add(connection);
+        add(connection).dispatchOpen(); // the library does not report whether the peer is reachable
+        return connection;
     }
 
     @Override
-    protected void onPoll() {
+    protected int pollLibrary(final boolean mayBlock) {
         synchronized (zmqContext) {
             for (int i = 0; i < routers.size(); i++) {
                 routers.get(i).receive();
             }
+            dealers.forEach(ZeroMqConnection::receive);
         }
+        return 0; // the base class counts the delivered messages
     }
 
     @Override
@@ -131,7 +136,7 @@ final class ZeroMqNode extends CallbackNode {
         void receive() {
             int queuedCount = 0;
             for (final ZeroMqConnection connection : connections.values()) {
-                queuedCount += connection.state() == ConnectionState.CLOSED ? 0 : connection.queuedMessages();
+                queuedCount += connection.state() == ConnectionState.CLOSED ? 0 : connection.queuedEvents();
             }
             while (queuedCount < MAX_QUEUED_MESSAGES) {
                 final byte[] identity = socket.recv(ZMQ.DONTWAIT);
@@ -145,11 +150,10 @@ final class ZeroMqNode extends CallbackNode {
                     connection = new ZeroMqConnection(socket, identity, address, handler);
                     connections.put(key, connection);
                     acceptedCount = connections.size();
-                    connection.enqueueOpen();
-                    add(connection);
+                    add(connection).dispatchOpen();
                 }
                 if (connection != null && message != null) {
-                    connection.enqueueMessage(message);
+                    connection.dispatchMessage(message);
                     queuedCount++;
                 }
             }
@@ -191,25 +195,19 @@ final class ZeroMqNode extends CallbackNode {
                 final byte @Nullable [] identity,
                 final Address remoteAddress,
                 final ConnectionHandler handler) {
-            super(remoteAddress, ZeroMqTransport.MAX_MESSAGE_BYTES, handler, errorHandler, identity != null);
+            super(ZeroMqNode.this, remoteAddress, ZeroMqTransport.MAX_MESSAGE_BYTES, handler, identity != null);
             this.socket = socket;
             this.identity = identity;
         }
 
-        @Override
-        protected void onPoll() {
-            if (identity != null) {
-                ZeroMqNode.this.onPoll(); // a listener's connections share one socket
-                return;
-            }
-            synchronized (zmqContext) {
-                while (queuedMessages() < MAX_QUEUED_MESSAGES && state() != ConnectionState.CLOSED) {
-                    final byte[] message = socket.recv(ZMQ.DONTWAIT);
-                    if (message == null) {
-                        return;
-                    }
-                    enqueueMessage(message);
+        /** Reads a client's socket. */
+        void receive() {
+            while (queuedEvents() < MAX_QUEUED_MESSAGES && state() != ConnectionState.CLOSED) {
+                final byte[] message = socket.recv(ZMQ.DONTWAIT);
+                if (message == null) {
+                    return;
                 }
+                dispatchMessage(message);
             }
         }
 
@@ -233,13 +231,14 @@ final class ZeroMqNode extends CallbackNode {
                     }
                 }
             }
-            enqueueClose(CloseReason.PEER_LOST); // the router no longer has a route to the peer
+            dispatchClose(CloseReason.PEER_LOST); // the router no longer has a route to the peer
             return SendStatus.CLOSED;
         }
 
         @Override
         protected void disconnect() {
             if (identity == null) {
+                dealers.remove(this);
                 synchronized (zmqContext) {
                     socket.close();
                 }

@@ -2,13 +2,13 @@ package io.fizeau.examples;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.EnumSet;
 
@@ -59,6 +59,6 @@ public final class ZeroMqTransport implements Transport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return new ZeroMqNode(context.errors());
+        return new ZeroMqNode(context);
     }
 }
