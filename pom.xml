@@ -21,6 +21,7 @@
   <modules>
     <module>core</module>
     <module>transports</module>
+    <module>transports/plugins/netty</module>
     <module>results</module>
     <module>bench</module>
   </modules>
@@ -34,6 +35,7 @@
     <!-- Agrona accesses jdk.internal.misc. The profile native-access sets native.access on JDK 24 and later. -->
     <native.access/>
     <classes>classes</classes>
+    <netty.allowed>false</netty.allowed>
     <!-- The profile jcstress-sources overrides this in modules that have stress tests. -->
     <jcstress.skip>true</jcstress.skip>
     <jcstress.args>-m quick</jcstress.args>
@@ -563,6 +565,18 @@
                     <requirePluginVersions/>
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
+                  </rules>
+                </configuration>
+              </execution>
+              <!-- Only the Netty plug-in skips this rule. It has its own class loader. -->
+              <execution>
+                <id>netty-free</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>${netty.allowed}</skip>
+                  <rules>
                     <bannedDependencies>
                       <searchTransitive>true</searchTransitive>
                       <excludes>

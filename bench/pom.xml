@@ -111,6 +111,20 @@
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
     </dependency>
+    <!-- Only orders the build: the launcher, the release and the tests need the plug-in. It adds nothing to a class path. -->
+    <dependency>
+      <groupId>io.fizeau</groupId>
+      <artifactId>fizeau-plugin-netty</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The release archive: the launcher, both jars in lib, and the documentation. It needs only a Java 17 runtime. -->
+<!-- The release archive: the launcher, both jars and the plug-ins in lib, and the documentation. It needs only a Java 17 runtime. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
@@ -23,6 +23,10 @@
     </file>
   </files>
   <fileSets>
+    <fileSet>
+      <directory>../transports/plugins/netty/target/plugin</directory>
+      <outputDirectory>lib/plugins/netty</outputDirectory>
+    </fileSet>
     <fileSet>
       <directory>..</directory>
       <outputDirectory/>

@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class CheckCommand implements Callable<Integer> {
     private final Terminal terminal;
+    private final Path home;
     private final Path cacheDirectory;
 
     @Parameters(paramLabel = "SPEC", description = "the transport, such as tcp-nio or aeron-udp?mtu=8192")
@@ -59,12 +60,13 @@ final class CheckCommand implements Callable<Integer> {
 
     CheckCommand(final LaunchSettings settings) {
         this.terminal = settings.terminal();
+        this.home = settings.home();
         this.cacheDirectory = settings.cacheDirectory().resolve("tck");
     }
 
     @Override
     public Integer call() {
-        final Transports registry = pluginOption.transports();
+        final Transports registry = pluginOption.transportsFor(home, spec);
         final ConfiguredTransport transport = registry.resolve(spec);
         final Availability availability = transport.availability();
         if (!availability.isAvailable()) {

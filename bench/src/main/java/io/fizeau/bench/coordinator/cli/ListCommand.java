@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -33,6 +34,7 @@ final class ListCommand implements Callable<Integer> {
     private static final int REFERENCE_MAX_MESSAGE_BYTES = 1 << 20;
 
     private final PrintStream out;
+    private final Path home;
 
     @Mixin
     private PluginOption pluginOption = new PluginOption();
@@ -44,11 +46,12 @@ final class ListCommand implements Callable<Integer> {
 
     ListCommand(final LaunchSettings settings) {
         this.out = settings.terminal().out();
+        this.home = settings.home();
     }
 
     @Override
     public Integer call() {
-        final Transports registry = pluginOption.transports();
+        final Transports registry = pluginOption.allTransports(home);
         final List<ConfiguredTransport> transports = new ArrayList<>();
         registry.transports().keySet().forEach(name -> transports.add(registry.resolve(name)));
         final Set<Guarantee> commonGuarantees = commonGuarantees(transports);

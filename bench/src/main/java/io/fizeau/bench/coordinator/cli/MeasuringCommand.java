@@ -158,9 +158,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
         return new VariantSet(
                 settings,
                 sharedSettings,
-                options.baselines.isEmpty()
-                        ? declaredVariants
-                        : VariantSet.against(options.baselines, options.plugins));
+                options.baselines.isEmpty() ? declaredVariants : VariantSet.against(options.baselines, options.plugins),
+                options.transports);
     }
 
     /**

@@ -114,6 +114,14 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 plugins.stream().map(Plugin::classPath).toList());
     }
 
+    /** Returns the names of the transports that this plug-in provides. */
+    List<String> transportNames() {
+        return load(List.of(this)).transports().values().stream()
+                .filter(PluginLoader::isPlugin)
+                .map(Transport::name)
+                .toList();
+    }
+
     /** Returns whether a row uses one of this plug-in's benchmarks, transports or layers. */
     boolean isUsedBy(final PlannedRow row) {
         if (benchmarks.containsKey(row.benchmark())) {

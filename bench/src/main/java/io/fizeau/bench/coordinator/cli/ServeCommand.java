@@ -93,7 +93,7 @@ final class ServeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         final Duration duration =
                 durationText == null ? MAX_DURATION : OptionValues.parseDuration("--for", durationText, MAX_DURATION);
-        final Transports registry = pluginOption.transports();
+        final Transports registry = pluginOption.transportsFor(home, spec);
         final ConfiguredTransport transport = registry.resolve(spec);
         if (!transport.guarantees().has(Guarantee.CROSSES_PROCESSES)) {
             throw TransportException.badRequest(

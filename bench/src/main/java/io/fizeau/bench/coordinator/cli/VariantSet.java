@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ final class VariantSet {
     private final PlannedVariant sharedSettings;
     private final List<PlannedVariant> declaredVariants;
     private final Map<String, Plugin> plugins = new LinkedHashMap<>();
+    private final Set<String> bundledPaths = new HashSet<>();
     private final Map<String, Revision> revisions = new HashMap<>();
     private final Map<String, ExternalBuild> builds = new HashMap<>();
 
@@ -54,15 +56,29 @@ final class VariantSet {
      *
      * @param sharedSettings the settings that all variants inherit.
      * @param declaredVariants the named variants; empty if there are none.
+     * @param transports the specs that all variants measure, which may name a bundled plug-in.
      * @throws ExperimentException if a plug-in, build or JDK is missing, out of date or cannot be loaded.
      */
     VariantSet(
             final LaunchSettings settings,
             final PlannedVariant sharedSettings,
-            final List<PlannedVariant> declaredVariants) {
+            final List<PlannedVariant> declaredVariants,
+            final List<String> transports) {
         this.settings = settings;
-        this.sharedSettings = locate(sharedSettings);
-        this.declaredVariants = declaredVariants.stream().map(this::locate).toList();
+        final PlannedVariant shared = locate(sharedSettings);
+        final List<PlannedVariant> declared =
+                declaredVariants.stream().map(this::locate).toList();
+        final List<String> specs = Stream.concat(
+                        transports.stream(), declared.stream().map(PlannedVariant::transport))
+                .toList();
+        // A variant either inherits the shared plug-ins or replaces all of them.
+        final boolean isInherited = declared.isEmpty()
+                || declared.stream().anyMatch(variant -> variant.plugins().isEmpty());
+        this.sharedSettings = isInherited ? withBundledPlugins(shared, specs) : shared;
+        this.declaredVariants = declared.stream()
+                .map(variant -> variant.plugins().isEmpty() ? variant : withBundledPlugins(variant, specs))
+                .toList();
+        all().forEach(variant -> rejectBundledPluginOfOtherBuild(variant, transports));
         all().forEach(variant -> ExperimentException.attributeTo(variant.key("plugin"), () -> registry(variant)));
         Plugin.install(plugins(this.sharedSettings));
         if (!sharedSettings.java().isEmpty()
@@ -126,6 +142,37 @@ final class VariantSet {
         final String java =
                 ExperimentException.attributeTo(variant.key("java"), () -> JdkLocator.executable(variant.java()));
         return new PlannedVariant(variant.name(), variant.transport(), build, paths, java, variant.jvmArgs());
+    }
+
+    private PlannedVariant withBundledPlugins(final PlannedVariant variant, final List<String> specs) {
+        final List<String> paths = new ArrayList<>(variant.plugins());
+        for (final Plugin plugin : ExperimentException.attributeTo(
+                variant.key("plugin"), () -> BundledPlugins.requiredBy(settings.home(), specs, plugins(variant)))) {
+            plugins.put(plugin.path(), plugin);
+            bundledPaths.add(plugin.path());
+            paths.add(plugin.path());
+        }
+        return new PlannedVariant(
+                variant.name(), variant.transport(), variant.build(), paths, variant.java(), variant.jvmArgs());
+    }
+
+    /** Another build would run this build's plug-in, so a change to the plug-in would go unnoticed. */
+    private void rejectBundledPluginOfOtherBuild(final PlannedVariant variant, final List<String> transports) {
+        if (variant.build().isEmpty()) {
+            return;
+        }
+        final List<Plugin> userPlugins = plugins(variant).stream()
+                .filter(plugin -> !bundledPaths.contains(plugin.path()))
+                .toList();
+        final List<String> specs = variant.transport().isEmpty() ? transports : List.of(variant.transport());
+        for (final Plugin plugin : BundledPlugins.requiredBy(settings.home(), specs, userPlugins)) {
+            throw new ExperimentException(
+                    variant.key("build"),
+                    "the build " + variant.build() + " does not contain the plug-in for "
+                            + String.join(" and ", plugin.transportNames())
+                            + ": to compare two versions of it, use --plugin " + plugin.path()
+                            + " --against OLD_DIRECTORY");
+        }
     }
 
     /**
@@ -304,10 +351,10 @@ final class VariantSet {
                 .toList();
     }
 
-    /** Returns the keys of an experiment file that define these variants, with revisions as commit hashes. */
+    /** Returns the keys of an experiment file that define these variants, with revisions as commit hashes. Bundled plug-ins are implied. */
     Map<String, Object> keys() {
         return keys(
-                UnaryOperator.identity(),
+                path -> bundledPaths.contains(path) ? Stream.empty() : Stream.of(path),
                 build -> Optional.ofNullable(revisions.get(build))
                         .map(Revision::commit)
                         .orElse(build));
@@ -319,19 +366,19 @@ final class VariantSet {
      */
     Map<String, Object> keys(final ClientFiles host) {
         return keys(
-                path -> PluginLoader.toPropertyValue(List.of(
-                        plugin(path).classPath().stream().map(host::path).toList())),
+                path -> Stream.of(PluginLoader.toPropertyValue(List.of(
+                        plugin(path).classPath().stream().map(host::path).toList()))),
                 build -> Optional.ofNullable(builds.get(build))
                         .map(externalBuild -> host.path(externalBuild.jar()).toString())
                         .orElse(build));
     }
 
-    private Map<String, Object> keys(final UnaryOperator<String> plugin, final UnaryOperator<String> build) {
+    private Map<String, Object> keys(final Function<String, Stream<String>> plugin, final UnaryOperator<String> build) {
         final Function<PlannedVariant, Map<String, Object>> fields = variant -> {
             final Map<String, Object> keys = new LinkedHashMap<>();
             keys.put("transport", variant.transport());
             keys.put("build", build.apply(variant.build()));
-            keys.put("plugin", variant.plugins().stream().map(plugin).toList());
+            keys.put("plugin", variant.plugins().stream().flatMap(plugin).toList());
             keys.put("java", variant.java());
             keys.put("jvmArgs", variant.jvmArgs());
             return keys;

@@ -1,0 +1,67 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fizeau.results.run.RunReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The transports netty and grpc need no option, although their libraries are not on Fizeau's class path. */
+@Timeout(300)
+class BundledPluginsIT {
+    private static final Path PLUGIN = Path.of("../transports/plugins/netty/target/plugin");
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void installAsInARelease() throws IOException {
+        Files.createSymbolicLink(
+                Files.createDirectories(home.resolve("lib/plugins")).resolve("netty"), PLUGIN.toRealPath());
+    }
+
+    @Test
+    void shouldKeepNettyOffTheClassPathAndOutOfOtherRuns() {
+        assertThatThrownBy(() -> Class.forName("io.netty.channel.Channel")).isInstanceOf(ClassNotFoundException.class);
+        assertThat(BundledPlugins.requiredBy(home, List.of("tcp-nio", "aeron-udp+crc32c"), List.of()))
+                .isEmpty();
+        assertThat(BundledPlugins.requiredBy(home, List.of("tcp-nio", "grpc?rpc=unary"), List.of()))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldYieldToAPluginOfTheUserWithTheSameTransport() {
+        assertThat(BundledPlugins.all(home, List.of(Plugin.find(PLUGIN.toString()))))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldMeasureOnTheLibrarysEventLoopThreadsWithoutFurtherOptions() throws IOException, InterruptedException {
+        String arguments = "run --skip-tck --rounds 1 --suites roundtrip --sizes 32 --transports netty,grpc?rpc=unary"
+                + " -- -wi 0 -i 1 -r 100ms";
+        try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
+            fizeau.exitStatus();
+            Path folder;
+            try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {
+                folder = runs.filter(Files::isDirectory).findFirst().orElseThrow();
+            }
+
+            assertThat(RunReader.read(folder).rows())
+                    .as(fizeau.out() + fizeau.err())
+                    .hasSize(2)
+                    .allSatisfy(row -> assertThat(row.forks()).hasSize(1));
+            assertThat(fizeau.out())
+                    .containsPattern("netty +spinning +[\\d.]+ [mu]s")
+                    .containsPattern("grpc\\S+ +spinning +[\\d.]+ [mu]s");
+            assertThat(Files.readString(folder.resolve("experiment.yaml"))).doesNotContain("plugin");
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.fizeau.plugins.grpc;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.transport.CloseReason;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+
+/** The client side of a bidirectional stream. It opens when the server's headers arrive. */
+final class ClientStreamConnection extends StreamConnection {
+    private final ManagedChannel channel;
+    private final ClientCall<byte[], byte[]> call;
+
+    ClientStreamConnection(
+            final GrpcNode node,
+            final ManagedChannel channel,
+            final Address remoteAddress,
+            final ConnectionHandler handler) {
+        super(node, remoteAddress, handler, false);
+        this.channel = channel;
+        this.call =
+                channel.newCall(EchoService.STREAM, CallOptions.DEFAULT.withOnReadyThreshold(READY_THRESHOLD_BYTES));
+    }
+
+    /** Starts the call, and returns this connection. */
+    ClientStreamConnection start() {
+        call.start(new CallListener(), new Metadata());
+        call.request(1);
+        return this;
+    }
+
+    @Override
+    boolean isReady() {
+        return call.isReady();
+    }
+
+    @Override
+    void sendMessage(final byte[] message) {
+        call.sendMessage(message);
+    }
+
+    @Override
+    void requestMessage() {
+        call.request(1);
+    }
+
+    @Override
+    void endStream() {
+        call.halfClose();
+    }
+
+    @Override
+    protected void closeChannel() {
+        channel.shutdownNow();
+    }
+
+    private final class CallListener extends ClientCall.Listener<byte[]> {
+        private boolean hasOpened;
+
+        @Override
+        public void onHeaders(final Metadata headers) {
+            hasOpened = true;
+            dispatchOpen();
+        }
+
+        @Override
+        public void onMessage(final byte[] message) {
+            onStreamMessage(message);
+        }
+
+        @Override
+        public void onClose(final Status status, final Metadata trailers) {
+            onCallEnded(status.isOk());
+            if (!hasOpened) {
+                dispatchClose(CloseReason.UNREACHABLE);
+            } else {
+                dispatchClose(
+                        status.isOk() || status.getCode() == Status.Code.ABORTED
+                                ? CloseReason.PEER_CLOSED
+                                : CloseReason.PEER_LOST);
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.fizeau.plugins.grpc;
+
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.transport.Connection;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.plugins.loop.ChannelListener;
+import io.fizeau.plugins.loop.LoopNode;
+import io.fizeau.plugins.loop.LoopSettings;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** A node whose gRPC servers and channels share its event loop. Each client connection has its own channel and socket. */
+final class GrpcNode extends LoopNode {
+    /** gRPC disables its idle mode at 30 days or more. */
+    private static final int NO_IDLE_TIMEOUT_DAYS = 31;
+
+    /** gRPC logs a stack trace whenever a peer closes with messages in flight. The field keeps the level from being lost. */
+    private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
+
+    static {
+        GRPC_LOGGER.setLevel(Level.SEVERE);
+    }
+
+    private final RpcType rpcType;
+    private final List<Server> servers = new CopyOnWriteArrayList<>();
+
+    GrpcNode(final LoopSettings settings, final RpcType rpcType, final NodeContext context) {
+        super(settings, context);
+        this.rpcType = rpcType;
+    }
+
+    @Override
+    protected void bind(
+            final InetSocketAddress address, final ChannelListener listener, final ConnectionHandler handler)
+            throws IOException {
+        final NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
+                .directExecutor()
+                .bossEventLoopGroup(driver().eventLoop())
+                .workerEventLoopGroup(driver().eventLoop())
+                .channelFactory(listener::channel)
+                .maxInboundMessageSize(settings().maxMessageBytes());
+        final ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(EchoService.NAME);
+        if (rpcType == RpcType.STREAM) {
+            service.addMethod(EchoService.STREAM, (call, headers) -> {
+                listener.onAccepted();
+                return add(new ServerStreamConnection(this, call, handler)).start();
+            });
+        } else {
+            final UnaryAcceptor acceptor = new UnaryAcceptor(this, listener, handler);
+            builder.addTransportFilter(acceptor);
+            service.addMethod(EchoService.UNARY, (call, headers) -> acceptor.startCall(call));
+        }
+        final Server server = builder.addService(service.build()).build();
+        final Future<?> started = callOffLoop(server::start);
+        if (!started.isSuccess()) {
+            throw started.cause() instanceof IOException failure ? failure : new IOException(started.cause());
+        }
+        servers.add(server);
+    }
+
+    @Override
+    protected Connection startConnect(final HostPort address, final ConnectionHandler handler) {
+        final ManagedChannel channel = NettyChannelBuilder.forAddress(address.resolve())
+                .usePlaintext()
+                .directExecutor()
+                .offloadExecutor(Runnable::run)
+                .disableRetry()
+                .idleTimeout(NO_IDLE_TIMEOUT_DAYS, TimeUnit.DAYS)
+                .eventLoopGroup(driver().eventLoop())
+                .channelFactory(settings().io()::newClientChannel)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings().connectTimeoutMs())
+                .maxInboundMessageSize(settings().maxMessageBytes())
+                .build();
+        return rpcType == RpcType.STREAM
+                ? add(new ClientStreamConnection(this, channel, address, handler))
+                        .start()
+                : add(new ClientUnaryConnection(this, channel, address, handler))
+                        .start();
+    }
+
+    @Override
+    protected void beforeLoopCloses() {
+        for (final Server server : servers) {
+            final Future<?> stopped = callOffLoop(server::shutdownNow);
+            if (!stopped.isSuccess()) {
+                context().errors().onError(stopped.cause());
+            }
+        }
+    }
+
+    /** Runs an action that waits for the event loop on a temporary thread, and runs the loop until it has finished. */
+    private Future<?> callOffLoop(final Callable<?> action) {
+        final Promise<Object> result = driver().eventLoop().newPromise();
+        final Thread thread = context().threads().newThread(() -> {
+            try {
+                result.setSuccess(action.call());
+            } catch (final Exception | Error e) {
+                result.setFailure(e);
+            }
+        });
+        thread.start();
+        driver().await(result);
+        try {
+            thread.join();
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return result;
+    }
+}

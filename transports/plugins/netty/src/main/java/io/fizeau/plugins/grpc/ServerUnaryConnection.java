@@ -1,0 +1,176 @@
+package io.fizeau.plugins.grpc;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.transport.CloseReason;
+import io.fizeau.core.transport.Connection;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.SendStatus;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server side of a client's unary calls. It delivers the requests in call order. While it handles a request, the handler
+ * may send one message, which is the response. Any other send is back-pressured.
+ */
+final class ServerUnaryConnection extends GrpcConnection {
+    private static final byte[] EMPTY = {};
+
+    private final Channel channel;
+    // Event loop only. A call moves to the second queue when its request is dispatched.
+    private final Queue<UnaryCall> receivingCalls = new ArrayDeque<>();
+    private final Queue<UnaryCall> dispatchedCalls = new ArrayDeque<>();
+    private @Nullable UnaryCall respondingCall;
+    private boolean isPaused;
+
+    ServerUnaryConnection(
+            final GrpcNode node, final Channel channel, final Address remoteAddress, final ConnectionHandler handler) {
+        super(node, remoteAddress, new RequestHandler(handler), true);
+        this.channel = channel;
+    }
+
+    ServerCall.Listener<byte[]> startCall(final ServerCall<byte[], byte[]> call) {
+        final UnaryCall unaryCall = new UnaryCall(call);
+        receivingCalls.add(unaryCall);
+        call.request(1);
+        return unaryCall;
+    }
+
+    @Override
+    protected SendStatus writability() {
+        return channel.eventLoop().inEventLoop() && respondingCall != null
+                ? SendStatus.ACCEPTED
+                : SendStatus.BACK_PRESSURED;
+    }
+
+    @Override
+    protected void append(final DirectBuffer buffer, final int offset, final int length) {
+        Objects.requireNonNull(respondingCall).respond(EchoService.copy(buffer, offset, length), new Metadata());
+        respondingCall = null;
+    }
+
+    @Override
+    protected SendStatus flushStatus() {
+        return channel.isWritable() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+    }
+
+    @Override
+    protected SendStatus halfClose() {
+        return lifecycle.isOpen() ? flushStatus() : SendStatus.CLOSED;
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the acceptor listens for the close
+    protected void closeChannel() {
+        // From the head of the pipeline, because gRPC's handler would first wait for the calls in flight.
+        channel.eventLoop().execute(() -> {
+            final ChannelHandlerContext first = channel.pipeline().firstContext();
+            if (first != null) {
+                first.close();
+            }
+        });
+    }
+
+    @Override
+    protected void pauseReading() {
+        isPaused = true;
+    }
+
+    @Override
+    protected void resumeReading() {
+        isPaused = false;
+        dispatchRequests();
+    }
+
+    private void dispatchRequests() {
+        for (UnaryCall head = receivingCalls.peek();
+                !isPaused && head != null && head.request != null;
+                head = receivingCalls.peek()) {
+            dispatchedCalls.add(receivingCalls.remove());
+            dispatchMessage(head.request);
+        }
+    }
+
+    private Delivery handleRequest(
+            final ConnectionHandler handler, final DirectBuffer buffer, final int offset, final int length) {
+        final UnaryCall call = dispatchedCalls.element();
+        respondingCall = call.hasResponded ? null : call;
+        final Delivery delivery = handler.onMessage(this, buffer, offset, length);
+        respondingCall = null;
+        if (delivery == Delivery.CONSUMED) {
+            dispatchedCalls.remove();
+            if (!call.hasResponded) {
+                final Metadata trailers = new Metadata();
+                trailers.put(EchoService.NO_RESPONSE, "");
+                call.respond(EMPTY, trailers);
+            }
+        }
+        return delivery;
+    }
+
+    /** The listener of one call. */
+    private final class UnaryCall extends ServerCall.Listener<byte[]> {
+        private final ServerCall<byte[], byte[]> call;
+        private byte @Nullable [] receivedMessage;
+        private byte @Nullable [] request;
+        private boolean hasResponded;
+
+        UnaryCall(final ServerCall<byte[], byte[]> call) {
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(final byte[] message) {
+            receivedMessage = message;
+        }
+
+        /** Releases the request, at the same point at which gRPC's stubs invoke a unary method. */
+        @Override
+        public void onHalfClose() {
+            request = receivedMessage;
+            if (request == null) {
+                dispatchClose(CloseReason.PROTOCOL_ERROR);
+            }
+            dispatchRequests();
+        }
+
+        @Override
+        public void onCancel() {
+            dispatchClose(CloseReason.PEER_LOST);
+        }
+
+        void respond(final byte[] message, final Metadata trailers) {
+            hasResponded = true;
+            call.sendHeaders(new Metadata());
+            call.sendMessage(message);
+            call.close(Status.OK, trailers);
+        }
+    }
+
+    /** Associates each delivery with its call. */
+    private record RequestHandler(ConnectionHandler handler) implements ConnectionHandler {
+        @Override
+        public Delivery onMessage(
+                final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
+            return ((ServerUnaryConnection) connection).handleRequest(handler, buffer, offset, length);
+        }
+
+        @Override
+        public void onOpen(final Connection connection) {
+            handler.onOpen(connection);
+        }
+
+        @Override
+        public void onClosed(final Connection connection, final CloseReason reason) {
+            handler.onClosed(connection, reason);
+        }
+    }
+}

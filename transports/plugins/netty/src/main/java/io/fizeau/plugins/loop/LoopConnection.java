@@ -1,0 +1,124 @@
+package io.fizeau.plugins.loop;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.callback.CallbackConnection;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.SendStatus;
+import org.agrona.DirectBuffer;
+
+/**
+ * The base class of a connection on a Netty event loop. It implements batching, back pressure and flushing. A caller may
+ * retry a send or a flush without polling, so both run the loop if the channel has not written everything.
+ */
+public abstract class LoopConnection extends CallbackConnection {
+    /** A close may take several iterations, and the peer must notice it even if the caller does not poll again. */
+    private static final int MAX_CLOSE_ITERATIONS = 4;
+
+    /** The driver of the node's event loop. */
+    protected final LoopDriver driver;
+
+    private final int batchBytes;
+    /** A write to io_uring is only a queued request, until the loop's next iteration submits it. */
+    private final boolean writesNeedIteration;
+
+    private int untransmittedBytes; // sending thread only
+
+    /** Creates a connection; register it with {@link LoopNode#add}. */
+    protected LoopConnection(
+            final LoopNode node,
+            final Address remoteAddress,
+            final ConnectionHandler handler,
+            final boolean isAccepted) {
+        super(node, remoteAddress, node.settings().maxMessageBytes(), handler, isAccepted);
+        this.driver = node.driver();
+        this.batchBytes = node.settings().batchBytes();
+        this.writesNeedIteration = node.settings().io() == IoType.URING;
+    }
+
+    /** Returns {@code ACCEPTED} if the library can take a message now, otherwise {@code BACK_PRESSURED} or {@code CLOSED}. */
+    protected abstract SendStatus writability();
+
+    /** Copies a message to the library, which may buffer it until {@link #transmit}. */
+    protected abstract void append(DirectBuffer buffer, int offset, int length);
+
+    /** Makes the library write the appended messages to the socket. */
+    protected abstract void transmit();
+
+    /** Returns {@code ACCEPTED} if all transmitted messages are written, otherwise {@code BACK_PRESSURED} or {@code CLOSED}. */
+    protected abstract SendStatus flushStatus();
+
+    /** Starts or continues the graceful close, and returns its status as {@link #shutdownOutput} does. */
+    protected abstract SendStatus halfClose();
+
+    /** Closes the library's connection, as {@link #disconnect} does. */
+    protected abstract void closeChannel();
+
+    @Override
+    protected final SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
+        driver.checkThread();
+        SendStatus status = writability();
+        if (status == SendStatus.BACK_PRESSURED) {
+            transmitBatch();
+            status = writability();
+        }
+        if (status == SendStatus.BACK_PRESSURED) {
+            driver.runIo();
+            status = writability();
+        }
+        if (status == SendStatus.ACCEPTED) {
+            append(buffer, offset, length);
+            untransmittedBytes += Integer.BYTES + length;
+            if (batchBytes == 0) {
+                untransmittedBytes = 0;
+                transmit();
+            } else if (untransmittedBytes + Integer.BYTES + length > batchBytes) {
+                transmitBatch();
+            }
+        }
+        return status;
+    }
+
+    @Override
+    public final SendStatus flush() {
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
+        }
+        transmitBatch();
+        if (flushStatus() == SendStatus.BACK_PRESSURED) {
+            driver.runIo();
+        }
+        return flushStatus();
+    }
+
+    @Override
+    public final SendStatus shutdownOutput() {
+        if (state() == ConnectionState.CONNECTING) {
+            return SendStatus.NOT_CONNECTED;
+        }
+        final SendStatus status = halfClose();
+        if (lifecycle.isOpen()) {
+            driver.runIo();
+        }
+        return status;
+    }
+
+    @Override
+    protected final void disconnect() {
+        closeChannel();
+        int iterations = 0;
+        while (iterations < MAX_CLOSE_ITERATIONS && driver.runIo()) {
+            iterations++;
+        }
+    }
+
+    private void transmitBatch() {
+        if (untransmittedBytes > 0) {
+            untransmittedBytes = 0;
+            transmit();
+            if (writesNeedIteration) {
+                driver.runIo();
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.fizeau.plugins.loop;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
+import io.fizeau.core.settings.ThreadingChoice;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.EffectiveSettings;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.transport.Transport;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The base class of a transport that runs on one Netty event loop per node. By default the caller runs that loop, so the
+ * load generator and the handlers execute on it. With {@code threading=internal}, Netty's own thread runs it. Stateless.
+ *
+ * @implNote Constructing a transport loads no Netty class, so the forks of other transports are not affected.
+ */
+public abstract class LoopTransport implements Transport {
+    private static final Option<IoType> IO = Option.choice(
+            "io",
+            IoType.class,
+            IoType.EPOLL,
+            "Netty's I/O handler: the JDK's selector, epoll or io_uring; nio by default without epoll");
+    private static final Option<LoopWaitStrategy> WAIT = Option.choice(
+            "wait",
+            LoopWaitStrategy.class,
+            LoopWaitStrategy.SPIN,
+            "how the event loop waits for I/O: spin, or block as Netty does by default and with threading=internal");
+    private static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(1 << 20, 64, 16 << 20);
+
+    /** The kernel reports a closed or killed peer at once. This bound leaves room for a loaded host. */
+    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Creates the transport. */
+    protected LoopTransport() {}
+
+    @Override
+    public List<Option<?>> options() {
+        return List.of(IO, WAIT, MAX_MESSAGE, StandardOptions.CONNECT_TIMEOUT);
+    }
+
+    @Override
+    public Guarantees guarantees(final Settings settings) {
+        final Guarantees common = Guarantees.connected(
+                settings.get(MAX_MESSAGE),
+                LIVENESS_NS,
+                Guarantee.RELIABLE,
+                Guarantee.ORDERED,
+                Guarantee.KEEPS_BOUNDARIES,
+                Guarantee.FLOW_CONTROLLED,
+                Guarantee.CROSSES_PROCESSES,
+                Guarantee.CROSSES_HOSTS,
+                Guarantee.ALLOCATES);
+        if (isInternal(settings)) {
+            return common.with(Guarantee.LIBRARY_THREADS, Guarantee.CONCURRENT_SEND);
+        }
+        return settings.get(WAIT) == LoopWaitStrategy.SELECT
+                ? common.with(Guarantee.THREAD_CONFINED, Guarantee.BLOCKING_DELIVERY)
+                : common.with(Guarantee.THREAD_CONFINED);
+    }
+
+    @Override
+    public final ThreadingSupport threadingSupport(final Settings settings) {
+        return settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN
+                ? new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER))
+                : ThreadingSupport.BOTH;
+    }
+
+    @Override
+    public final Availability availability(final Settings settings) {
+        return settings.isExplicit(IO) ? settings.get(IO).availability() : Availability.available();
+    }
+
+    @Override
+    public final Address loopbackAddress(final Settings settings) {
+        return HostPort.loopback();
+    }
+
+    @Override
+    public final EffectiveSettings effectiveSettings(final Settings settings) {
+        if (settings.isExplicit(CommonOptions.IDLE)) {
+            throw TransportException.badRequest(
+                    name() + " does not support the option idle: use wait=spin or wait=select");
+        }
+        final Settings resolved = settings.withDefault(
+                        IO, IoType.EPOLL.availability().isAvailable() ? IoType.EPOLL : IoType.NIO)
+                .withDefault(WAIT, isInternal(settings) ? LoopWaitStrategy.SELECT : LoopWaitStrategy.SPIN);
+        return new EffectiveSettings(resolved, CommonOptions.batchBytes(settings));
+    }
+
+    /** Returns a {@link FastThreadLocalThread}. On other threads, Netty neither recycles objects nor caches buffers. */
+    @Override
+    public final Thread newEventLoopThread(final Runnable task) {
+        return CallerEventLoop.newThread(task);
+    }
+
+    /** Returns the resolved options for {@link #open}. */
+    protected final LoopSettings loopSettings(final Settings settings) {
+        final EffectiveSettings effective = effectiveSettings(settings);
+        return new LoopSettings(
+                effective.options().get(IO),
+                threadingSupport(settings).clientMode(settings.get(CommonOptions.THREADING)),
+                effective.options().get(WAIT),
+                effective.batchBytes(),
+                settings.get(MAX_MESSAGE),
+                (int) settings.get(StandardOptions.CONNECT_TIMEOUT).toMillis());
+    }
+
+    private static boolean isInternal(final Settings settings) {
+        return settings.get(CommonOptions.THREADING) == ThreadingChoice.INTERNAL;
+    }
+}

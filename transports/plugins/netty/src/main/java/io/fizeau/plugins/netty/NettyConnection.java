@@ -1,0 +1,229 @@
+package io.fizeau.plugins.netty;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.CloseReason;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.SendStatus;
+import io.fizeau.plugins.loop.ChannelListener;
+import io.fizeau.plugins.loop.LoopConnection;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import java.nio.ByteBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection over one channel. Each message is one {@link ByteBuf} with a four-byte length prefix. The handler reads the
+ * decoded frame in place.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed operation reaches exceptionCaught or channelInactive
+final class NettyConnection extends LoopConnection {
+    private static final int PREFIX_BYTES = Integer.BYTES;
+
+    private final Channel channel;
+    private final @Nullable ChannelListener listener;
+    private final UnsafeBuffer outbound = new UnsafeBuffer(0, 0); // sending thread only
+    private volatile boolean isOutputShut; // written by the sending thread
+    private volatile boolean isInputShut; // written by the event loop
+    private volatile boolean hasWritesFromOtherThread; // set by that thread, cleared by the event loop
+    private int deferredWrites; // event loop only, as is hasUnflushedCallbackSends
+    private boolean hasUnflushedCallbackSends;
+
+    /**
+     * Creates a connection and sets up the channel's pipeline.
+     *
+     * @param listener the listener that accepted the channel; null on a client.
+     */
+    NettyConnection(
+            final NettyNode node,
+            final Channel channel,
+            final Address remoteAddress,
+            final ConnectionHandler handler,
+            final @Nullable ChannelListener listener) {
+        super(node, remoteAddress, handler, listener != null);
+        this.channel = channel;
+        this.listener = listener;
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        channel.pipeline()
+                .addLast(
+                        new LengthFieldBasedFrameDecoder(
+                                PREFIX_BYTES + maxMessageBytes(), 0, PREFIX_BYTES, 0, PREFIX_BYTES),
+                        new FrameHandler());
+    }
+
+    @Override
+    protected SendStatus writability() {
+        if (isOutputShut || !channel.isActive()) {
+            return SendStatus.CLOSED;
+        }
+        return channel.isWritable() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+    }
+
+    @Override
+    protected void append(final DirectBuffer buffer, final int offset, final int length) {
+        final int frameBytes = PREFIX_BYTES + length;
+        final ByteBuf frame =
+                channel.alloc().ioBuffer(frameBytes).writeInt(length).writerIndex(frameBytes);
+        wrap(outbound, frame, PREFIX_BYTES, length);
+        outbound.putBytes(0, buffer, offset, length);
+        if (threadingMode() == ThreadingMode.CALLER) {
+            channel.write(frame, channel.voidPromise());
+        } else {
+            writeInOrder(frame);
+        }
+    }
+
+    /** Netty queues a write from another thread as a task, which a later write on the event loop would overtake. */
+    private void writeInOrder(final ByteBuf frame) {
+        if (!channel.eventLoop().inEventLoop()) {
+            hasWritesFromOtherThread = true;
+            channel.write(frame, channel.voidPromise());
+        } else if (hasWritesFromOtherThread || deferredWrites > 0) {
+            hasWritesFromOtherThread = false;
+            deferredWrites++;
+            channel.eventLoop().execute(() -> {
+                deferredWrites--;
+                channel.writeAndFlush(frame, channel.voidPromise());
+            });
+        } else {
+            hasUnflushedCallbackSends = true;
+            channel.write(frame, channel.voidPromise());
+        }
+    }
+
+    @Override
+    protected void transmit() {
+        channel.flush();
+    }
+
+    @Override
+    protected void flushCallbackSends() {
+        if (hasUnflushedCallbackSends) {
+            hasUnflushedCallbackSends = false;
+            channel.flush();
+        }
+    }
+
+    @Override
+    protected SendStatus flushStatus() {
+        final ChannelOutboundBuffer unwritten = channel.unsafe().outboundBuffer();
+        if (unwritten == null || !channel.isActive()) {
+            return SendStatus.CLOSED;
+        }
+        return unwritten.totalPendingWriteBytes() == 0 ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+    }
+
+    /** Sends a FIN after the last message. The peer responds with its own FIN when it has consumed all messages. */
+    @Override
+    protected SendStatus halfClose() {
+        if (!isOutputShut && lifecycle.isOpen() && channel.isActive()) {
+            isOutputShut = true;
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                    .addListener(written -> ((DuplexChannel) channel).shutdownOutput());
+        }
+        final boolean isActive = lifecycle.isOpen() && channel.isActive();
+        if (isOutputShut && isInputShut) {
+            return SendStatus.ACCEPTED;
+        }
+        return isActive ? SendStatus.BACK_PRESSURED : SendStatus.CLOSED;
+    }
+
+    @Override
+    protected void closeChannel() {
+        if (closeReason() == CloseReason.PEER_CLOSED && !isOutputShut) {
+            // The peer has only half-closed, and still reads the responses.
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        } else {
+            channel.flush().close();
+        }
+    }
+
+    @Override
+    protected void pauseReading() {
+        channel.config().setAutoRead(false);
+    }
+
+    @Override
+    protected void resumeReading() {
+        channel.config().setAutoRead(true);
+    }
+
+    /** Makes a view cover a region of a buffer, without a copy. */
+    private static void wrap(final UnsafeBuffer view, final ByteBuf buffer, final int index, final int length) {
+        if (buffer.hasMemoryAddress()) {
+            view.wrap(buffer.memoryAddress() + index, length);
+        } else {
+            final ByteBuffer region = buffer.nioBuffer(index, length);
+            view.wrap(region, region.position(), length);
+        }
+    }
+
+    /** The last handler of the pipeline. Confined to the event loop. */
+    private final class FrameHandler extends ChannelInboundHandlerAdapter {
+        private final UnsafeBuffer inbound = new UnsafeBuffer(0, 0);
+        private boolean hasFailed;
+
+        @Override
+        public void channelActive(final ChannelHandlerContext context) {
+            dispatchOpen();
+            flushCallbackSends();
+        }
+
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object message) {
+            final ByteBuf frame = (ByteBuf) message;
+            try {
+                final int length = frame.readableBytes();
+                wrap(inbound, frame, frame.readerIndex(), length);
+                dispatchMessage(inbound, 0, length);
+            } finally {
+                frame.release();
+            }
+        }
+
+        @Override
+        public void channelReadComplete(final ChannelHandlerContext context) {
+            flushCallbackSends();
+        }
+
+        @Override
+        public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+            // Netty also shuts the input down after a reset, which does not confirm delivery.
+            if (event instanceof ChannelInputShutdownEvent && !hasFailed) {
+                isInputShut = true;
+                dispatchClose(CloseReason.PEER_CLOSED);
+            }
+        }
+
+        @Override
+        public void channelInactive(final ChannelHandlerContext context) {
+            dispatchClose(CloseReason.PEER_LOST);
+        }
+
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+            final boolean isMalformed = cause instanceof DecoderException;
+            if (isMalformed && !hasFailed && listener != null) {
+                listener.onRejected();
+            }
+            hasFailed = true;
+            if (cause instanceof Error) {
+                lifecycle.fail(cause);
+            }
+            dispatchClose(isMalformed ? CloseReason.PROTOCOL_ERROR : CloseReason.PEER_LOST);
+            context.close();
+        }
+    }
+}

@@ -1,0 +1,10 @@
+package io.fizeau.plugins;
+
+import io.fizeau.core.tck.TransportConformance;
+
+final class NettyNioConformanceIT extends TransportConformance {
+    @Override
+    protected String spec() {
+        return "netty?io=nio&wait=select&threading=caller";
+    }
+}
