@@ -1,5 +1,6 @@
 package io.fizeau.core.settings;
 
+import io.fizeau.core.poll.PollLog;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
@@ -23,11 +24,12 @@ public enum IdleMode {
 
     /** Creates a strategy for one thread. Strategies hold state and must not be shared. */
     public IdleStrategy newStrategy() {
-        return switch (this) {
-            case SPIN -> new BusySpinIdleStrategy();
-            case YIELD -> new YieldingIdleStrategy();
-            case BACKOFF -> new BackoffIdleStrategy(100, 10, 1_000, MAX_PARK_NS);
-            case SLEEP -> new SleepingIdleStrategy(SLEEP_NS);
-        };
+        return PollLog.logged(
+                switch (this) {
+                    case SPIN -> new BusySpinIdleStrategy();
+                    case YIELD -> new YieldingIdleStrategy();
+                    case BACKOFF -> new BackoffIdleStrategy(100, 10, 1_000, MAX_PARK_NS);
+                    case SLEEP -> new SleepingIdleStrategy(SLEEP_NS);
+                });
     }
 }
