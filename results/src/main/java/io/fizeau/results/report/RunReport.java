@@ -55,6 +55,7 @@ public final class RunReport {
         section(page, "load", "Load", LoadCharts.of(evaluation));
         section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(run));
         section(page, "recovery", "Loss recovery", LinkCharts.recoveryCharts(run, curves));
+        FlameGraphSection.write(page, evaluation);
         HistorySection.write(page, run, earlierRuns);
         page.section("order", "Round order");
         OrderSection.write(page, run);

@@ -89,6 +89,7 @@ final class RunDocument {
         aaFindings
                 .filter(findings -> !findings.comparisons().isEmpty())
                 .ifPresent(findings -> tables.add(new DocumentTable(findings.table())));
+        final ProfileTables profileTables = new ProfileTables(evaluation, isFull);
         final List<LabeledText> footerLines = new ArrayList<>();
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
         if (isFull) {
@@ -108,12 +109,14 @@ final class RunDocument {
         footerLines.addAll(LabeledText.byReason(
                 "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
         footerLines.addAll(TransportSettings.summary(evaluation));
+        footerLines.addAll(profileTables.footer());
         LabeledText.of("errors", run.problems()).forEach(footerLines::add);
         LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
         footerLines.add(
                 isFull
                         ? new LabeledText("run", run.location().toString())
                         : new LabeledText("more", "./fizeau show " + run.location() + " --full, or --why ROW"));
+        tables.addAll(profileTables.tables());
         return new Document(Document.NARROW_WIDTH, header.title(), headerLines, tables, footnotes.lines(), footerLines);
     }
 

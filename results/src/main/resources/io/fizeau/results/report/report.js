@@ -283,6 +283,11 @@
     }));
   });
 
+  document.querySelectorAll('.flame').forEach(graph => graph.addEventListener('click', event => {
+    graph.querySelectorAll('.zoomed').forEach(frame => frame.classList.remove('zoomed'));
+    for (let frame = event.target.closest('div'); frame !== graph; frame = frame.parentElement) frame.classList.add('zoomed');
+  }));
+
   const redrawAll = () => plots.forEach(plot => plot.redraw());
   document.querySelectorAll('figure[data-chart]').forEach(figure => draw(figure, charts[figure.dataset.chart]));
   dark.addEventListener('change', redrawAll);
