@@ -58,6 +58,7 @@
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.6.0</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <async-profiler.version>4.6</async-profiler.version>
     <jna.version>5.18.1</jna.version>
     <jetty.version>12.1.14</jetty.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -138,6 +139,11 @@
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
         <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.profiler</groupId>
+        <artifactId>async-profiler</artifactId>
+        <version>${async-profiler.version}</version>
       </dependency>
 
       <!-- The server of the HTTP transports. Jetty uses SLF4J, which warns on stderr if it has no provider. -->

@@ -213,7 +213,8 @@ class ArchitectureTest {
         "random, ''",
         "host, ''",
         "memory, ''",
-        "settings, error host",
+        "poll, ''",
+        "settings, error host poll",
         "address, error",
         "transport, error settings address",
         "connection, settings address transport",
@@ -253,7 +254,7 @@ class ArchitectureTest {
 
     /**
      * Settings are passed as records. The exceptions are {@code host}, which only describes the machine; datagram
-     * tracing, which does not affect behaviour and which any program can enable; and the link and plug-in locations,
+     * tracing and the poll log, which do not affect behaviour; and the link and plug-in locations,
      * which reach every process of a run as system properties.
      */
     @Test
@@ -264,6 +265,7 @@ class ArchitectureTest {
                 .and()
                 .resideOutsideOfPackages(
                         "io.fizeau.core.host..",
+                        "io.fizeau.core.poll",
                         "io.fizeau.core.registry",
                         "io.fizeau.transports.datagram.trace..",
                         "io.fizeau.transports.link")

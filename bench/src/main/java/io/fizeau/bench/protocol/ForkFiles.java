@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The files that a fork writes for the coordinator: the notes file, which holds the fork's metadata, and two sibling
+ * The files that a fork writes for the coordinator: the notes file, which holds the fork's metadata, and its sibling
  * files. Thread-safe.
  */
 public final class ForkFiles {
@@ -16,6 +16,11 @@ public final class ForkFiles {
     /** Returns the sibling file with the noise of each measurement iteration. */
     public static Path noiseFile(final Path notesFile) {
         return notesFile.resolveSibling(String.valueOf(notesFile.getFileName()).replace("notes", "noise"));
+    }
+
+    /** Returns the sibling file with the profiles of a fork of {@code --flamegraph}. */
+    public static Path profileFile(final Path notesFile) {
+        return notesFile.resolveSibling("profile.json");
     }
 
     /** Returns the sibling file with the server's manifest. If it exists, a fork need not fetch the manifest again. */

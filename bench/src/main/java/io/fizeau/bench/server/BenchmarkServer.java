@@ -1,6 +1,7 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.host.ProcessMemory;
+import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.core.address.Address;
@@ -92,6 +93,19 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
      * does not respond.
      */
     default Optional<ProcessMemory> memory() {
+        return Optional.empty();
+    }
+
+    /** Starts or ends a window of the server process's profile. Does nothing if there is no separate process. May block. */
+    default void setProfiling(final boolean isProfiling) {}
+
+    /**
+     * Stops the profiler of the server process and returns its profile, or empty if there is no separate process. May
+     * block for seconds.
+     *
+     * @throws TransportException if the process returns no profile.
+     */
+    default Optional<ProcessProfile> finishProfile() {
         return Optional.empty();
     }
 

@@ -2,7 +2,9 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.host.ProcessMemory;
+import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import io.fizeau.transports.datagram.trace.NodeTraces;
 import java.io.BufferedReader;
@@ -40,6 +42,9 @@ public final class ServerControlProtocol {
     static final String BEGIN_WARM_UP = "begin-warm-up";
     static final String END_WARM_UP = "end-warm-up";
     static final String MEMORY = "memory";
+    static final String PROFILE_RESUME = "profile-resume";
+    static final String PROFILE_PAUSE = "profile-pause";
+    static final String PROFILE = "profile";
     private static final String HEAP_KEY = "heapBytes";
     private static final String OFF_HEAP_KEY = "offHeapBytes";
 
@@ -54,17 +59,22 @@ public final class ServerControlProtocol {
      */
     public static void serve(final BenchmarkServer server, final InputStream in, final PrintStream out)
             throws IOException {
+        final Optional<ProcessProfiler> profiler = ProcessProfiler.startIfEnabled();
         writeLine(out, LISTENING + server.address().text());
         server.notes().forEach((name, value) -> writeLine(out, NOTE + name + '=' + value));
         writeLine(out, READY);
         final ServerNoise noise = new ServerNoise();
         final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String command = reader.readLine(); command != null; command = reader.readLine()) {
-            writeLine(out, command + ' ' + respond(command, server, noise));
+            writeLine(out, command + ' ' + respond(command, server, noise, profiler));
         }
     }
 
-    private static String respond(final String command, final BenchmarkServer server, final ServerNoise noise) {
+    private static String respond(
+            final String command,
+            final BenchmarkServer server,
+            final ServerNoise noise,
+            final Optional<ProcessProfiler> profiler) {
         return switch (command) {
             case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
             case NOISE_BEGIN -> {
@@ -82,8 +92,22 @@ public final class ServerControlProtocol {
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
             case MEMORY -> format(ProcessMemory.afterCollection());
             case TRACES -> TraceTransfer.write(NodeTraces.snapshotAll());
+            case PROFILE_RESUME, PROFILE_PAUSE -> {
+                profiler.ifPresent(command.equals(PROFILE_RESUME) ? ProcessProfiler::resume : ProcessProfiler::pause);
+                yield "";
+            }
+            case PROFILE -> profiler.map(ServerControlProtocol::finish).orElse("it was not profiled");
             default -> ""; // unknown command from a newer parent
         };
+    }
+
+    /** Returns the profile, or the reason why there is none. */
+    private static String finish(final ProcessProfiler profiler) {
+        try {
+            return profiler.finish().format();
+        } catch (final TransportException e) {
+            return TransportException.messageOf(e).replace('\n', ' ');
+        }
     }
 
     private static String format(final ProcessMemory memory) {

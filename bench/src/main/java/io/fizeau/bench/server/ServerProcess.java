@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.core.address.Address;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerProcess implements BenchmarkServer {
     private static final long START_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
     private static final long RESPONSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long PROFILE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long POLL_INTERVAL_MS = 500;
     /**
@@ -187,8 +189,23 @@ public final class ServerProcess implements BenchmarkServer {
         return request(ServerControlProtocol.MEMORY).flatMap(ServerControlProtocol::parseMemory);
     }
 
+    @Override
+    public synchronized void setProfiling(final boolean isProfiling) {
+        request(isProfiling ? ServerControlProtocol.PROFILE_RESUME : ServerControlProtocol.PROFILE_PAUSE);
+    }
+
+    @Override
+    public synchronized Optional<ProcessProfile> finishProfile() {
+        return Optional.of(ProcessProfile.parse(
+                request(ServerControlProtocol.PROFILE, PROFILE_TIMEOUT_MS).orElse("it did not respond")));
+    }
+
     /** Sends a command and returns the payload of its response, or empty if there is no response. */
     private Optional<String> request(final String command) {
+        return request(command, RESPONSE_TIMEOUT_MS);
+    }
+
+    private Optional<String> request(final String command, final long timeoutMs) {
         responses.clear();
         try {
             commandWriter.write(command + '\n');
@@ -197,7 +214,7 @@ public final class ServerProcess implements BenchmarkServer {
             // The process has exited. Callers detect this through isAlive().
             return Optional.empty();
         }
-        final String response = pollResponse(RESPONSE_TIMEOUT_MS);
+        final String response = pollResponse(timeoutMs);
         return response != null && response.startsWith(command + ' ')
                 ? Optional.of(response.substring(command.length() + 1))
                 : Optional.empty();

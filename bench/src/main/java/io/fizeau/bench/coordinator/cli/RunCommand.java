@@ -3,12 +3,14 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.ProfileRunner;
 import io.fizeau.bench.coordinator.runner.RoundRunner;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
@@ -33,6 +35,7 @@ import io.fizeau.transports.consensus.ReplicationLayer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -157,6 +160,12 @@ final class RunCommand extends MeasuringCommand {
                     "record each message of udp, arq-* and clusters for 'fizeau show --trace'; up to 64 MiB per fork")
     private boolean isTracing;
 
+    @Option(
+            names = "--flamegraph",
+            description =
+                    "profile client and server in extra forks, name the frames that grew, and add flame graphs to the report")
+    private boolean isProfiling;
+
     private boolean usesSequentialStopping; // set by experiment()
 
     RunCommand(final LaunchSettings settings) {
@@ -273,6 +282,8 @@ final class RunCommand extends MeasuringCommand {
                 ? run.experiment().profile().timeLimit()
                 : ExperimentException.attributeTo(
                         "timeLimit", () -> OptionValues.parseDuration("--time-limit", timeLimit, MAX_TIME_LIMIT));
+        // Rejects what cannot be profiled before anything starts.
+        profileRunner(run);
         return new MeasurementJob() {
             @Override
             public List<String> description() {
@@ -294,6 +305,12 @@ final class RunCommand extends MeasuringCommand {
                         shutdown);
             }
         };
+    }
+
+    private Optional<ProfileRunner> profileRunner(final PreparedRun run) {
+        return isProfiling
+                ? Optional.of(new ProfileRunner(run.plan(), run.experiment(), run.launches()))
+                : Optional.empty();
     }
 
     private ComparisonOptions comparisonOptions(final RunPlan plan) {
@@ -357,6 +374,10 @@ final class RunCommand extends MeasuringCommand {
         final String enabledOptions = Document.joinNonEmpty(
                 "; ",
                 isTracing ? "message traces" : "",
+                profileRunner(run)
+                        .map(runner -> "flame graphs from " + runner.forkCount() + " extra forks, about "
+                                + PreparedRun.formatRounded(plan.forkTime().multipliedBy(runner.forkCount())))
+                        .orElse(""),
                 metrics.isEmpty() ? "" : "metrics " + String.join(", ", metrics),
                 threshold.isEmpty() ? "" : "threshold " + threshold,
                 failOnRegression ? "regression gate" + (allowUndecided ? " (undecided allowed)" : "") : "",
@@ -398,8 +419,14 @@ final class RunCommand extends MeasuringCommand {
             if (isTracing) {
                 folder.enableTraces();
             }
-            outcome = new RoundRunner(run.plan(), experiment.profile(), experiment.jmh(), link, progress, shutdown)
-                    .run(folder, metadata, run.launches(), sequentialStop, (row, result) -> {});
+            final Set<PlannedRow> measuredRows = new HashSet<>();
+            final RunOutcome measured = new RoundRunner(
+                            run.plan(), experiment.profile(), experiment.jmh(), link, progress, shutdown)
+                    .run(folder, metadata, run.launches(), sequentialStop, (row, result) -> measuredRows.add(row));
+            outcome = profileRunner(run)
+                    .filter(runner -> measured.isComplete())
+                    .map(runner -> runner.run(measuredRows, measured, folder, link, progress, shutdown))
+                    .orElse(measured);
         }
         return run.reportResults(folder.path(), outcome, comparison, this::exitStatus);
     }

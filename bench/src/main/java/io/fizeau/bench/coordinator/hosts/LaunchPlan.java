@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.server.ServerMain;
@@ -62,6 +63,7 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
         final TransportSpec spec = TransportSpec.parse(request.spec());
         require(transports.stream().anyMatch(plannedSpec -> matches(plannedSpec, spec)), "transport " + spec);
         final Set<String> allowedOptions = new HashSet<>(BenchmarkJvm.flags());
+        allowedOptions.addAll(ProcessProfiler.JVM_OPTIONS);
         jvms.forEach(jvm -> allowedOptions.addAll(JvmCommand.normalize(jvm.options())));
         request.jvm().options().forEach(option -> require(allowedOptions.contains(option), "JVM option " + option));
         return switch (request.role()) {

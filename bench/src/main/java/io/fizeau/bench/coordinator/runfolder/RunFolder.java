@@ -301,6 +301,16 @@ public final class RunFolder {
         }
     }
 
+    /** Writes a file without redaction, and creates its directory if necessary. */
+    void writeInDirectory(final String file, final String text) {
+        try {
+            Files.createDirectories(path.resolve(file).getParent());
+        } catch (final IOException e) {
+            throw writeFailure(path.resolve(file), e);
+        }
+        writeAtomically(file, text);
+    }
+
     private void writeObject(final String file, final Object content) {
         try {
             write(file, JSON.writeValueAsString(content) + '\n');

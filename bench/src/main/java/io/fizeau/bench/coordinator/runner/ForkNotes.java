@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -89,6 +91,18 @@ final class ForkNotes implements AutoCloseable {
                     : Map.of();
         } catch (final IOException e) {
             return Map.of("server", "unavailable: " + e.getMessage());
+        }
+    }
+
+    /** Reads and deletes the profiles of a fork that ran alone; empty if it wrote none. */
+    Optional<ProfiledFork> readAndDeleteProfile() {
+        final Path profileFile = ForkFiles.profileFile(file());
+        try {
+            final ProfiledFork profile = JSON.readValue(profileFile.toFile(), ProfiledFork.class);
+            Files.delete(profileFile);
+            return Optional.of(profile);
+        } catch (final IOException e) {
+            return Optional.empty();
         }
     }
 

@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.profile.ProcessProfiler;
+import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
@@ -13,9 +15,12 @@ import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.jmh.EventLoopExecutor;
+import io.fizeau.bench.jmh.FlameGraphProfiler;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.NoiseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
@@ -150,17 +155,43 @@ public final class ForkRunner implements AutoCloseable {
      * @return the outcome. A failed fork does not throw.
      */
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
+        return runWithoutSuspension(
+                row,
+                round,
+                options(row, index, folder.histogramDirectory(), Optional.empty())
+                        .build());
+    }
+
+    private ForkOutcome runWithoutSuspension(final PlannedRow row, final int round, final Options options) {
         while (true) {
             final int suspensionCount = JobControl.awaitRunning();
-            final ForkOutcome outcome = run(
-                    row,
-                    round,
-                    options(row, index, folder.histogramDirectory(), Optional.empty())
-                            .build());
+            final ForkOutcome outcome = run(row, round, options);
             if (suspensionCount == JobControl.suspensionCount() || JobControl.isShuttingDown()) {
                 return outcome;
             }
         }
+    }
+
+    /**
+     * Runs a row in one profiled fork, which writes no results, histograms or traces. Repeats the fork if the run was
+     * suspended meanwhile.
+     *
+     * @param round the zero-based round, which determines the seed of an impaired link.
+     * @throws TransportException if the fork fails or returns no profile.
+     */
+    ProfiledFork profile(final PlannedRow row, final int round) {
+        final Options options = baseOptions(row, ProcessProfiler.JVM_OPTIONS)
+                .jvmArgsAppend(appendedJvmArgs(row, 0, Optional.empty(), Optional.empty()))
+                .addProfiler(FlameGraphProfiler.class)
+                .build();
+        final ForkOutcome outcome = runWithoutSuspension(row, round, options);
+        final Optional<ProfiledFork> profile = notes.readAndDeleteProfile();
+        if (!outcome.isOk() || profile.isEmpty()) {
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK,
+                    outcome.isOk() ? "the benchmark counted no messages" : outcome.reason());
+        }
+        return profile.get();
     }
 
     private ForkOutcome run(final PlannedRow row, final int round, final Options options) {
@@ -254,15 +285,10 @@ public final class ForkRunner implements AutoCloseable {
         }
     }
 
-    private ChainedOptionsBuilder options(
-            final PlannedRow row,
-            final int index,
-            final Path histogramDirectory,
-            final Optional<SliceSettings> sliceSettings) {
-        final Options userOptions = jmh.options();
+    private ChainedOptionsBuilder baseOptions(final PlannedRow row, final List<String> extraJvmArgs) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final ChainedOptionsBuilder options = new OptionsBuilder()
-                .parent(userOptions)
+                .parent(jmh.options())
                 .include('^' + Pattern.quote(row.benchmark()) + '$')
                 .forks(1)
                 .warmupForks(0)
@@ -273,17 +299,27 @@ public final class ForkRunner implements AutoCloseable {
                 .measurementTime(jmh.measurementTime(profile, suite))
                 .jvm(launch.java(row.benchmark()))
                 .jvmArgsPrepend()
-                .jvmArgs(launch.jvmArgs(row.benchmark()).toArray(String[]::new))
-                .jvmArgsAppend(appendedJvmArgs(row, index, sliceSettings))
+                .jvmArgs(Stream.concat(launch.jvmArgs(row.benchmark()).stream(), extraJvmArgs.stream())
+                        .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
+        row.params().forEach((name, value) -> options.param(name, value));
+        return options;
+    }
+
+    private ChainedOptionsBuilder options(
+            final PlannedRow row,
+            final int index,
+            final Path histogramDirectory,
+            final Optional<SliceSettings> sliceSettings) {
+        final ChainedOptionsBuilder options = baseOptions(row, List.of())
+                .jvmArgsAppend(appendedJvmArgs(row, index, sliceSettings, folder.traceDirectory(index)));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
         // benchmark.
         options.addProfiler(NoiseProfiler.class);
-        row.params().forEach((name, value) -> options.param(name, value));
         // JMH's GC profiler is omitted for sliced forks, because its rates would include the time spent waiting for the
         // next slice.
         if (sliceSettings.isEmpty()
-                && userOptions.getProfilers().stream()
+                && jmh.options().getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
         }
@@ -334,7 +370,10 @@ public final class ForkRunner implements AutoCloseable {
     }
 
     private String[] appendedJvmArgs(
-            final PlannedRow row, final int index, final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row,
+            final int index,
+            final Optional<SliceSettings> sliceSettings,
+            final Optional<Path> traceDirectory) {
         final List<String> arguments = new ArrayList<>();
         // This property must come first, because JvmCommand treats it as the end of the options that servers inherit.
         arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
@@ -349,8 +388,7 @@ public final class ForkRunner implements AutoCloseable {
         if (launch.isThreadConfined(row)) {
             arguments.addAll(EventLoopExecutor.jvmArguments(row.transport()));
         }
-        folder.traceDirectory(index)
-                .ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
+        traceDirectory.ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
         arguments.addAll(link.jvmArguments(row));
         return arguments.toArray(new String[0]);
     }

@@ -12,6 +12,7 @@ import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
@@ -252,7 +253,8 @@ public final class ClosedLoop implements AutoCloseable {
 
     private void awaitResponse(final long sequence) {
         while ((long) LAST_RESPONSE_SEQUENCE.getAcquire(this) != sequence) {
-            if (connection.poll(1) == 0) {
+            PollLog.beforePoll();
+            if (PollLog.afterPoll(connection.poll(1)) == 0) {
                 emptyPollCount++;
                 if (corruptCount.get() != 0) {
                     throw corruptionError(0);

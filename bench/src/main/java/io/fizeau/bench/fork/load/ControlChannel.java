@@ -9,6 +9,7 @@ import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -264,7 +265,8 @@ public final class ControlChannel {
             case ACCEPTED -> {}
             case BACK_PRESSURED -> {
                 if (shouldPollOnBackPressure) {
-                    connection.poll(POLL_LIMIT);
+                    PollLog.beforePoll();
+                    PollLog.afterPoll(connection.poll(POLL_LIMIT));
                 }
                 idle(progress);
             }

@@ -7,6 +7,7 @@ import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
@@ -179,6 +180,9 @@ public final class CreditBasedStream implements AutoCloseable {
         long ackCount = acknowledged();
         while (ackCount < targetAckCount) {
             final long sequenceLimit = Math.min(windowBase(ackCount) + window, nextSequence + maxBurst);
+            if (PollLog.IS_ENABLED && sequenceLimit > nextSequence) {
+                PollLog.onWork();
+            }
             final SendStatus status = send(sequenceLimit);
             final boolean isAccepted = status == SendStatus.ACCEPTED;
             if (!isAccepted) {
@@ -187,7 +191,8 @@ public final class CreditBasedStream implements AutoCloseable {
             } else if (nextSequence - windowBase(ackCount) >= window) {
                 awaitCredit(ackCount);
             } else if (!isBlocking) {
-                connection.poll(POLL_LIMIT);
+                PollLog.beforePoll();
+                PollLog.afterPoll(connection.poll(POLL_LIMIT));
             }
             controlChannel.onDutyCycle(ackCount);
             ackCount = acknowledged();
@@ -350,7 +355,8 @@ public final class CreditBasedStream implements AutoCloseable {
         if (status != SendStatus.ACCEPTED) {
             controlChannel.onNotAccepted(status, ackCount);
         }
-        if (connection.poll(isBlocking ? 1 : POLL_LIMIT) == 0) {
+        PollLog.beforePoll();
+        if (PollLog.afterPoll(connection.poll(isBlocking ? 1 : POLL_LIMIT)) == 0) {
             controlChannel.idle(ackCount);
             if (isBlocking || ++emptyPolls >= EMPTY_POLLS_PER_CLOCK_READ) {
                 emptyPolls = 0;

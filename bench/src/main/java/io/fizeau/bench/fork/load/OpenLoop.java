@@ -10,6 +10,7 @@ import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
@@ -433,8 +434,9 @@ public final class OpenLoop implements AutoCloseable {
         }
 
         private int pollOnce() {
+            PollLog.beforePoll();
             if (loopSettings.responseThread() != ResponseThread.SENDER) {
-                return 0;
+                return PollLog.afterPoll(0);
             }
             pollCount++;
             final int workCount = connections.size() == 1
@@ -443,7 +445,7 @@ public final class OpenLoop implements AutoCloseable {
             if (workCount > 0) {
                 usefulPollCount++;
             }
-            return workCount;
+            return PollLog.afterPoll(workCount);
         }
 
         private long progress() {

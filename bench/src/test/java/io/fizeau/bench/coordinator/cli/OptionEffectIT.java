@@ -61,6 +61,7 @@ class OptionEffectIT {
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),
             Map.entry("trace", "true"),
+            Map.entry("flamegraph", "true"),
             Map.entry("slo", "p99=1ms"),
             Map.entry("from", "3k"),
             Map.entry("arrivals", "poisson"),

@@ -54,7 +54,7 @@ class MultiHostIT {
     void shouldMeasureBetweenTwoHostsAndFetchResults() throws IOException {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, BANNERS)) {
             NamespaceHosts.LauncherProcess run =
-                    hosts.fizeau("run --hosts box1,box2 --rounds 1", SHORT_RUN, "-r", "100ms");
+                    hosts.fizeau("run --hosts box1,box2 --rounds 1 --flamegraph", SHORT_RUN, "-r", "100ms");
 
             assertThat(run.awaitExit()).as(run.outputText()).isZero();
             Path folder = hosts.runFolder();
@@ -66,7 +66,10 @@ class MultiHostIT {
             assertThat(manifest.path("host").path("hostName").asText()).contains("box1");
             assertThat(folder.resolve("remote/manifest.json")).content().contains("box2", "10.77.0.2");
             assertThat(folder.resolve("noise.json")).content().contains("server");
-            assertThat(folder.resolve("report.html")).exists();
+            assertThat(folder.resolve("profiles/000-server.collapsed"))
+                    .content()
+                    .contains("ServerThread.serve");
+            assertThat(folder.resolve("report.html")).content().contains("Flame graphs");
             hosts.awaitNoProcesses();
         }
     }

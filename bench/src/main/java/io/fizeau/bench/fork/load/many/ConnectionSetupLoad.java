@@ -8,6 +8,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.CloseReason;
 import java.util.ArrayList;
@@ -71,7 +72,8 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     public long advance(final int connectionCount) {
         targetCount += connectionCount;
         while (completedCount < targetCount) {
-            if (doWork() == 0) {
+            PollLog.beforePoll();
+            if (PollLog.afterPoll(doWork()) == 0) {
                 idleStrategy.idle();
                 if (--idlesUntilLivenessCheck <= 0) {
                     checkLiveness();

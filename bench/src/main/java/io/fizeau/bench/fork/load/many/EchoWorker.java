@@ -7,6 +7,7 @@ import io.fizeau.bench.fork.load.RandomMessage;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,10 +91,11 @@ final class EchoWorker {
             firstControlChannel().onDutyCycle(responseCount());
         } else {
             pollCount++;
+            PollLog.beforePoll();
             final int workCount = connections.size() == 1
                     ? firstControlChannel().connection().poll(POLL_LIMIT)
                     : context.node().poll(POLL_LIMIT);
-            if (workCount > 0) {
+            if (PollLog.afterPoll(workCount) > 0) {
                 usefulPollCount++;
                 firstControlChannel().onDutyCycle(responseCount());
             } else {

@@ -13,6 +13,7 @@ import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
@@ -111,7 +112,10 @@ public final class FanOutLoad implements AutoCloseable {
         }
         randomMessage.refresh();
         while (!tracker.isComplete) {
-            if (context.usesInternalThreads() || context.node().poll(POLL_LIMIT) == 0) {
+            PollLog.beforePoll();
+            if (PollLog.afterPoll(
+                            context.usesInternalThreads() ? 0 : context.node().poll(POLL_LIMIT))
+                    == 0) {
                 firstControlChannel().idle(sequence + tracker.copyCount());
             } else {
                 firstControlChannel().onDutyCycle(sequence + tracker.copyCount());

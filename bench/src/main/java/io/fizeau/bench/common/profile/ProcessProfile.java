@@ -1,0 +1,46 @@
+package io.fizeau.bench.common.profile;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import java.util.Map;
+
+/**
+ * The profile of one process during the measurement iterations of one fork. Immutable.
+ *
+ * @param profiler the profiler's name.
+ * @param fallbackReason why async-profiler could not be used; empty if it was used.
+ * @param nsPerSample the mean CPU time that a sample represents.
+ * @param contextSwitches the context switches of all threads; -1 if unavailable.
+ * @param allocatedBytes the heap allocation of all threads, except those that control the measurement.
+ * @param stacks the CPU time in nanoseconds by collapsed stack.
+ */
+public record ProcessProfile(
+        String profiler,
+        String fallbackReason,
+        long nsPerSample,
+        long contextSwitches,
+        long allocatedBytes,
+        Map<String, Long> stacks) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Returns a copy with another allocation. */
+    public ProcessProfile withAllocatedBytes(final long bytes) {
+        return new ProcessProfile(profiler, fallbackReason, nsPerSample, contextSwitches, bytes, stacks);
+    }
+
+    /** Formats the profile as one line. */
+    public String format() {
+        return JSON.valueToTree(this).toString();
+    }
+
+    /** Parses the result of {@link #format()}, and throws a {@link TransportException} with any other text. */
+    public static ProcessProfile parse(final String line) {
+        try {
+            return JSON.readValue(line, ProcessProfile.class);
+        } catch (final JsonProcessingException e) {
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "the server has no profile: " + line, e);
+        }
+    }
+}

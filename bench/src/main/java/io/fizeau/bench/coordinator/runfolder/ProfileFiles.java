@@ -1,0 +1,62 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.bench.common.profile.ProfiledFork;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.results.run.StoredProfile;
+import java.util.TreeMap;
+
+/**
+ * Writes the profiles of a run. Each profiled fork has {@code profiles/NNN.json} with its row and its totals, and
+ * {@code profiles/NNN-SIDE.collapsed} with the CPU time in nanoseconds by stack. The methods throw as those of
+ * {@link RunFolder} do. Used by one thread.
+ */
+public final class ProfileFiles {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final RunFolder folder;
+    private int forkCount;
+
+    /** Creates a writer for a run that has no profiles yet. */
+    public ProfileFiles(final RunFolder folder) {
+        this.folder = folder;
+    }
+
+    /** Writes the profiles of the next fork. */
+    public void write(final PlannedRow row, final ProfiledFork fork) {
+        final ObjectNode json = describe(row).put("messages", fork.messages());
+        final ObjectNode sides = json.putObject("sides");
+        new TreeMap<>(fork.sides()).forEach((side, profile) -> {
+            sides.set(side, JSON.<ObjectNode>valueToTree(profile).without("stacks"));
+            final StringBuilder lines = new StringBuilder();
+            profile.stacks()
+                    .forEach((stack, cpuNs) ->
+                            lines.append(stack).append(' ').append(cpuNs).append('\n'));
+            // Stacks name only code, so they need no redaction.
+            folder.writeInDirectory(baseName() + '-' + side + ".collapsed", lines.toString());
+        });
+        finishFork(json);
+    }
+
+    /** Records that the next fork returned no profile. */
+    public void writeFailure(final PlannedRow row, final String reason) {
+        finishFork(describe(row).put("failure", reason));
+    }
+
+    private static ObjectNode describe(final PlannedRow row) {
+        return JSON.createObjectNode()
+                .put("schema", StoredProfile.SCHEMA)
+                .put("benchmark", row.benchmark())
+                .set("params", JSON.valueToTree(row.params()));
+    }
+
+    private void finishFork(final ObjectNode json) {
+        folder.writeInDirectory(baseName() + ".json", folder.redaction().redactJson(json.toPrettyString() + '\n'));
+        forkCount++;
+    }
+
+    private String baseName() {
+        return "profiles/" + RunFolder.forkPrefix(forkCount);
+    }
+}
