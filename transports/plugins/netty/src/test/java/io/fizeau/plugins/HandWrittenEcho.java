@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ public final class HandWrittenEcho {
 
     public static void main(String[] args) throws Exception {
         HandWrittenEcho echo = new HandWrittenEcho(args[1], args[2], args[3].equals("spin"), args[4]);
-        InetSocketAddress address = new InetSocketAddress("127.0.0.1", Integer.parseInt(args[5]));
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[5]));
         if (args[0].equals("server")) {
             System.out.println(echo.api.equals("netty") ? echo.serveNetty(address) : echo.serveGrpc(address));
             return;
