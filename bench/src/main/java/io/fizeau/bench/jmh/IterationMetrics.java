@@ -76,6 +76,11 @@ public record IterationMetrics(
         return new IterationMetrics(allDistributions, counts, slowest, scalars);
     }
 
+    /** Returns a copy with other message counters. */
+    public IterationMetrics withCounts(final OpenLoopCounts newCounts) {
+        return new IterationMetrics(distributions, newCounts, slowest, scalars);
+    }
+
     /** Returns the metrics of an open loop. */
     public static IterationMetrics ofOpenLoop(final PhaseReport report, final List<SecondaryMetric> costMetrics) {
         final Map<String, LatencyDistribution> distributions = new LinkedHashMap<>();

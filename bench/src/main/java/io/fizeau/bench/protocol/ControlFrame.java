@@ -16,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
  *  offset  bytes  field
  *      32      4  target run
  *      36      4  target phase
- *      40      4  request: server role (0 echo, 1 sink, 4 fan-out), plus 2 to verify every byte
+ *      40      4  request: role (0 echo, 1 sink, 4 publisher, 8 subscriber, 24 lossy), plus 2 to verify every byte
  *      44      4  request: message length of the phase in bytes
  *      48      8  request: messages per credit; response: messages received
  *      56      8  request: 1 if paused; response: highest sequence number received, plus 1

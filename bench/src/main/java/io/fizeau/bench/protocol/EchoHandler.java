@@ -32,10 +32,12 @@ import org.openjdk.jmh.annotations.CompilerControl;
 public final class EchoHandler implements ConnectionHandler {
     private static final int SINK_BIT = 1;
     private static final int CONTENT_BIT = 2;
-    private static final int FAN_OUT_BIT = 4;
+    private static final int PUBLISHER_BIT = 4;
+    private static final int SUBSCRIBER_BIT = 8;
+    private static final int LOSSY_BIT = 16;
 
-    /** A sentinel that matches no phase, because it has the run ID of control frames. */
-    private static final long NOT_JOINED = ControlFrame.CONTROL_RUN & 0xffffffffL;
+    /** A sentinel that matches no run, because it is the run ID of control frames. */
+    private static final int NOT_SUBSCRIBED = ControlFrame.CONTROL_RUN;
 
     private final boolean shouldFlushInCallback;
     private final boolean isControlEnabled;
@@ -43,7 +45,7 @@ public final class EchoHandler implements ConnectionHandler {
     private final boolean hasServiceTime;
     private final List<EchoSession> pendingFlushSessions = new ArrayList<>();
     private volatile boolean hasClosedConnection; // set by any thread
-    private volatile EchoSession[] receivers = {}; // copy-on-write, guarded by this
+    private volatile EchoSession[] subscribers = {}; // copy-on-write, guarded by this
     private final AtomicInteger openCount = new AtomicInteger();
     private final Set<Connection> openConnections = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Connection newestConnection;
@@ -91,7 +93,9 @@ public final class EchoHandler implements ConnectionHandler {
         final int bits = switch (role) {
             case ECHO -> 0;
             case SINK -> SINK_BIT;
-            case FAN_OUT -> FAN_OUT_BIT;
+            case PUBLISHER -> PUBLISHER_BIT;
+            case SUBSCRIBER -> SUBSCRIBER_BIT;
+            case LOSSY_SUBSCRIBER -> SUBSCRIBER_BIT | LOSSY_BIT;
         };
         return bits | (check == MessageCheck.CONTENT ? CONTENT_BIT : 0);
     }
@@ -156,7 +160,7 @@ public final class EchoHandler implements ConnectionHandler {
         hasClosedConnection = true;
         if (connection.attachment() instanceof EchoSession session) {
             session.publishCounts();
-            session.setFanOutReceiver(false);
+            session.setSubscribed(false);
             openCount.decrementAndGet();
             if (connection == newestConnection) {
                 newestConnection = null;
@@ -188,14 +192,14 @@ public final class EchoHandler implements ConnectionHandler {
         }
     }
 
-    private synchronized void updateReceivers(final EchoSession session, final boolean isJoining) {
-        final List<EchoSession> updatedReceivers = new ArrayList<>(List.of(receivers));
+    private synchronized void updateSubscribers(final EchoSession session, final boolean isJoining) {
+        final List<EchoSession> updatedSubscribers = new ArrayList<>(List.of(subscribers));
         if (isJoining) {
-            updatedReceivers.add(session);
+            updatedSubscribers.add(session);
         } else {
-            updatedReceivers.remove(session);
+            updatedSubscribers.remove(session);
         }
-        receivers = updatedReceivers.toArray(new EchoSession[0]);
+        subscribers = updatedSubscribers.toArray(new EchoSession[0]);
     }
 
     /** The phase state of one connection. Confined to the thread that drives the connection. */
@@ -209,7 +213,7 @@ public final class EchoHandler implements ConnectionHandler {
         private long runAndPhase;
         private boolean isEcho;
         private boolean isSink;
-        private boolean isFanOut;
+        private boolean isPublisher;
         private boolean isContentChecked;
         private long messagesPerCredit;
         private long messagesUntilCredit;
@@ -222,9 +226,10 @@ public final class EchoHandler implements ConnectionHandler {
         private long publishedCorruptCount;
         private boolean isFlushPending;
         private long lastServedSequence = -1;
-        private EchoSession @Nullable [] fanOutSnapshot; // snapshot of the receivers of a back-pressured fan-out
+        private EchoSession @Nullable [] fanOutSnapshot; // snapshot of the subscribers of a back-pressured fan-out
         private int fanOutIndex; // the next position in that snapshot
-        private volatile long joinedPhase = NOT_JOINED; // written by this session's thread, read by fan-out senders
+        private volatile int subscribedRunId = NOT_SUBSCRIBED; // written by this session's thread, read by publishers
+        private boolean isLossy; // published by subscribedRunId
 
         EchoSession(final Connection connection) {
             this.connection = connection;
@@ -263,21 +268,22 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         /**
-         * Sends a message to every receiver of the phase, in join order. Concurrent joins and leaves do not affect the
-         * other receivers.
+         * Sends a message to every subscriber of the run, in the order of subscription. Concurrent joins and leaves do
+         * not affect the other subscribers.
          *
-         * @return false if a receiver applied back pressure; the fan-out resumes there when the message is redelivered.
+         * @return false if a lossless subscriber applied back pressure; the fan-out resumes there on redelivery.
          */
         private boolean fanOut(final DirectBuffer buffer, final int offset, final int length) {
-            if (!isFanOut) {
+            if (!isPublisher) {
                 return true;
             }
-            final EchoSession[] currentReceivers = fanOutSnapshot == null ? receivers : fanOutSnapshot;
-            for (; fanOutIndex < currentReceivers.length; fanOutIndex++) {
-                final EchoSession receiver = currentReceivers[fanOutIndex];
-                if (receiver.joinedPhase == runAndPhase
-                        && receiver.sendSynchronized(buffer, offset, length) == SendStatus.BACK_PRESSURED) {
-                    fanOutSnapshot = currentReceivers;
+            final EchoSession[] currentSubscribers = fanOutSnapshot == null ? subscribers : fanOutSnapshot;
+            for (; fanOutIndex < currentSubscribers.length; fanOutIndex++) {
+                final EchoSession subscriber = currentSubscribers[fanOutIndex];
+                if (subscriber.subscribedRunId == runId
+                        && subscriber.sendSynchronized(buffer, offset, length) == SendStatus.BACK_PRESSURED
+                        && !subscriber.isLossy) {
+                    fanOutSnapshot = currentSubscribers;
                     return false;
                 }
             }
@@ -292,12 +298,12 @@ public final class EchoHandler implements ConnectionHandler {
             return send(buffer, offset, length);
         }
 
-        /** Adds this session to the fan-out receivers, or removes it. */
-        void setFanOutReceiver(final boolean isReceiver) {
-            final boolean hadJoined = joinedPhase != NOT_JOINED;
-            joinedPhase = isReceiver ? runAndPhase : NOT_JOINED;
-            if (isReceiver != hadJoined) {
-                updateReceivers(this, isReceiver);
+        /** Adds this session to the subscribers, or removes it. */
+        void setSubscribed(final boolean isSubscribed) {
+            final boolean wasSubscribed = subscribedRunId != NOT_SUBSCRIBED;
+            subscribedRunId = isSubscribed ? runId : NOT_SUBSCRIBED;
+            if (isSubscribed != wasSubscribed) {
+                updateSubscribers(this, isSubscribed);
             }
         }
 
@@ -358,15 +364,17 @@ public final class EchoHandler implements ConnectionHandler {
             messageBytes = ControlFrame.messageBytes(buffer, offset);
             final int role = ControlFrame.roleBits(buffer, offset);
             isSink = (role & SINK_BIT) != 0;
-            isFanOut = (role & FAN_OUT_BIT) != 0;
-            isEcho = !isSink && !isFanOut;
+            isPublisher = (role & PUBLISHER_BIT) != 0;
+            isLossy = (role & LOSSY_BIT) != 0;
+            final boolean isSubscriber = (role & SUBSCRIBER_BIT) != 0;
+            isEcho = !isSink && !isPublisher && !isSubscriber;
             isContentChecked = (role & CONTENT_BIT) != 0;
             messagesPerCredit = Math.max(1, ControlFrame.creditInterval(buffer, offset));
             messagesUntilCredit = messagesPerCredit;
             lastServedSequence = -1;
             fanOutSnapshot = null;
             fanOutIndex = 0;
-            setFanOutReceiver(isFanOut);
+            setSubscribed(isSubscriber);
             receivedCount = 0;
             nextSequence = 0;
             corruptCount = 0;
@@ -391,7 +399,7 @@ public final class EchoHandler implements ConnectionHandler {
                     nextSequence,
                     corruptCount,
                     outOfOrderCount);
-            final SendStatus status = isFanOut
+            final SendStatus status = subscribedRunId != NOT_SUBSCRIBED
                     ? sendSynchronized(responseBuffer, 0, ControlFrame.FRAME_BYTES)
                     : send(responseBuffer, 0, ControlFrame.FRAME_BYTES);
             if (status == SendStatus.ACCEPTED) {

@@ -6,6 +6,10 @@ public enum ServerRole {
     ECHO,
     /** Counts the messages and acknowledges them by cumulative credit. */
     SINK,
-    /** Sends each message to every connection with the same run, phase and role, including the sender's. */
-    FAN_OUT
+    /** Sends a copy of each message to every subscriber of the same run, in the order of subscription. */
+    PUBLISHER,
+    /** Receives the copies of its run in all phases. Back pressure on its connection delays the publisher. */
+    SUBSCRIBER,
+    /** Receives the copies of its run in all phases. The server drops a copy that meets back pressure. */
+    LOSSY_SUBSCRIBER
 }

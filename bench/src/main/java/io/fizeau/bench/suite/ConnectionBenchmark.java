@@ -2,7 +2,6 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.ConnectionSetupTrial;
 import io.fizeau.bench.fork.fixture.EchoTrial;
-import io.fizeau.bench.fork.fixture.FanOutTrial;
 import io.fizeau.bench.fork.fixture.MultiConnectionParams;
 import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.core.settings.SendMode;
@@ -23,8 +22,8 @@ import org.openjdk.jmh.annotations.State;
  *
  * <p>{@link #setUp} measures the time from connect to the first response. {@link #handshakes} measures new connections
  * per second. {@link #echoed} measures throughput, latency and per-connection memory on both sides, with 1 to 10,000
- * connections that each run a closed loop. {@link #fanOut} measures the time until a message reaches all receivers. The
- * transport determines the threading model: one selector, a thread per connection, or virtual threads.
+ * connections that each run a closed loop. The transport determines the threading model: one selector, a thread per
+ * connection, or virtual threads.
  *
  * <p>The baseline of {@code echoed} is a single connection. For caller-driven transports ({@code tcp-nio}, {@code uds},
  * {@code tls-nio}), this baseline is the same loop as in {@link RoundTripBenchmark}. For transports that need a thread
@@ -37,7 +36,7 @@ public class ConnectionBenchmark extends BaseBenchmark {
     private static final int BATCH_SIZE = 500;
 
     /**
-     * The parameters shared by all four benchmarks.
+     * The parameters shared by all benchmarks.
      *
      * @param <T> the trial type.
      */
@@ -100,21 +99,6 @@ public class ConnectionBenchmark extends BaseBenchmark {
         }
     }
 
-    /** The state for one server and its receivers. */
-    @State(Scope.Thread)
-    public static class FanOutState extends ConnectionBenchmarkState<FanOutTrial> {
-        /** The number of connections that receive each message. */
-        @Param("100")
-        public int receivers;
-
-        /** Opens client and server, and verifies the full payload of a few messages. */
-        @Setup(Level.Trial)
-        public void open() {
-            trial = FanOutTrial.open(
-                    settings(MultiConnectionParams.specFor(transport), SendMode.EACH, messageBytes), receivers);
-        }
-    }
-
     /**
      * Connects, completes one round trip, and closes. The score covers all three. The secondary result {@code service}
      * is the time from connect to the response, and {@code opened} the time until the client side is open.
@@ -148,18 +132,5 @@ public class ConnectionBenchmark extends BaseBenchmark {
     @OperationsPerInvocation(BATCH_SIZE)
     public long echoed(final MultiConnectionEchoState state) {
         return state.trial.advance(BATCH_SIZE);
-    }
-
-    /**
-     * Sends a message that the server fans out to all receivers. The secondary result {@code service} is the latency of
-     * the last copy, and {@code copy} is the latency of each copy.
-     *
-     * @return the sequence number.
-     */
-    @Benchmark
-    @BenchmarkMode(Mode.SampleTime)
-    @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long fanOut(final FanOutState state) {
-        return state.trial.publish();
     }
 }

@@ -55,7 +55,7 @@ class AllocationIT {
                 "RoundTripBenchmark.closed",
                 "OpenLoopBenchmark.offered",
                 "ConnectionBenchmark.echoed",
-                "ConnectionBenchmark.fanOut"
+                "FanOutBenchmark.published"
             })
     void shouldReportLayerAllocation(final String benchmark) throws RunnerException {
         final RunResult result = run(benchmark, "faulty?allocate=" + BYTES);
@@ -81,7 +81,7 @@ class AllocationIT {
                         .param("rate", "10k")
                         .param("codec", "hand-written")
                         .param("connections", "1")
-                        .param("receivers", "1")
+                        .param("subscribers", "1")
                         .param("impair", "none")
                         .forks(0)
                         .warmupIterations(0)

@@ -260,21 +260,6 @@ class SuitesIT {
         assertThat(result.getSecondaryResults()).containsKeys("client:memory.offHeap", "server:memory.offHeap");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
-    void shouldFanOutToManyReceivers(final String transport) throws Exception {
-        final RunResult result = runSingle(options("ConnectionBenchmark.fanOut")
-                .param("transport", transport)
-                .param("receivers", "20"));
-        assertThat(result.getPrimaryResult().getScore()).isPositive();
-        assertThat(secondary(result, "service:max")).isGreaterThanOrEqualTo(secondary(result, "copy:max"));
-    }
-
-    @Test
-    void shouldRejectUnreliableTransportForFanOut() {
-        assertRowFails("ConnectionBenchmark.fanOut", "udp", "require a reliable transport");
-    }
-
     @Test
     void shouldMeasureSecurityLayerOverhead() throws Exception {
         for (final String transport : List.of("tcp-nio", "tcp-nio+crc32c")) {
@@ -305,7 +290,7 @@ class SuitesIT {
                         "io.fizeau.bench.suite.ConnectionBenchmark.setUp",
                         "io.fizeau.bench.suite.ConnectionBenchmark.handshakes",
                         "io.fizeau.bench.suite.ConnectionBenchmark.echoed",
-                        "io.fizeau.bench.suite.ConnectionBenchmark.fanOut",
+                        "io.fizeau.bench.suite.FanOutBenchmark.published",
                         "io.fizeau.bench.suite.SecurityBenchmark.closed",
                         "io.fizeau.bench.suite.SecurityBenchmark.oneWay");
     }

@@ -80,8 +80,18 @@ final class ComparisonEngine {
                     comparison.withTest(
                             adjustedPValues.length,
                             adjustedPValues[i],
-                            verdict == Verdict.EQUIVALENT && hasUncertainFork ? Verdict.INCONCLUSIVE : verdict));
+                            (verdict == Verdict.EQUIVALENT && hasUncertainFork)
+                                            || restsOnLowerBound(comparison, verdict)
+                                    ? Verdict.INCONCLUSIVE
+                                    : verdict));
         }
+    }
+
+    /** Returns whether a difference is unproven, because the smaller value is only a lower bound. */
+    private static boolean restsOnLowerBound(final MetricComparison comparison, final Verdict verdict) {
+        final MetricValue smallerValue =
+                comparison.ratio().ratio() < 1 ? comparison.value() : comparison.baselineValue();
+        return verdict.isDifference() && smallerValue.isLowerBound();
     }
 
     /**

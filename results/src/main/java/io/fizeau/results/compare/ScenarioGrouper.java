@@ -139,7 +139,9 @@ final class ScenarioGrouper {
         final boolean transportsDiffer =
                 plan.variants().stream().map(Variant::transport).distinct().count() > 1;
         return plan.variants().isEmpty()
-                        || (transportsDiffer && suite.comparedParameter().equals(Suite.TRANSPORT))
+                        || (transportsDiffer
+                                && suite.comparedParameter().equals(Suite.TRANSPORT)
+                                && suite.effectParameters().isEmpty())
                 ? suite.qualifiers()
                 : List.of();
     }
@@ -220,14 +222,23 @@ final class ScenarioGrouper {
                 " ",
                 isSelfExplanatory ? value : comparedParameter(suite) + '=' + value,
                 qualifiers(suite).stream()
-                        .map(row.key()::param)
-                        .filter(qualifier -> !qualifier.isEmpty() && !qualifier.equals(HOST_DEFAULT))
+                        .map(name -> qualifierText(suite, name, row.key().param(name)))
+                        .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining(" ")));
+    }
+
+    /** Returns what a qualifier adds to a row's name; nothing for its neutral value. */
+    private static String qualifierText(final Suite suite, final String name, final String value) {
+        if (suite.effectParameters().contains(name)) {
+            return value.equals(Suite.NONE) ? "" : name + '=' + value;
+        }
+        return value.equals(HOST_DEFAULT) ? "" : value;
     }
 
     /** Returns whether a row only measures the harness. Such a row is compared only if it is the selected baseline. */
     private boolean isNoiseFloor(final Suite suite, final Row row) {
         return comparedParameter(suite).equals(Suite.TRANSPORT)
+                && suite.effectParameters().isEmpty()
                 && !comparedValue(suite, row).equals(selectedBaseline)
                 && run.transport(row.key())
                         .filter(transport -> !transport.isRanked())
@@ -240,8 +251,14 @@ final class ScenarioGrouper {
         if (!run.hasManifest() || comparedValue(suite, row).isEmpty() || isNoiseFloor(suite, row)) {
             return Optional.empty();
         }
-        final List<Row> rows =
-                scenario.stream().filter(other -> !isNoiseFloor(suite, other)).toList();
+        final List<Row> rows = scenario.stream()
+                .filter(other -> !isNoiseFloor(suite, other) && !showsEffect(suite, other))
+                .toList();
+        if (showsEffect(suite, row)) {
+            return rows.stream()
+                    .filter(other -> comparedValue(suite, other).equals(comparedValue(suite, row)))
+                    .findFirst();
+        }
         final List<Row> candidates = baselineRules(suite, row, rows.get(0))
                 .map(rule -> rows.stream().filter(rule).toList())
                 .filter(matches -> !matches.isEmpty())
@@ -258,6 +275,11 @@ final class ScenarioGrouper {
                                 name -> other.key().param(name).equals(row.key().param(name))))
                 .findFirst()
                 .or(() -> candidates.stream().findFirst());
+    }
+
+    /** Returns whether a row is compared with the same row without its qualifiers. */
+    private boolean showsEffect(final Suite suite, final Row row) {
+        return plan.variants().isEmpty() && suite.hasEffect(row.key().params());
     }
 
     /** Returns the rules that select baseline rows, in order of priority. */

@@ -4,6 +4,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.suite.FanOutMetrics;
 
 /**
  * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes
@@ -47,6 +48,9 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public boolean isUncertain(final ForkResult fork) {
+        if (Saturation.isSaturated(fork)) {
+            return false; // the queue is a single episode, but the percentile is a valid lower bound
+        }
         if (percent() > MAX_SLICED_PERCENT && Slices.isSliced(fork)) {
             return !Double.isNaN(applyAsDouble(fork));
         }
@@ -57,8 +61,11 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public boolean isCensored(final ForkResult fork) {
-        return (latencyName.equals(RESPONSE) || Basis.of(latencyName) == Basis.CORRECTED)
-                && OpenLoopMetrics.isCensored(fork, percentileName);
+        final boolean isFromIntendedTime = latencyName.equals(RESPONSE)
+                || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER)
+                || Basis.of(latencyName) == Basis.CORRECTED;
+        return isFromIntendedTime
+                && (OpenLoopMetrics.isCensored(fork, percentileName) || Saturation.isLatencyUnbounded(fork));
     }
 
     private double percent() {

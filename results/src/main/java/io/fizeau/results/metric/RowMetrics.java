@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
@@ -74,8 +75,13 @@ public final class RowMetrics {
         return isLatency
                         && OpenLoopMetrics.isOpenLoop(row)
                         && !row.key().params().containsKey("impair")
-                ? new RowMetric(metric, rowMetric.forkMetric().where(OpenLoopMetrics::isRateSustained))
+                ? new RowMetric(metric, rowMetric.forkMetric().where(RowMetrics::hasReportableLatency))
                 : rowMetric;
+    }
+
+    /** Returns whether the load was sustained, or a slow subscriber prevented that, which is part of the result. */
+    private static boolean hasReportableLatency(final ForkResult fork) {
+        return Saturation.isHeldBack(fork) || (OpenLoopMetrics.isRateSustained(fork) && !Saturation.isSaturated(fork));
     }
 
     /** Returns the value that tables report for a row: the {@link #reported} metric, aggregated over its forks. */

@@ -5,5 +5,10 @@ public enum DefaultBaseline {
     /** The first value of the compared parameter. */
     FIRST,
     /** The same transport without its layers and without security. */
-    WITHOUT_LAYERS
+    WITHOUT_LAYERS,
+    /**
+     * The same transport with all qualifiers set to {@link Suite#NONE}, which shows their effect. The rows without
+     * qualifiers are compared as with {@link #FIRST}.
+     */
+    WITHOUT_QUALIFIERS
 }

@@ -1,6 +1,7 @@
 package io.fizeau.results.suite;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -39,6 +40,9 @@ public record Suite(
         String legend) {
     /** The name of the JMH parameter that holds a transport spec. */
     public static final String TRANSPORT = "transport";
+
+    /** The value that switches off a parameter whose effect is measured. */
+    public static final String NONE = "none";
 
     /**
      * Copies the lists.
@@ -79,6 +83,16 @@ public record Suite(
      */
     public boolean containsBenchmark(final String fullName) {
         return matchesName(fullName, benchmark);
+    }
+
+    /** Returns the parameters whose values are compared with {@link #NONE} for each transport. */
+    public List<String> effectParameters() {
+        return defaultBaseline == DefaultBaseline.WITHOUT_QUALIFIERS ? qualifiers : List.of();
+    }
+
+    /** Returns whether a row's parameters switch on one of the {@link #effectParameters()}. */
+    public boolean hasEffect(final Map<String, String> params) {
+        return effectParameters().stream().anyMatch(name -> !NONE.equals(params.getOrDefault(name, NONE)));
     }
 
     /** Returns the primary metrics, followed by the other metrics of the columns. */

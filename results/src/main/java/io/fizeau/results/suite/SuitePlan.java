@@ -51,7 +51,11 @@ public record SuitePlan(
     static final SuitePlan BLACKOUT = EMULATED_LINK.withLinks(LinkGrid.BLACKOUT).with(SuiteTrait.CONTROLS_LINK);
     static final SuitePlan CONNECTIONS =
             OWN_DEFAULTS.withBudgetMinutes(30).withRoundsDivisor(2).with(SuiteTrait.NEEDS_RELIABLE);
-    static final SuitePlan FAN_OUT = CONNECTIONS.with(SuiteTrait.NEEDS_DUPLEX);
+
+    /** The plan for fan-out. Forks measure for at least 3 s, because a slow subscriber must first fill its buffers. */
+    static final SuitePlan FAN_OUT =
+            OWN_DEFAULTS.withMinDurations(0, 3).withBudgetMinutes(20).with(SuiteTrait.NEEDS_DUPLEX);
+
     static final SuitePlan CONSENSUS = OWN_DEFAULTS.withBudgetMinutes(15).withLayers("raft", "multi-paxos");
     static final SuitePlan BALANCING =
             OWN_DEFAULTS.withMinDurations(0, 5).withBudgetMinutes(20).with(SuiteTrait.PLACES_SERVERS);

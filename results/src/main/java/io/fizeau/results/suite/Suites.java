@@ -153,14 +153,22 @@ public final class Suites {
                             SuiteColumn.of("client memory", Metrics.CLIENT_HEAP, Metrics.CLIENT_OFF_HEAP),
                             SuiteColumn.of("server memory", Metrics.SERVER_HEAP, Metrics.SERVER_OFF_HEAP))
                     .build(),
-            Suite.builder(CONNECTIONS, "ConnectionBenchmark.fanOut", "Fan-out", SuitePlan.FAN_OUT)
-                    .scenario("receivers")
+            Suite.builder("fanout", "FanOutBenchmark.published", "Fan-out", SuitePlan.FAN_OUT)
+                    .loop(LoadModel.OPEN)
+                    .compares(Suite.TRANSPORT, "slowSubscriber")
+                    .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)
+                    .scenario("subscribers", "slowSubscriber")
                     .primary(LATENCY)
                     .table(
-                            "Fan-out: from the send until the last receiver has the message; any: until a given receiver has it.",
-                            SuiteColumn.of("any p50", Metrics.percentile("copy:p50")),
-                            CPU,
-                            ALLOCATION)
+                            "Fan-out: latency from the intended send time to the last subscriber, excluding the slow one; any:"
+                                    + " to a given subscriber; delivered: messages that reached all of them; missing: messages/copies"
+                                    + " that did not, counted as the deadline; slow: the slow subscriber's rate, and its"
+                                    + " backlog/lost copies per fork.",
+                            SuiteColumn.of("any p50", Metrics.percentile(FanOutMetrics.ANY_SUBSCRIBER + ":p50")),
+                            SuiteColumn.of("delivered", FanOutMetrics.DELIVERY_RATE),
+                            SuiteColumn.of("missing", Metrics.MISSING, FanOutMetrics.MISSING_COPIES),
+                            SuiteColumn.of("slow", FanOutMetrics.SLOW_RATE),
+                            SuiteColumn.of("backlog/lost", FanOutMetrics.SLOW_BACKLOG, FanOutMetrics.SLOW_LOST))
                     .build(),
             Suite.builder("security", "SecurityBenchmark.closed", "Security, round trip", SuitePlan.SECURITY)
                     .messageLatency()

@@ -54,6 +54,9 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         final Map<Map<String, String>, List<SweepBracket>> brackets = sweep.brackets().stream()
                 .collect(Collectors.groupingBy(SweepBracket::params, LinkedHashMap::new, Collectors.toList()));
         final Set<String> varyingParams = RowNames.differingParams(List.copyOf(brackets.keySet()));
+        run.rows().stream()
+                .flatMap(row -> row.suite().stream())
+                .forEach(suite -> varyingParams.addAll(suite.scenarioParameters()));
         varyingParams.removeAll(ALWAYS_SHOWN_PARAMS);
         return new SweepTable(
                 run,

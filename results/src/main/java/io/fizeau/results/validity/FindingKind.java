@@ -82,6 +82,24 @@ public enum FindingKind {
             "rate not reached",
             "rate not reached: {affected} of {forks:fork} accepted less than {requiredPercent:#} % of the scheduled messages"
                     + " in time (min {minPercent:#} %); these forks have no latency"),
+    /** The subscribers of a fan-out fell behind the publisher, although none of them is slow. */
+    SATURATED(
+            FindingCategory.DELIVERY,
+            "saturated",
+            "saturated: the subscribers fell behind the publisher in {affected} of {forks:fork}, so latency grows with the"
+                    + " fork's duration; lower the rate or the number of subscribers"),
+    /** The other subscribers fell behind the publisher in a fan-out with a slow subscriber. */
+    HELD_BACK(
+            FindingCategory.DELIVERY,
+            "saturated with a slow subscriber",
+            "saturated: the other subscribers fell behind too. Their latency grows with the fork's duration, so values and"
+                    + " ratios are lower bounds ({affected} of {forks:fork})"),
+    /** Buffers absorbed the whole backlog of a slow subscriber. */
+    SLOW_SUBSCRIBER_HIDDEN(
+            FindingCategory.DELIVERY,
+            "slow subscriber hidden",
+            "buffers hid the slow subscriber in {affected} of {forks:fork}, so its lasting effect is unknown; use longer"
+                    + " forks (-- -r 10s), larger messages or smaller buffers"),
     /** Messages were lost. This invalidates the row of a reliable transport. */
     MESSAGES_LOST(FindingCategory.DELIVERY, "messages lost", "{messages:message} lost"),
     /** Responses did not arrive before the deadline. */

@@ -1,6 +1,7 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.ScheduleLag;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;
@@ -22,7 +23,7 @@ final class OpenLoopRules {
 
     private static Stream<Finding> rate(final Row row) {
         final DoubleSummaryStatistics acceptedFractions = row.successfulForks().stream()
-                .filter(fork -> !OpenLoopMetrics.isRateSustained(fork))
+                .filter(fork -> !OpenLoopMetrics.isRateSustained(fork) && !Saturation.isHeldBack(fork))
                 .mapToDouble(OpenLoopMetrics::acceptedInTimeFraction)
                 .summaryStatistics();
         final int forkCount = row.successfulForks().size();
@@ -59,9 +60,16 @@ final class OpenLoopRules {
         final List<String> guarantees =
                 run.transport(row.key()).map(ManifestTransport::guarantees).orElse(List.of());
         final boolean isReliable = guarantees.contains("reliable");
+        final boolean isHeldBack = row.successfulForks().stream()
+                .filter(fork -> OpenLoopMetrics.count(fork, "lost") > 0)
+                .allMatch(Saturation::isHeldBack);
         return Stream.of(
                         // Over an impaired link, loss recovery can take longer than the deadline.
-                        counter(row, "lost", FindingKind.DEADLINE_MISSED, isReliable && !LinkRules.isImpaired(row)),
+                        counter(
+                                row,
+                                "lost",
+                                FindingKind.DEADLINE_MISSED,
+                                isReliable && !LinkRules.isImpaired(row) && !isHeldBack),
                         counter(row, "corrupt", FindingKind.MESSAGES_CORRUPT, true),
                         counter(row, "duplicated", FindingKind.MESSAGES_DUPLICATED, isReliable),
                         counter(row, "reordered", FindingKind.MESSAGES_REORDERED, guarantees.contains("ordered")))

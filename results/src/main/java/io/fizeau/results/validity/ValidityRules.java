@@ -41,6 +41,7 @@ final class ValidityRules {
             ValidityRules::checkEmptyIterations,
             ValidityRules::checkMessageLoss,
             LinkRules::findings,
+            FanOutRules::findings,
             OpenLoopRules::findings,
             HostRules::spinningThreads,
             HostRules::contention,

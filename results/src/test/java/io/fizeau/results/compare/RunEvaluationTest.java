@@ -93,6 +93,18 @@ class RunEvaluationTest {
     }
 
     @Test
+    void shouldCompareASlowSubscriberWithItsOwnTransport() {
+        for (String spec : List.of("a", "b")) {
+            for (String slow : List.of("500", "none")) {
+                run.row(suite("FanOutBenchmark.published"), Map.of("transport", spec, "slowSubscriber", slow), 1);
+            }
+        }
+
+        assertThat(pairs("a")).containsExactlyInAnyOrder("a slowSubscriber=500/a", "b slowSubscriber=500/b", "b/a");
+        assertThat(pairs("b")).containsExactlyInAnyOrder("a slowSubscriber=500/a", "b slowSubscriber=500/b", "a/b");
+    }
+
+    @Test
     void shouldCompareVariantsPerTransportIfTheySetNone() {
         for (String variant : List.of("base", "candidate")) {
             run.variant(variant);

@@ -33,6 +33,7 @@ import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
+import io.fizeau.bench.fork.fixture.FanOutParams;
 import io.fizeau.bench.fork.fixture.MultiConnectionParams;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialSettings;
@@ -140,6 +141,7 @@ final class PreparedRun {
         } else {
             MultiConnectionParams.check(params);
         }
+        FanOutParams.check(params, registry);
         OpenLoopParams.check(params, registry);
         MultiConnectionParams.checkThreading(params, registry);
         TrialSettings.check(params);

@@ -19,6 +19,9 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +38,13 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 final class SweepCommand extends MeasuringCommand {
     private static final List<String> ITERATION_OPTIONS = List.of("-wi", "-w", "-i", "-r");
+
+    @Option(
+            names = "--suites",
+            split = ",",
+            paramLabel = "SUITE",
+            description = "the suite whose rate is raised: openloop (the default) or fanout")
+    private List<String> suites = new ArrayList<>();
 
     @Option(
             names = "--slo",
@@ -84,7 +94,7 @@ final class SweepCommand extends MeasuringCommand {
         return experiment(
                 variants,
                 Profile.QUICK,
-                List.of("openloop"),
+                List.of(suite()),
                 List.of(initialRateText),
                 1,
                 "",
@@ -148,6 +158,21 @@ final class SweepCommand extends MeasuringCommand {
         }
         settings.terminal().out().println();
         return run.reportResults(folder.path(), outcome, ComparisonOptions.DEFAULT, results -> ExitStatus.OK);
+    }
+
+    /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */
+    private String suite() {
+        final List<String> labels = Suites.builtIn().stream()
+                .filter(suite -> suite.loop() == LoadModel.OPEN && !suite.plan().usesEmulatedLink())
+                .map(Suite::label)
+                .toList();
+        if (suites.size() > 1 || !labels.containsAll(suites)) {
+            throw new ExperimentException(
+                    "suites",
+                    "--suites " + String.join(",", suites) + " cannot be swept: select one of "
+                            + String.join(", ", labels));
+        }
+        return suites.isEmpty() ? Suites.OPEN_LOOP.label() : suites.get(0);
     }
 
     private double initialRate() {

@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.results.suite.LinkConfig;
 import io.fizeau.results.suite.LinkGrid;
+import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.link.Links;
@@ -275,9 +276,19 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                         ? List.of(Profile.OVERVIEW_RATE)
                         : experiment.rates();
             case Params.MESSAGE_BYTES -> benchmark.has(Params.TRANSPORT) ? List.of() : sizes(benchmark);
-            default -> List.copyOf(experiment.jmh().param(param));
+            default -> withBaselineValue(benchmark, param, experiment.jmh().param(param));
         };
         return Optional.of(values).filter(selected -> !selected.isEmpty());
+    }
+
+    /** Adds {@code none} if the values are compared with it. Variants are compared with each other instead. */
+    private List<String> withBaselineValue(
+            final SelectedBenchmark benchmark, final String param, final Collection<String> values) {
+        return benchmark.measuresEffectOf(param) && !experiment.hasVariants()
+                ? Stream.concat(Stream.of(Suite.NONE), values.stream())
+                        .distinct()
+                        .toList()
+                : List.copyOf(values);
     }
 
     private List<String> values(

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,7 +113,9 @@ public record RunPlan(
         final Map<String, String> sharedParams = new HashMap<>(row.params());
         sharedParams.remove(Params.VARIANT);
         if (!variants.get(0).isNamed()) {
-            sharedParams.remove(Suites.forPlanning(row.benchmark()).comparedParameter());
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            sharedParams.remove(suite.comparedParameter());
+            suite.effectParameters().forEach(sharedParams::remove);
         } else if (!variants.get(0).transport().isEmpty()) {
             sharedParams.remove(Params.TRANSPORT);
         }
@@ -158,7 +161,14 @@ public record RunPlan(
                         .add(row.params().getOrDefault(param, ""));
             }
         }
-        return values.values().stream().anyMatch(comparedValues -> comparedValues.size() > 1);
+        return hasEffectComparison() || values.values().stream().anyMatch(comparedValues -> comparedValues.size() > 1);
+    }
+
+    /** Returns whether a row is compared with the same row without one of its parameters. */
+    private boolean hasEffectComparison() {
+        return !variants.get(0).isNamed()
+                && rows.stream()
+                        .anyMatch(row -> Suites.forPlanning(row.benchmark()).hasEffect(row.params()));
     }
 
     /** Returns the number of forks in all rounds. */

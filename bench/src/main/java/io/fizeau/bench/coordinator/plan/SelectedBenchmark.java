@@ -31,6 +31,11 @@ record SelectedBenchmark(String suiteName, String benchmark, Suite suite, Map<St
         return suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS;
     }
 
+    /** Returns whether each row with the parameter is compared with the same row without it. */
+    boolean measuresEffectOf(final String param) {
+        return suite.effectParameters().contains(param);
+    }
+
     String methodName() {
         return benchmark.substring(benchmark.lastIndexOf('.') + 1);
     }

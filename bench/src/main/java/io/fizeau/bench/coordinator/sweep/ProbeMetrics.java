@@ -5,6 +5,7 @@ import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.suite.FanOutMetrics;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
@@ -20,6 +21,8 @@ import org.openjdk.jmh.results.RunResult;
  * @param corrupt the number of corrupt responses.
  * @param duplicated the number of duplicate responses.
  * @param reordered the number of out-of-order responses.
+ * @param standingQueueFraction the longest queue that cannot drop and did not drain, as a fraction of the measurement
+ *     time; 0 if the benchmark reports none.
  */
 record ProbeMetrics(
         double achievedPerSecond,
@@ -30,7 +33,8 @@ record ProbeMetrics(
         double lost,
         double corrupt,
         double duplicated,
-        double reordered) {
+        double reordered,
+        double standingQueueFraction) {
 
     static ProbeMetrics of(final RunResult result) {
         return new ProbeMetrics(
@@ -42,7 +46,10 @@ record ProbeMetrics(
                 count(result, "lost"),
                 count(result, "corrupt"),
                 count(result, "duplicated"),
-                count(result, "reordered"));
+                count(result, "reordered"),
+                Math.max(
+                        score(result, FanOutMetrics.STANDING_QUEUE.id()),
+                        score(result, FanOutMetrics.SLOW_LOSSLESS_QUEUE.id())));
     }
 
     private static LatencyDistribution latency(final RunResult result, final String label) {
@@ -55,7 +62,11 @@ record ProbeMetrics(
     }
 
     private static double count(final RunResult result, final String counterName) {
-        final Result<?> counter = result.getSecondaryResults().get("messages:" + counterName);
-        return counter == null ? 0 : counter.getScore();
+        return score(result, "messages:" + counterName);
+    }
+
+    private static double score(final RunResult result, final String label) {
+        final Result<?> secondary = result.getSecondaryResults().get(label);
+        return secondary == null ? 0 : secondary.getScore();
     }
 }

@@ -19,6 +19,7 @@ import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.results.RunResult;
 
 /**
@@ -287,8 +289,14 @@ public final class SweepRunner {
                     baseRow.benchmark(),
                     params,
                     params.getOrDefault("messageBytes", "") + " B at " + SweepFormat.plain(ratePerSecond) + "/s"
-                            + (params.containsKey("impair") ? ' ' + params.get("impair") : ""),
+                            + (params.containsKey("impair") ? ' ' + params.get("impair") : "") + effectLabel(),
                     1);
+        }
+
+        private String effectLabel() {
+            return Suites.forPlanning(baseRow.benchmark()).effectParameters().stream()
+                    .map(name -> ' ' + name + '=' + baseRow.params().get(name))
+                    .collect(Collectors.joining());
         }
 
         /** Returns the probe duration that gives the percentiles enough tail samples. */

@@ -196,7 +196,7 @@ public final class ControlChannel {
     }
 
     /** Requests progress without waiting; the response arrives like a credit. Returns the request ID. */
-    long requestCredit() {
+    public long requestCredit() {
         ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
         if (connection.send(requestBuffer, 0, ControlFrame.FRAME_BYTES) == SendStatus.ACCEPTED) {
             connection.flush();
@@ -205,7 +205,7 @@ public final class ControlChannel {
     }
 
     /** Returns the ID of the latest request for which a response has arrived. */
-    long lastResponseId() {
+    public long lastResponseId() {
         return (long) LAST_RESPONSE_ID.getAcquire(this);
     }
 

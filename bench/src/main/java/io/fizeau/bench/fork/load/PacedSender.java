@@ -165,7 +165,7 @@ public final class PacedSender {
     }
 
     /** Returns the intended send time of the next message. Starts the schedule if necessary. */
-    long nextIntendedNs() {
+    public long nextIntendedNs() {
         if (!hasStarted) {
             start();
         }
@@ -173,7 +173,7 @@ public final class PacedSender {
     }
 
     /** Shifts the schedule so that the next intended send time is no later than the given time. For warm-up only. */
-    void advanceSchedule(final long latestNs) {
+    public void advanceSchedule(final long latestNs) {
         final long shiftNs = Math.max(0, nextIntendedNs() - latestNs);
         startNs -= shiftNs;
     }

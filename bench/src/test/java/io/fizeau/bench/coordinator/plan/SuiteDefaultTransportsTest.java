@@ -18,7 +18,7 @@ class SuiteDefaultTransportsTest {
     private static final Suite SECURITY = Suites.forPlanning("SecurityBenchmark.closed");
 
     private static final String ECHOED = "io.fizeau.bench.suite.ConnectionBenchmark.echoed";
-    private static final String FANNED_OUT = "io.fizeau.bench.suite.ConnectionBenchmark.fanOut";
+    private static final String HANDSHAKES = "io.fizeau.bench.suite.ConnectionBenchmark.handshakes";
     private static final String SECURED = "io.fizeau.bench.suite.SecurityBenchmark.closed";
     private static final String CLOSED = "io.fizeau.bench.suite.RoundTripBenchmark.closed";
 
@@ -31,7 +31,7 @@ class SuiteDefaultTransportsTest {
                 params(
                         List.of("tcp-nio", "tcp-nio?wait=select-now", "no-such-thing"),
                         Map.of("connections", List.of("1", "1000", "10000"), "clientThreads", List.of("1"))));
-        benchmarks.put(FANNED_OUT, params(List.of("tcp-nio"), Map.of("receivers", List.of("100"))));
+        benchmarks.put(HANDSHAKES, params(List.of("tcp-nio"), Map.of("inFlight", List.of("100"))));
         benchmarks.put(SECURED, params(List.of("tcp-nio+crc32c", "tcp-nio?noDelay=false+crc32c"), Map.of()));
         benchmarks.put(CLOSED, params(List.of("tcp-nio"), Map.of()));
     }

@@ -13,6 +13,15 @@ class SustainedRateCriterionTest {
     private static final SustainedRateCriterion NO_SLO = new SustainedRateCriterion(List.of(), true, true);
 
     @Test
+    void shouldFailARateThatOnlyBuffersSustained() {
+        ProbeEvaluation evaluation = NO_SLO.evaluate(
+                new ProbeMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.05), TEN_K, 1);
+
+        assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.FAIL);
+        assertThat(evaluation.isRateAchieved()).isFalse();
+    }
+
+    @Test
     void shouldPassWithoutViolations() {
         assertThat(NO_SLO.evaluate(metrics(10_000, 10_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1))
                 .isEqualTo(new ProbeEvaluation(ProbeOutcome.PASS, "", true));
@@ -31,7 +40,7 @@ class SustainedRateCriterionTest {
     @Test
     void shouldFailWhenBacklogDrainsAfterMeasurement() {
         ProbeEvaluation evaluation = NO_SLO.evaluate(
-                new ProbeMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0), TEN_K, 1);
+                new ProbeMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0), TEN_K, 1);
 
         assertThat(evaluation.reason()).isEqualTo("sent 61.0 % of the rate");
         assertThat(evaluation.isRateAchieved()).isFalse();
@@ -39,7 +48,7 @@ class SustainedRateCriterionTest {
 
     @Test
     void shouldToleratePoissonVariance() {
-        ProbeMetrics metrics = new ProbeMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0);
+        ProbeMetrics metrics = new ProbeMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0);
 
         assertThat(NO_SLO.evaluate(metrics, Arrivals.parse("poisson", 10_000, 0), 1)
                         .outcome())
@@ -128,7 +137,7 @@ class SustainedRateCriterionTest {
             double lost,
             LatencyDistribution response,
             LatencyDistribution scheduleLag) {
-        return new ProbeMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0);
+        return new ProbeMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0, 0);
     }
 
     /** Returns a constant distribution without episodes, as the sending thread records it. */

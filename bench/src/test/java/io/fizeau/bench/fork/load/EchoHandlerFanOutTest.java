@@ -31,6 +31,29 @@ class EchoHandlerFanOutTest {
 
     private final EchoHandler echoHandler = new EchoHandler(true, ServiceTime.NONE, true);
     private final List<Receiver> receivers = new ArrayList<>();
+    private final Receiver publisher = connect(ServerRole.PUBLISHER, RUN);
+
+    @Test
+    void shouldDropOnlyTheCopyOfABackPressuredLossySubscriber() {
+        receivers.add(connect(ServerRole.LOSSY_SUBSCRIBER, RUN));
+        join(2);
+        receivers.get(0).backPressureCount = 1;
+
+        assertThat(publish()).isEqualTo(Delivery.CONSUMED);
+        assertThat(publish()).isEqualTo(Delivery.CONSUMED);
+
+        assertThat(receivers).extracting(receiver -> receiver.copies).containsExactly(1, 2, 2);
+    }
+
+    @Test
+    void shouldSendNeitherToThePublisherNorToAnotherRun() {
+        Receiver stranger = connect(ServerRole.SUBSCRIBER, RUN + 1);
+
+        assertThat(publish()).isEqualTo(Delivery.CONSUMED);
+
+        assertThat(stranger.copies).isZero();
+        assertThat(publisher.copies).isZero();
+    }
 
     @Test
     void shouldNotSkipReceiverWhenAnotherLeavesDuringBackPressure() {
@@ -74,21 +97,19 @@ class EchoHandlerFanOutTest {
 
     private void join(int count) {
         for (int i = 0; i < count; i++) {
-            Receiver receiver = new Receiver();
-            receivers.add(receiver);
-            echoHandler.onOpen(receiver);
-            UnsafeBuffer begin = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
-            ControlFrame.writeBegin(
-                    begin,
-                    0,
-                    RUN,
-                    PHASE,
-                    EchoHandler.roleBits(ServerRole.FAN_OUT, MessageCheck.SEQUENCE),
-                    MESSAGE_BYTES,
-                    0);
-            echoHandler.onMessage(receiver, begin, 0, ControlFrame.FRAME_BYTES);
-            receiver.copies = 0;
+            receivers.add(connect(ServerRole.SUBSCRIBER, RUN));
         }
+    }
+
+    private Receiver connect(ServerRole role, int runId) {
+        Receiver receiver = new Receiver();
+        echoHandler.onOpen(receiver);
+        UnsafeBuffer begin = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
+        ControlFrame.writeBegin(
+                begin, 0, runId, PHASE, EchoHandler.roleBits(role, MessageCheck.SEQUENCE), MESSAGE_BYTES, 0);
+        echoHandler.onMessage(receiver, begin, 0, ControlFrame.FRAME_BYTES);
+        receiver.copies = 0;
+        return receiver;
     }
 
     private void leave(Receiver receiver) {
@@ -96,11 +117,10 @@ class EchoHandlerFanOutTest {
         echoHandler.onClosed(receiver, CloseReason.PEER_CLOSED);
     }
 
-    /** Publishes from the second receiver, so that the first may leave. */
     private Delivery publish() {
         UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
         BenchmarkFrame.writeHeader(message, 0, RUN, PHASE, 0, 0, MESSAGE_BYTES);
-        return echoHandler.onMessage(receivers.get(1), message, 0, MESSAGE_BYTES);
+        return echoHandler.onMessage(publisher, message, 0, MESSAGE_BYTES);
     }
 
     private static final class Receiver implements Connection {

@@ -3,7 +3,8 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
-import io.fizeau.bench.fork.load.many.FanOutLoad;
+import io.fizeau.bench.fork.load.fanout.FanOutLoad;
+import io.fizeau.bench.fork.load.fanout.FanOutSettings;
 import io.fizeau.bench.fork.load.many.MultiConnectionEchoLoad;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -25,6 +26,7 @@ import io.fizeau.transports.layer.CompressionLayer;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -138,7 +140,9 @@ class IncompressiblePayloadTest {
                 }
             }
             case FAN_OUT -> {
-                try (FanOutLoad fanOut = new FanOutLoad(context, 2)) {
+                final FanOutSettings settings =
+                        new FanOutSettings(Arrivals.parse("constant", 10_000, 1), TIMEOUT_NS, 2, Optional.empty());
+                try (FanOutLoad fanOut = new FanOutLoad(context, settings, 1)) {
                     fanOut.begin(MessageCheck.SEQUENCE);
                     repeat(messages, fanOut::publish);
                 }

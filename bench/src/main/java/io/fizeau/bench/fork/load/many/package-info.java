@@ -1,4 +1,4 @@
-/** Multi-connection load generators: connection churn, echo over many connections, and fan-out. */
+/** Multi-connection load generators: connection churn, and echo over many connections. */
 @NullMarked
 package io.fizeau.bench.fork.load.many;
 

@@ -1,0 +1,39 @@
+package io.fizeau.results.suite;
+
+/** The metrics that a fan-out reports in addition to those of an open loop. */
+public final class FanOutMetrics {
+    /** The name of the distribution of the latency to each subscriber, except the slow one. */
+    public static final String ANY_SUBSCRIBER = "subscriber";
+
+    /** The longest standing queue of a sustainable load, as a fraction of the iteration time. */
+    public static final double MAX_STANDING_QUEUE = 0.01;
+
+    /** The copies that did not reach their subscriber, excluding those for the slow one. */
+    public static final Metric MISSING_COPIES = Metrics.total("fanout:missingCopies");
+
+    /** The rate at which messages reached all subscribers, except the slow one, while the publisher was sending. */
+    public static final Metric DELIVERY_RATE = Metric.descriptive("fanout:delivered", "1/s");
+
+    /**
+     * The queueing delay that every copy in the last quarter of an iteration had, as a fraction of the iteration time.
+     * It excludes the slow subscriber.
+     */
+    public static final Metric STANDING_QUEUE = Metrics.fraction("fanout:standingQueue");
+
+    /** The rate at which the slow subscriber consumed. Only a fork with a slow subscriber reports it. */
+    public static final Metric SLOW_RATE = Metric.descriptive("slow:rate", "1/s");
+
+    /** The copies that were still buffered for the slow subscriber at the end of an iteration. */
+    public static final Metric SLOW_BACKLOG = Metric.descriptive("slow:backlog", "#");
+
+    /** The copies for the slow subscriber that the server or the transport dropped. */
+    public static final Metric SLOW_LOST = Metric.descriptive("slow:lost", "#");
+
+    /** The standing queue of a slow subscriber that must get every message. It eventually delays the others. */
+    public static final Metric SLOW_LOSSLESS_QUEUE = Metrics.fraction("slow:losslessQueue");
+
+    /** The standing queue of a slow subscriber whose copies may be dropped. */
+    public static final Metric SLOW_LOSSY_QUEUE = Metrics.fraction("slow:lossyQueue");
+
+    private FanOutMetrics() {}
+}
