@@ -41,12 +41,12 @@ public class FanOutBenchmark extends TrialBenchmark<FanOutTrial> {
     @Param("constant")
     public String arrivals;
 
-    /** The number of subscribers, including the slow one. Each has its own connection. */
+    /** The number of subscribers, excluding the slow one. Each has its own connection. */
     @Param("8")
     public int subscribers;
 
     /**
-     * The messages per second that one subscriber can consume, or none. The server waits while that subscriber is
+     * The messages per second that one additional subscriber can consume, or none. The server waits while that subscriber is
      * back-pressured; with RATE:drop, it drops the subscriber's copy instead.
      */
     @Param("none")

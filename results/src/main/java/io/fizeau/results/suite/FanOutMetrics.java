@@ -12,7 +12,7 @@ public final class FanOutMetrics {
     public static final Metric MISSING_COPIES = Metrics.total("fanout:missingCopies");
 
     /** The rate at which messages reached all subscribers, except the slow one, while the publisher was sending. */
-    public static final Metric DELIVERY_RATE = Metric.descriptive("fanout:delivered", "1/s");
+    public static final Metric DELIVERY_RATE = Metric.higherIsBetter("fanout:delivered", "delivery rate", "1/s");
 
     /**
      * The queueing delay that every copy in the last quarter of an iteration had, as a fraction of the iteration time.

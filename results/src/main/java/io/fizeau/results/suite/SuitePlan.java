@@ -52,9 +52,9 @@ public record SuitePlan(
     static final SuitePlan CONNECTIONS =
             OWN_DEFAULTS.withBudgetMinutes(30).withRoundsDivisor(2).with(SuiteTrait.NEEDS_RELIABLE);
 
-    /** The plan for fan-out. Forks measure for at least 3 s, because a slow subscriber must first fill its buffers. */
+    /** The plan for fan-out. Forks measure for at least 5 s, because a slow subscriber must first fill its buffers. */
     static final SuitePlan FAN_OUT =
-            OWN_DEFAULTS.withMinDurations(0, 3).withBudgetMinutes(20).with(SuiteTrait.NEEDS_DUPLEX);
+            OWN_DEFAULTS.withMinDurations(0, 5).withBudgetMinutes(20).with(SuiteTrait.NEEDS_DUPLEX);
 
     static final SuitePlan CONSENSUS = OWN_DEFAULTS.withBudgetMinutes(15).withLayers("raft", "multi-paxos");
     static final SuitePlan BALANCING =

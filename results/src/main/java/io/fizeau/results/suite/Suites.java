@@ -158,14 +158,14 @@ public final class Suites {
                     .compares(Suite.TRANSPORT, "slowSubscriber")
                     .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)
                     .scenario("subscribers", "slowSubscriber")
-                    .primary(LATENCY)
+                    .primary(P50, P99, FanOutMetrics.DELIVERY_RATE)
                     .table(
                             "Fan-out: latency from the intended send time to the last subscriber, excluding the slow one; any:"
                                     + " to a given subscriber; delivered: messages that reached all of them; missing: messages/copies"
                                     + " that did not, counted as the deadline; slow: the slow subscriber's rate, and its"
                                     + " backlog/lost copies per fork.",
-                            SuiteColumn.of("any p50", Metrics.percentile(FanOutMetrics.ANY_SUBSCRIBER + ":p50")),
                             SuiteColumn.of("delivered", FanOutMetrics.DELIVERY_RATE),
+                            SuiteColumn.of("any p50", Metrics.percentile(FanOutMetrics.ANY_SUBSCRIBER + ":p50")),
                             SuiteColumn.of("missing", Metrics.MISSING, FanOutMetrics.MISSING_COPIES),
                             SuiteColumn.of("slow", FanOutMetrics.SLOW_RATE),
                             SuiteColumn.of("backlog/lost", FanOutMetrics.SLOW_BACKLOG, FanOutMetrics.SLOW_LOST))

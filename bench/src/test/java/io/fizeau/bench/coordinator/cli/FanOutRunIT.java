@@ -23,6 +23,9 @@ class FanOutRunIT {
     /** These buffers hold about ten messages of 8 KiB. */
     private static final String SMALL_BUFFERS = "?sendBuffer=32768&receiveBuffer=32768";
 
+    /** The conformance tests take longer than a round, and only a ratio needs valid rows. */
+    private static final String UNCHECKED_ROUND = "--rounds 1 --skip-tck";
+
     @TempDir
     Path home;
 
@@ -30,7 +33,7 @@ class FanOutRunIT {
 
     @Test
     void shouldThrottleTheOthersOnlyIfTheServerWaitsForTheSlowSubscriber() throws Exception {
-        run("tcp-nio" + SMALL_BUFFERS, 8192, 2, "500,500:drop");
+        run("tcp-nio" + SMALL_BUFFERS, 8192, "--rounds 2", "500,500:drop");
 
         assertThat(value("none", "fanout:delivered")).isCloseTo(1_000, withinPercentage(20));
 
@@ -39,6 +42,7 @@ class FanOutRunIT {
         assertThat(waiting.path("value").asDouble()).isCloseTo(500e6, withinPercentage(25));
         assertThat(value("500", "fanout:delivered")).isCloseTo(500, withinPercentage(25));
         assertThat(value("500", "slow:lost")).isZero();
+        assertThat(waiting.path("valid").asBoolean()).isTrue();
         assertThat(waiting.path("lower_bound").asBoolean()).isTrue();
         assertThat(waiting.path("findings").toString()).contains("HELD_BACK");
         assertThat(waiting.path("baseline_value").asDouble()).isEqualTo(value("none", "p50"));
@@ -58,18 +62,18 @@ class FanOutRunIT {
     @Test
     void shouldEndAForkWhosePublisherIsBlockedInASend() throws Exception {
         // At 1 msg/s, the slow subscriber would need more than 15 minutes.
-        run("tcp-blocking" + SMALL_BUFFERS, 8192, 1, "1");
+        run("tcp-blocking" + SMALL_BUFFERS, 8192, UNCHECKED_ROUND, "1");
 
         JsonNode p50 = record("1", "p50");
         assertThat(p50.path("value").asDouble()).isCloseTo(TimeUnit.SECONDS.toNanos(1), withinPercentage(1));
         assertThat(p50.path("lower_bound").asBoolean()).isTrue();
-        assertThat(p50.path("valid").asBoolean()).isTrue();
+        assertThat(p50.path("findings").toString()).contains("HELD_BACK").doesNotContain("RATE_NOT_REACHED");
         assertThat(value("1", "missing")).isGreaterThan(900);
     }
 
     @Test
     void shouldWarnIfBuffersHideTheSlowSubscriber() throws Exception {
-        run("tcp-nio", 32, 1, "500");
+        run("tcp-nio", 32, UNCHECKED_ROUND, "500");
 
         assertThat(record("500", "p50").path("findings").toString()).contains("SLOW_SUBSCRIBER_HIDDEN");
         assertThat(record("500", "p50").path("lower_bound").asBoolean()).isTrue();
@@ -77,16 +81,17 @@ class FanOutRunIT {
         assertThat(record("none", "p50").path("lower_bound").asBoolean()).isFalse();
     }
 
-    private void run(String transport, int messageBytes, int rounds, String slowSubscriber) throws Exception {
-        Path folder = home.resolve("run");
+    private void run(String transport, int messageBytes, String options, String slowSubscriber) throws Exception {
+        Path runs = home.resolve("runs");
         String arguments = "run --suites fanout --rates 1k --transports " + transport + " --sizes " + messageBytes
-                + " --rounds " + rounds + " --skip-tck --output " + folder + " -- -wi 0 -i 1 -r 1s -p subscribers=3"
+                + " " + options + " --label fanout --out " + runs + " -- -wi 0 -i 1 -r 1s -p subscribers=2"
                 + " -p slowSubscriber=" + slowSubscriber;
         try (FizeauProcess process = FizeauProcess.start(home, arguments.split(" "))) {
             process.exitStatus();
-            assertThat(folder).as(process.err()).exists();
+            assertThat(runs).as(process.err()).exists();
         }
-        try (FizeauProcess show = FizeauProcess.start(home, "show", folder.toString(), "--format", "json")) {
+        try (FizeauProcess show =
+                FizeauProcess.start(home, "show", "fanout", "--runs", runs.toString(), "--format", "json")) {
             show.exitStatus();
             records = new ObjectMapper()
                     .readTree(show.out())

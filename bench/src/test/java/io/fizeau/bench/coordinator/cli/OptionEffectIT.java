@@ -166,7 +166,7 @@ class OptionEffectIT {
                 "--suites fanout --transports http2 | needs a duplex transport",
                 "--suites fanout --transports tcp-blocking -- -p slowSubscriber=9:drop | the server cannot drop",
                 "--suites fanout --transports tcp-blocking?idle=spin -- -p slowSubscriber=9 | use idle=backoff",
-                "--suites fanout -- -p slowSubscriber=9 -p subscribers=1 | subscribers=1 must be at least 2",
+                "--suites fanout -- -p subscribers=0 | subscribers",
                 "--suites fanout -- -p slowSubscriber=0 | expected none, RATE or RATE:drop",
                 "--slurm 2 --tranports tcp-nio | --transports",
                 "--slurm 2 --transports tcp-noi | tcp-noi",

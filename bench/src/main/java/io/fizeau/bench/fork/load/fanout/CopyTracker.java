@@ -36,10 +36,10 @@ final class CopyTracker {
         this.lastCopies = new ResponseTracker(sender, 1, 1);
         lastCopies.reserve(maxMessages);
         // Twice the messages of one deadline; older copies are late anyway.
-        this.pendingCopies = new PendingCopies(settings.measuredSubscribers(), (long)
-                (2 * settings.arrivals().ratePerSecond() * deadlineNs / NS_PER_SECOND));
+        this.pendingCopies = new PendingCopies(
+                settings.subscribers(), (long) (2 * settings.arrivals().ratePerSecond() * deadlineNs / NS_PER_SECOND));
         this.standingQueue = new StandingQueue(maxMessages);
-        this.nextSequences = new long[settings.measuredSubscribers()];
+        this.nextSequences = new long[settings.subscribers()];
     }
 
     /** Starts a phase. */

@@ -30,8 +30,8 @@ final class FanOutConnections implements AutoCloseable {
     private long progress;
 
     /**
-     * Connects and subscribes. The server sends copies in the order of subscription. The slow subscriber is the first,
-     * so that the last subscriber has the same position with and without it.
+     * Connects and subscribes. The server sends copies in the order of subscription. The slow subscriber is the last,
+     * so that the others have the same positions with and without it.
      */
     FanOutConnections(
             final ClientContext context,
@@ -42,13 +42,13 @@ final class FanOutConnections implements AutoCloseable {
         this.context = context;
         this.tracker = tracker;
         this.slow = slow;
-        this.requestIds = new long[settings.subscribers() + 1];
+        this.requestIds = new long[1 + settings.subscribers() + (slow.isPresent() ? 1 : 0)];
         try {
             connect(new Publisher(context, tracker));
-            slow.ifPresent(subscriber -> subscribe(subscriber, subscriber.role()));
-            for (int i = 0; i < settings.measuredSubscribers(); i++) {
+            for (int i = 0; i < settings.subscribers(); i++) {
                 subscribe(new Subscriber(context, phase, tracker, i), ServerRole.SUBSCRIBER);
             }
+            slow.ifPresent(subscriber -> subscribe(subscriber, subscriber.role()));
         } catch (final RuntimeException | Error e) {
             close();
             throw e;

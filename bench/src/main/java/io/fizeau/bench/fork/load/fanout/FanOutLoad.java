@@ -38,6 +38,8 @@ public final class FanOutLoad implements AutoCloseable {
     /** The delay of an early send. It is long enough that the sender's wait loop still runs. */
     private static final long EARLY_SEND_DELAY_NS = 2_000;
 
+    private static final long BACK_PRESSURE_WARM_UP_NS = TimeUnit.SECONDS.toNanos(2);
+
     private final ClientContext context;
     private final long deadlineNs;
     private final long maxPhaseNs;
@@ -109,6 +111,21 @@ public final class FanOutLoad implements AutoCloseable {
         awaitComplete(sender.accepted(), sender.nextIntendedNs());
         sender.advanceSchedule(System.nanoTime() + EARLY_SEND_DELAY_NS);
         return publish();
+    }
+
+    /**
+     * Runs an unrecorded phase that lets the slow subscriber's buffers fill, if there is one. Otherwise the first back
+     * pressure would deoptimize client and server during the measurement.
+     */
+    public void warmUpBackPressure() {
+        if (slow.isPresent()) {
+            begin(MessageCheck.SEQUENCE);
+            phase.closeBy(startNs + BACK_PRESSURE_WARM_UP_NS);
+            while (phase.isOpenAt(System.nanoTime())) {
+                publishEarly();
+            }
+            discard();
+        }
     }
 
     /**

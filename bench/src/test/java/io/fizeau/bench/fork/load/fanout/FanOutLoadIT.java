@@ -49,7 +49,7 @@ class FanOutLoadIT {
             SlowSubscriberReport slow = report.slow().orElseThrow();
 
             assertThat(report.counts().onTime()).isEqualTo(scheduled);
-            assertThat(report.anyCopy().count()).isEqualTo(scheduled * (SUBSCRIBERS - 1));
+            assertThat(report.anyCopy().count()).isEqualTo(scheduled * SUBSCRIBERS);
             assertThat(slow.backlog() + slow.lost()).isBetween(scheduled - 10, scheduled - 1);
         }
     }
