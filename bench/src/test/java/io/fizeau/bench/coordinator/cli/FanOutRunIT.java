@@ -38,7 +38,7 @@ class FanOutRunIT {
         assertThat(value("none", "fanout:delivered")).isCloseTo(1_000, withinPercentage(20));
 
         // Message n is sent at n/1000 s and delivered at n/500 s, so the median message waits for half a second.
-        JsonNode waiting = record("500", "p50");
+        JsonNode waiting = find("500", "p50");
         assertThat(waiting.path("value").asDouble()).isCloseTo(500e6, withinPercentage(25));
         assertThat(value("500", "fanout:delivered")).isCloseTo(500, withinPercentage(25));
         assertThat(value("500", "slow:lost")).isZero();
@@ -64,8 +64,8 @@ class FanOutRunIT {
         // At 1 msg/s, the slow subscriber would need more than 15 minutes.
         run("tcp-blocking" + SMALL_BUFFERS, 8192, UNCHECKED_ROUND, "1");
 
-        JsonNode p50 = record("1", "p50");
-        assertThat(p50.path("value").asDouble()).isCloseTo(TimeUnit.SECONDS.toNanos(1), withinPercentage(1));
+        JsonNode p50 = find("1", "p50");
+        assertThat(p50.path("value").asDouble()).isCloseTo(1e9, withinPercentage(1));
         assertThat(p50.path("lower_bound").asBoolean()).isTrue();
         assertThat(p50.path("findings").toString()).contains("HELD_BACK").doesNotContain("RATE_NOT_REACHED");
         assertThat(value("1", "missing")).isGreaterThan(900);
@@ -75,10 +75,10 @@ class FanOutRunIT {
     void shouldWarnIfBuffersHideTheSlowSubscriber() throws Exception {
         run("tcp-nio", 32, UNCHECKED_ROUND, "500");
 
-        assertThat(record("500", "p50").path("findings").toString()).contains("SLOW_SUBSCRIBER_HIDDEN");
-        assertThat(record("500", "p50").path("lower_bound").asBoolean()).isTrue();
+        assertThat(find("500", "p50").path("findings").toString()).contains("SLOW_SUBSCRIBER_HIDDEN");
+        assertThat(find("500", "p50").path("lower_bound").asBoolean()).isTrue();
         assertThat(value("500", "slow:backlog")).isCloseTo(500, withinPercentage(30));
-        assertThat(record("none", "p50").path("lower_bound").asBoolean()).isFalse();
+        assertThat(find("none", "p50").path("lower_bound").asBoolean()).isFalse();
     }
 
     private void run(String transport, int messageBytes, String options, String slowSubscriber) throws Exception {
@@ -102,12 +102,12 @@ class FanOutRunIT {
     }
 
     private double value(String slowSubscriber, String metric) {
-        return record(slowSubscriber, metric).path("value").asDouble(Double.NaN);
+        return find(slowSubscriber, metric).path("value").asDouble(Double.NaN);
     }
 
-    private JsonNode record(String slowSubscriber, String metric) {
+    private JsonNode find(String slowSubscriber, String metric) {
         return records.stream()
-                .filter(record -> record.path("metric").asText().equals(metric))
+                .filter(entry -> entry.path("metric").asText().equals(metric))
                 .filter(record ->
                         record.path("params").path("slowSubscriber").asText().equals(slowSubscriber))
                 .findFirst()
