@@ -58,7 +58,7 @@ class FanOutLoadIT {
     void shouldFailOnACorruptCopy() {
         try (LoadFixture fixture = LoadFixture.withEchoServer(Fault.CORRUPT);
                 FanOutLoad load = load(fixture, ThreadingMode.CALLER, "none")) {
-            assertThatThrownBy(() -> load.verify(30))
+            assertThatThrownBy(() -> load.verify(MESSAGES))
                     .isInstanceOf(TransportException.class)
                     .hasMessageContaining("corrupts messages");
         }
