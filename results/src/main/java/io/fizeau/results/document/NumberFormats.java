@@ -127,12 +127,13 @@ public final class NumberFormats {
 
     /**
      * Formats the confidence interval of a ratio with the precision of the ratio, such as {@code 0.712-1.119}. Extreme
-     * limits are clamped to {@code <0.001} and {@code >999}.
+     * limits are clamped to {@code <0.001} and, unless the ratio exceeds it too, to {@code >999}.
      */
     public static String interval(final double low, final double high, final double ratio) {
         final String lower =
                 low > 0 && low < MIN_DISPLAYED_RATIO ? "<" + MIN_DISPLAYED_RATIO : withPrecisionOf(low, ratio);
-        return lower + '-' + (high > MAX_DISPLAYED_VALUE ? ">" + MAX_DISPLAYED_VALUE : withPrecisionOf(high, ratio));
+        final boolean isClamped = high > MAX_DISPLAYED_VALUE && ratio <= MAX_DISPLAYED_VALUE;
+        return lower + '-' + (isClamped ? ">" + MAX_DISPLAYED_VALUE : withPrecisionOf(high, ratio));
     }
 
     /** Formats a fraction as a percentage, such as {@code 2.4 %} or {@code 12 %}, clamped to {@code >999 %}. */

@@ -72,5 +72,6 @@ class NumberFormatsTest {
         assertThat(NumberFormats.percent(2_445_759.37)).isEqualTo(">999 %");
         assertThat(NumberFormats.interval(0.7123, 1.119, 0.911)).isEqualTo("0.712-1.119");
         assertThat(NumberFormats.interval(2.3e-6, 99_002.967, 0.23)).isEqualTo("<0.001->999");
+        assertThat(NumberFormats.interval(17_238, 18_900, 18_100)).isEqualTo("17238-18900");
     }
 }

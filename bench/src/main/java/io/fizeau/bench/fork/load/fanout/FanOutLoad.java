@@ -136,6 +136,7 @@ public final class FanOutLoad implements AutoCloseable {
         final long nowNs = System.nanoTime();
         final long endNs = startNs + Math.min(nowNs - startNs, maxPhaseNs);
         deliveredCount = tracker.completeCount();
+        slow.ifPresent(SlowSubscriber::onLoadEnd);
         durationNs = Math.max(1, Math.min(nowNs - startNs, phase.closeNs() - startNs));
         phase.closeBy(nowNs + deadlineNs);
         unsentCount = sender.finish(endNs, phase.closeNs());
@@ -162,7 +163,7 @@ public final class FanOutLoad implements AutoCloseable {
                 tracker.missingCopyCount(scheduledCount),
                 deliveredCount * NS_PER_SECOND / durationNs,
                 tracker.standingQueueFraction(scheduledCount, durationNs),
-                slow.map(subscriber -> subscriber.report(sender.accepted(), Math.max(1, phase.closeNs() - startNs))));
+                slow.map(subscriber -> subscriber.report(sender.accepted(), durationNs)));
     }
 
     /**

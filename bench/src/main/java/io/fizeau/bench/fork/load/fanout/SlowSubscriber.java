@@ -29,6 +29,7 @@ final class SlowSubscriber extends LoadConnection {
 
     private long nextConsumeNs = System.nanoTime(); // this and the following fields are guarded by this
     private long consumedCount;
+    private long consumedUnderLoadCount;
     private long drainedCount;
 
     SlowSubscriber(
@@ -90,6 +91,11 @@ final class SlowSubscriber extends LoadConnection {
         tracker.onCorrupt();
     }
 
+    /** Ends the measurement of its rate, because it may run out of messages once the publisher has stopped. */
+    synchronized void onLoadEnd() {
+        consumedUnderLoadCount = consumedCount;
+    }
+
     /** Returns the number of copies received since the start of the phase. */
     synchronized long arrivalCount() {
         return consumedCount + drainedCount;
@@ -99,11 +105,11 @@ final class SlowSubscriber extends LoadConnection {
      * Returns the results of a drained phase.
      *
      * @param acceptedCount the number of messages published.
-     * @param durationNs the time for which the phase was open.
+     * @param durationNs the time from the start of the phase to the end of the load.
      */
     synchronized SlowSubscriberReport report(final long acceptedCount, final long durationNs) {
         return new SlowSubscriberReport(
-                consumedCount * NS_PER_SECOND / durationNs,
+                consumedUnderLoadCount * NS_PER_SECOND / durationNs,
                 drainedCount,
                 Math.max(0, acceptedCount - arrivalCount()),
                 standingQueue.fractionOf(acceptedCount, durationNs),
