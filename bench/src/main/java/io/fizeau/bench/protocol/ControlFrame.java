@@ -1,7 +1,10 @@
 package io.fizeau.bench.protocol;
 
+import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.core.message.BenchmarkFrame;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -17,11 +20,12 @@ import org.agrona.MutableDirectBuffer;
  *      32      4  target run
  *      36      4  target phase
  *      40      4  request: role (0 echo, 1 sink, 4 publisher, 8 subscriber, 24 lossy), plus 2 to verify every byte
- *      44      4  request: message length of the phase in bytes
+ *      44      4  request: max request length of the phase in bytes
  *      48      8  request: messages per credit; response: messages received
  *      56      8  request: 1 if paused; response: highest sequence number received, plus 1
- *      64      8  response: messages with an invalid length, phase or content
- *      72      8  response: duplicate or reordered messages
+ *      64      8  request: max response length, or 0 if all messages have one length;
+ *                 response: messages with an invalid length, phase or content
+ *      72      8  request: ID of the samples for responses, or -1; response: duplicate or reordered messages
  * }</pre>
  *
  * <p>The write methods place the frame at offset 0. Stateless and thread-safe.
@@ -42,6 +46,10 @@ public final class ControlFrame {
     private static final int NEXT_SEQUENCE_OFFSET = 56;
     private static final int INVALID_COUNT_OFFSET = 64;
     private static final int OUT_OF_ORDER_COUNT_OFFSET = 72;
+
+    private static final int MAX_RESPONSE_LENGTH_OFFSET = 64;
+    private static final int SAMPLES_ID_OFFSET = 72;
+    private static final long NO_SAMPLES = -1;
 
     private ControlFrame() {}
 
@@ -76,6 +84,31 @@ public final class ControlFrame {
         putInt(buffer, ROLE_OFFSET, roleBits);
         putInt(buffer, MESSAGE_LENGTH_OFFSET, messageBytes);
         putLong(buffer, COUNT_OFFSET, creditInterval);
+    }
+
+    /** Adds a workload with several sizes to the request to begin a phase. Its messages carry a {@link SizeTag}. */
+    public static void addWorkload(final MutableDirectBuffer buffer, final Workload workload) {
+        workload.sizes().ifPresent(sizes -> {
+            putInt(buffer, MAX_RESPONSE_LENGTH_OFFSET, sizes.bounds().maxResponseBytes());
+            putLong(
+                    buffer,
+                    SAMPLES_ID_OFFSET,
+                    workload.samples()
+                            .filter(samples -> !sizes.bounds().isEcho())
+                            .map(samples -> HexFormat.fromHexDigitsToLong(samples.id()))
+                            .orElse(NO_SAMPLES));
+        });
+    }
+
+    /** Returns the phase's max response length from a request, or 0 if all messages have one length. */
+    static int maxResponseBytes(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + MAX_RESPONSE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the payload of generated responses from a request: an ID, or {@link Workload#RANDOM_PAYLOAD}. */
+    static String responsePayload(final DirectBuffer buffer, final int offset) {
+        final long id = buffer.getLong(offset + SAMPLES_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return id == NO_SAMPLES ? Workload.RANDOM_PAYLOAD : HexFormat.of().toHexDigits(id, SamplePayload.ID_DIGITS);
     }
 
     /** Writes a request for the progress of a phase. */

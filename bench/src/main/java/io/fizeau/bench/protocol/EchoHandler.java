@@ -1,6 +1,7 @@
 package io.fizeau.bench.protocol;
 
 import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.CloseReason;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
- * The server-side handler of every benchmark. It validates messages and echoes, counts or fans them out, as each client
- * requests with {@link ControlFrame}s. Before the first request, it echoes and counts every message.
+ * The server-side handler of every benchmark. It validates messages and responds to, counts or fans them out, as each
+ * client requests with {@link ControlFrame}s. Before the first request, it echoes and counts every message.
  *
  * <p>Callbacks run on the threads that drive the connections, serially per connection. {@link #counts()} is
  * thread-safe. A connection updates the shared counters only on a control frame, a credit or its close, which keeps
@@ -161,6 +162,7 @@ public final class EchoHandler implements ConnectionHandler {
         if (connection.attachment() instanceof EchoSession session) {
             session.publishCounts();
             session.setSubscribed(false);
+            session.closeGenerator();
             openCount.decrementAndGet();
             if (connection == newestConnection) {
                 newestConnection = null;
@@ -224,6 +226,8 @@ public final class EchoHandler implements ConnectionHandler {
         private long outOfOrderCount;
         private long publishedReceivedCount;
         private long publishedCorruptCount;
+        private long unpublishedBytes;
+        private @Nullable ResponseGenerator generator; // null if all messages of the phase have one length
         private boolean isFlushPending;
         private long lastServedSequence = -1;
         private EchoSession @Nullable [] fanOutSnapshot; // snapshot of the subscribers of a back-pressured fan-out
@@ -236,19 +240,28 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         boolean isExpected(final DirectBuffer buffer, final int offset, final int length) {
-            return length == messageBytes
+            return (generator == null ? length == messageBytes : hasValidSizes(generator, buffer, offset, length))
                     && BenchmarkFrame.runAndPhase(buffer, offset) == runAndPhase
                     && BenchmarkFrame.messageBytes(buffer, offset) == length;
+        }
+
+        private boolean hasValidSizes(
+                final ResponseGenerator responses, final DirectBuffer buffer, final int offset, final int length) {
+            return length >= BenchmarkFrame.HEADER_BYTES
+                    && length <= messageBytes
+                    && responses.canRespondTo(buffer, offset);
         }
 
         Delivery onExpected(final DirectBuffer buffer, final int offset, final int length) {
             if (hasServiceTime && isEcho && !isContentChecked) {
                 simulateService(buffer, offset);
             }
-            if (isEcho ? send(buffer, offset, length) == SendStatus.BACK_PRESSURED : !fanOut(buffer, offset, length)) {
+            if (isEcho
+                    ? respond(buffer, offset, length) == SendStatus.BACK_PRESSURED
+                    : !fanOut(buffer, offset, length)) {
                 return Delivery.RETRY;
             }
-            if (isContentChecked && !new MessageContent().isIntact(buffer, offset, length)) {
+            if (isContentChecked && !isIntact(buffer, offset, length)) {
                 corruptCount++;
                 return Delivery.CONSUMED;
             }
@@ -258,6 +271,7 @@ public final class EchoHandler implements ConnectionHandler {
             } else {
                 nextSequence = sequence + 1;
                 receivedCount++;
+                unpublishedBytes += length;
             }
             if (isEcho) {
                 stallDetector.heartbeat();
@@ -265,6 +279,29 @@ public final class EchoHandler implements ConnectionHandler {
                 sendCredit();
             }
             return Delivery.CONSUMED;
+        }
+
+        /** Echoes a request, unless it asks for a response of another length. */
+        private SendStatus respond(final DirectBuffer buffer, final int offset, final int length) {
+            final ResponseGenerator responses = generator;
+            final int responseBytes =
+                    responses == null ? length : SizeTag.responseBytes(BenchmarkFrame.tag(buffer, offset));
+            if (responses == null || responseBytes == length) {
+                return send(buffer, offset, length);
+            }
+            final SendStatus status =
+                    send(responses.write(buffer, offset, responseBytes, isContentChecked), 0, responseBytes);
+            if (status == SendStatus.ACCEPTED) {
+                responses.onSent(responseBytes);
+            }
+            return status;
+        }
+
+        private boolean isIntact(final DirectBuffer buffer, final int offset, final int length) {
+            final MessageContent content = new MessageContent();
+            return generator == null
+                    ? content.isIntact(buffer, offset, length)
+                    : content.isPayloadIntact(buffer, offset, length);
         }
 
         /**
@@ -362,6 +399,7 @@ public final class EchoHandler implements ConnectionHandler {
             BenchmarkFrame.writeHeader(responseBuffer, 0, runId, phase, 0, 0, 0);
             runAndPhase = BenchmarkFrame.runAndPhase(responseBuffer, 0);
             messageBytes = ControlFrame.messageBytes(buffer, offset);
+            prepareGenerator(buffer, offset);
             final int role = ControlFrame.roleBits(buffer, offset);
             isSink = (role & SINK_BIT) != 0;
             isPublisher = (role & PUBLISHER_BIT) != 0;
@@ -381,6 +419,28 @@ public final class EchoHandler implements ConnectionHandler {
             outOfOrderCount = 0;
             publishedReceivedCount = 0;
             publishedCorruptCount = 0;
+        }
+
+        private void prepareGenerator(final DirectBuffer buffer, final int offset) {
+            final int maxResponseBytes = ControlFrame.maxResponseBytes(buffer, offset);
+            if (maxResponseBytes == 0) {
+                closeGenerator();
+                return;
+            }
+            TransportException.requireInRange(
+                    "the response length", maxResponseBytes, BenchmarkFrame.HEADER_BYTES, connection.maxMessageBytes());
+            final String payload = ControlFrame.responsePayload(buffer, offset);
+            if (generator == null || !generator.matches(maxResponseBytes, payload)) {
+                closeGenerator();
+                generator = new ResponseGenerator(maxResponseBytes, payload);
+            }
+        }
+
+        void closeGenerator() {
+            if (generator != null) {
+                generator.close();
+                generator = null;
+            }
         }
 
         private void sendCredit() {
@@ -424,7 +484,8 @@ public final class EchoHandler implements ConnectionHandler {
             final long newMessages = receivedCount - publishedReceivedCount;
             if (newMessages > 0) {
                 messages.add(newMessages);
-                bytes.add(newMessages * messageBytes);
+                bytes.add(unpublishedBytes);
+                unpublishedBytes = 0;
             }
             corrupt.add(corruptCount - publishedCorruptCount);
             publishedReceivedCount = receivedCount;

@@ -1,5 +1,6 @@
 package io.fizeau.bench.protocol;
 
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.settings.IdleMode;
@@ -14,8 +15,10 @@ import java.util.concurrent.TimeUnit;
  *     benchmark otherwise.
  * @param idleMode the idle mode after an empty poll.
  * @param timeoutNs the time without a response after which the benchmark fails.
+ * @param workload the sizes and payloads. If it has several sizes, {@code messageBytes} is the largest.
  */
-public record LoadSettings(int messageBytes, Guarantees guarantees, IdleMode idleMode, long timeoutNs) {
+public record LoadSettings(
+        int messageBytes, Guarantees guarantees, IdleMode idleMode, long timeoutNs, Workload workload) {
     /** Checks the length against the transport's limit. */
     public LoadSettings {
         final int maxMessageBytes = guarantees.maxMessageBytes();
@@ -31,5 +34,16 @@ public record LoadSettings(int messageBytes, Guarantees guarantees, IdleMode idl
         if (timeoutNs < TimeUnit.MILLISECONDS.toNanos(1)) {
             throw TransportException.badRequest("timeoutNs=" + timeoutNs + " must be at least 1000000");
         }
+    }
+
+    /** Creates settings for echoed, incompressible messages of one length. */
+    public LoadSettings(
+            final int messageBytes, final Guarantees guarantees, final IdleMode idleMode, final long timeoutNs) {
+        this(messageBytes, guarantees, idleMode, timeoutNs, Workload.DEFAULT);
+    }
+
+    /** Returns the length of the largest request. */
+    public int maxRequestBytes() {
+        return workload.sizes().map(sizes -> sizes.bounds().maxRequestBytes()).orElse(messageBytes);
     }
 }

@@ -1,5 +1,7 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
@@ -25,6 +27,8 @@ import io.fizeau.transports.link.impair.Impairment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -86,6 +90,10 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     @Param("8192")
     public int messageBytes;
 
+    /** The content hash of the samples that fill the messages; set by --payload, replaces {@link #data}. */
+    @Param(Workload.RANDOM_PAYLOAD)
+    public String payload;
+
     /** The link impairment while the score is measured. */
     @Param("none")
     public String impair;
@@ -120,18 +128,24 @@ public class CompressionBenchmark extends ClientServerBenchmark {
             close();
             throw e;
         }
-        uncompressedStream.setContents(payloads(data, messageBytes));
-        compressedStream.setContents(payloads(data, messageBytes));
+        if (compressedFixture.workload().samples().isEmpty()) {
+            uncompressedStream.setContents(payloads(messageBytes));
+            compressedStream.setContents(payloads(messageBytes));
+        }
     }
 
-    private static List<byte[]> payloads(final String data, final int bytes) {
+    /** Returns generated data, or chunks that are spread evenly over the user's samples. */
+    private List<byte[]> payloads(final int bytes) {
+        final Optional<SamplePayload> samples = compressedFixture.workload().samples();
         return IntStream.range(0, PAYLOAD_COUNT)
-                .mapToObj(seed -> SampleData.generate(data, bytes, seed))
+                .mapToObj(index -> samples.map(all -> all.chunk(all.lengthBytes() / PAYLOAD_COUNT * index, bytes))
+                        .orElseGet(() -> SampleData.generate(data, bytes, index)))
                 .toList();
     }
 
     private BenchmarkFixture open(final String spec) {
         return new BenchmarkFixture(settings(spec, SendMode.BATCHED, messageBytes)
+                .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload))
                 .withImpairment(TrialImpairment.parse(impair, congestion, WireProtocol.HOST_DEFAULT)));
     }
 
@@ -154,7 +168,8 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         final double ratio = (double) counts.received()
                 * messageBytes
                 / compressedFixture.protocolCounters().end().wireBytes();
-        final LayerTimes times = LayerTimes.measure(Transports.installed().resolve(transport), data, messageBytes);
+        final LayerTimes times =
+                LayerTimes.measure(Transports.installed().resolve(transport), this::payloads, messageBytes);
         final double predictedMbit = toMbitPerSecond(messageBytes, Math.max(times.compressNs, times.decompressNs));
         final double breakEvenMbit =
                 params.getType() == IterationType.MEASUREMENT ? findBreakEvenMbit(predictedMbit) : Double.NaN;
@@ -245,11 +260,12 @@ public class CompressionBenchmark extends ClientServerBenchmark {
      * @param decompressNs the decompression time.
      */
     private record LayerTimes(double compressNs, double decompressNs) {
-        static LayerTimes measure(final ConfiguredTransport transport, final String data, final int messageBytes) {
+        static LayerTimes measure(
+                final ConfiguredTransport transport, final IntFunction<List<byte[]>> payloads, final int messageBytes) {
             final int bytes = batchBytes(transport, messageBytes);
             final List<Transform> layers = transforms(transport);
             try {
-                final LayerTimes times = measure(layers, payloads(data, bytes), bytes);
+                final LayerTimes times = measure(layers, payloads.apply(bytes), bytes);
                 final double fraction = (double) messageBytes / bytes;
                 return new LayerTimes(times.compressNs * fraction, times.decompressNs * fraction);
             } finally {

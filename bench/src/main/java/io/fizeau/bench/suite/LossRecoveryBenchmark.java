@@ -2,11 +2,14 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.LossAffectedEstimate;
 import io.fizeau.bench.fork.fixture.ModelMetrics;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.fixture.WorkloadMetrics;
 import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.bench.fork.load.PhaseCounts;
@@ -66,13 +69,30 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
      */
     private static final int VERIFIED_MESSAGES = 10;
 
-    /** The state of the open loop. */
+    /** The messages of both loops. */
     @State(Scope.Thread)
-    public static class LossyOpenLoopState extends ImpairedLoopState {
+    public abstract static class LossyLoopState extends ImpairedLoopState {
         /** The length of each message in bytes, header included. */
         @Param("256")
         public int messageBytes;
 
+        /** A size distribution or a trace, which replaces {@code messageBytes}; set by --sizes or --replay. */
+        @Param(Workload.NO_SIZES)
+        public String workload;
+
+        /** The content hash of the samples that fill the messages; set by --payload. */
+        @Param(Workload.RANDOM_PAYLOAD)
+        public String payload;
+
+        final TrialSettings trialSettings(final String spec) {
+            return impairedSettings(spec, SendMode.EACH, messageBytes)
+                    .withWorkload(Workload.ofParams(workload, payload));
+        }
+    }
+
+    /** The state of the open loop. */
+    @State(Scope.Thread)
+    public static class LossyOpenLoopState extends LossyLoopState {
         /** The message rate per second, such as 500 or 1k. */
         @Param("500")
         public String rate;
@@ -112,7 +132,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                     OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed);
             sendIntervalNs =
                     TimeUnit.SECONDS.toNanos(1) / openLoopParams.arrivals().ratePerSecond();
-            open(impairedSettings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes), () -> {
+            open(trialSettings(openLoopParams.specFor(transport)), () -> {
                 loop = fixture.connectOpenLoop(openLoopParams);
                 loop.reserve(OpenLoopParams.maxIterationSeconds(params));
             });
@@ -140,7 +160,10 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             final long sentCount = report.counts().accepted();
             publishMetrics(
                     fixture,
-                    IterationMetrics.ofOpenLoop(report, fixture.costMetrics(sentCount, loop.usefulPollFraction())),
+                    WorkloadMetrics.addTo(
+                            IterationMetrics.ofOpenLoop(
+                                    report, fixture.costMetrics(sentCount, loop.usefulPollFraction())),
+                            loop),
                     report.responseTime(),
                     sendIntervalNs,
                     sentCount);
@@ -149,17 +172,13 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
 
     /** The state of the closed loop, with one message in flight. */
     @State(Scope.Thread)
-    public static class LossyClosedLoopState extends ImpairedLoopState {
-        /** The length of each message in bytes, header included. */
-        @Param("256")
-        public int messageBytes;
-
+    public static class LossyClosedLoopState extends LossyLoopState {
         private ClosedLoop loop;
 
         /** Opens client and server, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            open(impairedSettings(transport, SendMode.EACH, messageBytes), () -> {
+            open(trialSettings(transport), () -> {
                 fixture.requireReliable("a closed loop would wait forever for a lost message");
                 loop = fixture.connectClosedLoop();
             });
@@ -186,8 +205,10 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             final LatencyDistribution serviceTimes = loop.drainServiceTimes();
             publishMetrics(
                     fixture,
-                    IterationMetrics.ofClosedLoop(
-                            serviceTimes, fixture.costMetrics(counts.received(), loop.usefulPollFraction())),
+                    WorkloadMetrics.addTo(
+                            IterationMetrics.ofClosedLoop(
+                                    serviceTimes, fixture.costMetrics(counts.received(), loop.usefulPollFraction())),
+                            loop),
                     serviceTimes,
                     Double.POSITIVE_INFINITY,
                     counts.received());
@@ -221,12 +242,18 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         final double rtoMs = Double.isInfinite(sendIntervalNs) && !modelMetrics.isEmpty()
                 ? modelMetrics.get(0).value()
                 : 0;
-        final IterationMetrics combinedMetrics =
-                metrics.with(fixture.protocolCounters().end().metrics()).with(modelMetrics);
+        // The models assume equal messages at a constant interval. The estimate would count large messages, and those
+        // that queue in a burst, as loss-affected.
+        final Workload workload = fixture.workload();
+        final boolean isEstimated =
+                workload.hasConstantSizes() && workload.trace().isEmpty();
+        final IterationMetrics combinedMetrics = metrics.with(
+                        fixture.protocolCounters().end().metrics())
+                .with(workload.sizes().isEmpty() ? modelMetrics : List.of());
         final LossAffectedEstimate estimate =
                 LossAffectedEstimate.of(latencies, impairment, rtoMs * TimeUnit.MILLISECONDS.toNanos(1));
         fixture.lossTraces()
-                .addTo(estimate.addTo(combinedMetrics), messageCount)
+                .addTo(isEstimated ? estimate.addTo(combinedMetrics) : combinedMetrics, messageCount)
                 .publish();
         fixture.endIteration();
     }

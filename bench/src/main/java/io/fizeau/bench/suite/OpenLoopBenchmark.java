@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.OpenLoopTrial;
 import io.fizeau.bench.fork.load.OpenLoop;
@@ -31,6 +32,14 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     /** The length of each message in bytes, header included. */
     @Param({"32", "256", "1024"})
     public int messageBytes;
+
+    /** A size distribution or a trace, which replaces {@code messageBytes}; set by --sizes or --replay. */
+    @Param(Workload.NO_SIZES)
+    public String workload;
+
+    /** The content hash of the samples that fill the messages; set by --payload. */
+    @Param(Workload.RANDOM_PAYLOAD)
+    public String payload;
 
     /** The offered rate per second over all connections, such as 10000, 10k or 1M. */
     @Param("10k")
@@ -78,7 +87,8 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
                 OpenLoopParams.parse(rate, arrivals, connections, clientThreads, deadline, seed);
         trial = OpenLoopTrial.open(
                 settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
-                        .withServiceTime(service),
+                        .withServiceTime(service)
+                        .withWorkload(Workload.ofParams(workload, payload)),
                 openLoopParams,
                 OpenLoopParams.maxIterationSeconds(params),
                 VERIFIED_MESSAGES);

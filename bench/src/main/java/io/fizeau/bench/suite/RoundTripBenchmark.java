@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
 import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.core.settings.SendMode;
@@ -33,6 +34,14 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @Param({"32", "256", "1024"})
     public int messageBytes;
 
+    /** A size distribution, which replaces {@code messageBytes}; set by --sizes. */
+    @Param(Workload.NO_SIZES)
+    public String workload;
+
+    /** The content hash of the samples that fill the messages; set by --payload. */
+    @Param(Workload.RANDOM_PAYLOAD)
+    public String payload;
+
     /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
     @Param("none")
     public String service;
@@ -42,8 +51,9 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        trial = ClosedLoopTrial.open(
-                settings(transport, SendMode.EACH, messageBytes).withServiceTime(service));
+        trial = ClosedLoopTrial.open(settings(transport, SendMode.EACH, messageBytes)
+                .withServiceTime(service)
+                .withWorkload(Workload.ofParams(workload, payload)));
         loop = trial.loop();
     }
 

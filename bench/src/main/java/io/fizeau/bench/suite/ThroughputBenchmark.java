@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.StreamTrial;
 import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.core.settings.SendMode;
@@ -30,6 +31,10 @@ public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
     @Param({"32", "256", "1024"})
     public int messageBytes;
 
+    /** The content hash of the samples that fill the messages; set by --payload. */
+    @Param(Workload.RANDOM_PAYLOAD)
+    public String payload;
+
     /** The send mode: each or batched. */
     @Param({"each", "batched"})
     public String sends;
@@ -39,7 +44,8 @@ public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
     /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        trial = StreamTrial.open(settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
+        trial = StreamTrial.open(settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes)
+                .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload)));
         stream = trial.stream();
     }
 

@@ -14,7 +14,7 @@ import org.agrona.MutableDirectBuffer;
  *       8      8  sequence number, from 0 in each phase
  *      16      8  intended send time, in nanoseconds on the sender's clock
  *      24      4  message length in bytes, including this header
- *      28      4  checksum: CRC32C of the rest of the message, or 0 if not computed
+ *      28      4  checksum: CRC32C of the rest of the message, or 0 if not computed; or a tag
  *      32      -  payload
  * }</pre>
  *
@@ -58,6 +58,21 @@ public final class BenchmarkFrame {
         buffer.putLong(offset + SEQUENCE_OFFSET, key, ByteOrder.LITTLE_ENDIAN);
         putWord(buffer, offset, INTENDED_SEND_TIME_OFFSET, key, intendedNs);
         putWord(buffer, offset, LENGTH_OFFSET, key, pack(messageBytes, 0));
+    }
+
+    /**
+     * Replaces the length of a written header, and stores a tag in place of the checksum.
+     *
+     * @param tag a value whose meaning the benchmark defines.
+     */
+    public static void writeLengthAndTag(
+            final MutableDirectBuffer buffer, final int offset, final int messageBytes, final int tag) {
+        putWord(buffer, offset, LENGTH_OFFSET, key(buffer, offset), pack(messageBytes, tag));
+    }
+
+    /** Returns the tag that {@link #writeLengthAndTag} stored. */
+    public static int tag(final DirectBuffer buffer, final int offset) {
+        return checksum(buffer, offset);
     }
 
     static void writeChecksum(final MutableDirectBuffer buffer, final int offset, final int checksum) {

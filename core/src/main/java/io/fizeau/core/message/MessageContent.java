@@ -18,12 +18,18 @@ public final class MessageContent {
 
     /** Writes the payload and the checksum of a message whose header has already been written. */
     public void fill(final MutableDirectBuffer buffer, final int offset) {
+        fillPayload(buffer, offset);
+        BenchmarkFrame.writeChecksum(
+                buffer, offset, checksum(buffer, offset, BenchmarkFrame.messageBytes(buffer, offset)));
+    }
+
+    /** Writes only the payload, for a message whose header has a tag in place of the checksum. */
+    public void fillPayload(final MutableDirectBuffer buffer, final int offset) {
         final int messageBytes = BenchmarkFrame.messageBytes(buffer, offset);
         final long seed = seed(buffer, offset);
         for (int i = BenchmarkFrame.HEADER_BYTES; i < messageBytes; i++) {
             buffer.putByte(offset + i, expectedByte(seed, i));
         }
-        BenchmarkFrame.writeChecksum(buffer, offset, checksum(buffer, offset, messageBytes));
     }
 
     /**
@@ -32,10 +38,13 @@ public final class MessageContent {
      * @param length the delivered length in bytes.
      */
     public boolean isIntact(final DirectBuffer buffer, final int offset, final int length) {
+        return isPayloadIntact(buffer, offset, length)
+                && BenchmarkFrame.checksum(buffer, offset) == checksum(buffer, offset, length);
+    }
+
+    /** Returns whether the length and every payload byte of a message are correct. Ignores the checksum. */
+    public boolean isPayloadIntact(final DirectBuffer buffer, final int offset, final int length) {
         if (length < BenchmarkFrame.HEADER_BYTES || BenchmarkFrame.messageBytes(buffer, offset) != length) {
-            return false;
-        }
-        if (BenchmarkFrame.checksum(buffer, offset) != checksum(buffer, offset, length)) {
             return false;
         }
         final long seed = seed(buffer, offset);

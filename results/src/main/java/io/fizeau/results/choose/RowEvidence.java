@@ -45,8 +45,8 @@ record RowEvidence(
     /**
      * The default workload parameters. Rows with other values measure a workload that the requirements cannot describe.
      */
-    private static final Map<String, String> DEFAULT_WORKLOAD =
-            Map.of("service", "none", "connections", "1", "arrivals", "constant");
+    private static final Map<String, String> DEFAULT_WORKLOAD = Map.of(
+            "service", "none", "connections", "1", "arrivals", "constant", "workload", "none", "payload", "random");
 
     private static final Set<String> DEFAULT_QUALIFIERS = Set.of("", "host", "process");
 

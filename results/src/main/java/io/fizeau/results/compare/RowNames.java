@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.ShortNames;
+import io.fizeau.results.run.WorkloadLabel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -68,11 +69,15 @@ public final class RowNames {
         if (differs(TRANSPORT_PARAM, row)) {
             parts.add(row.transport());
         }
-        if (differs(SIZE_PARAM, row)) {
-            parts.add(row.param(SIZE_PARAM) + " B");
+        if (row.params().containsKey(SIZE_PARAM)
+                && WorkloadLabel.PARAMS.stream().anyMatch(name -> differs(name, row))) {
+            parts.add(row.workloadLabel());
         }
         row.params().forEach((name, value) -> {
-            if (!name.equals(TRANSPORT_PARAM) && !name.equals(SIZE_PARAM) && differs(name, row)) {
+            if (!name.equals(TRANSPORT_PARAM)
+                    && !name.equals(SIZE_PARAM)
+                    && !WorkloadLabel.isCoveredBySize(row.params(), name)
+                    && differs(name, row)) {
                 parts.add(name + '=' + value);
             }
         });
@@ -89,10 +94,11 @@ public final class RowNames {
             name.add(row.transport());
         }
         if (row.params().containsKey(SIZE_PARAM)) {
-            name.add(row.param(SIZE_PARAM) + " B");
+            name.add(row.workloadLabel());
         }
         differingParamsByBenchmark.getOrDefault(row.benchmark(), Set.of()).stream()
                 .filter(param -> !param.equals(TRANSPORT_PARAM) && !param.equals(SIZE_PARAM))
+                .filter(param -> !WorkloadLabel.isCoveredBySize(row.params(), param))
                 .forEach(param -> name.add(param + '=' + row.param(param)));
         return name.toString();
     }

@@ -10,6 +10,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -168,6 +169,7 @@ final class ScenarioGrouper {
             final Map<String, String> labels = new LinkedHashMap<>();
             titleParameters.stream()
                     .filter(key.params()::containsKey)
+                    .filter(name -> !WorkloadLabel.isCoveredBySize(key.params(), name))
                     .forEach(name -> labels.put(name, describe(key, name)));
             return new Scenario(suite, key, labels, key.benchmark().isEmpty() ? "" : comparedParameter(suite), members);
         });
@@ -176,7 +178,7 @@ final class ScenarioGrouper {
     private static String describe(final RowKey key, final String name) {
         final String value = key.param(name);
         return switch (name) {
-            case SIZE_PARAM -> value + " B";
+            case SIZE_PARAM -> key.workloadLabel();
             case RATE_PARAM ->
                 (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value) + " msg/s";
             case IMPAIR_PARAM -> "link " + value;

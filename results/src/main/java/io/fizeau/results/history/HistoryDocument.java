@@ -11,6 +11,7 @@ import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.run.ShortNames;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.validity.FindingKind;
@@ -232,10 +233,12 @@ final class HistoryDocument {
         return benchmarks.getOrDefault(history.row().benchmark(), history.row().simpleName())
                 + shownParamNames.stream()
                         .filter(name -> !history.row().param(name).isEmpty())
+                        .filter(name ->
+                                !WorkloadLabel.isCoveredBySize(history.row().params(), name))
                         .map(name -> switch (name) {
                             case "variant", "transport", "impair" ->
                                 ' ' + history.row().param(name);
-                            case "messageBytes" -> ' ' + history.row().param(name) + " B";
+                            case "messageBytes" -> ' ' + history.row().workloadLabel();
                             default -> ' ' + name + '=' + history.row().param(name);
                         })
                         .collect(Collectors.joining())

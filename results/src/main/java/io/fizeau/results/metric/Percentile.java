@@ -5,6 +5,8 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.FanOutMetrics;
+import io.fizeau.results.suite.SizeClass;
+import java.util.Optional;
 
 /**
  * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes
@@ -61,6 +63,12 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public boolean isCensored(final ForkResult fork) {
+        final Optional<SizeClass> sizeClass = SizeClass.ofMetric(latencyName);
+        if (sizeClass.isPresent()) {
+            // Missing messages have the highest ranks.
+            return ForkMetrics.count(fork, sizeClass.get().missing().id())
+                    > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100 || Saturation.isLatencyUnbounded(fork);
+        }
         final boolean isFromIntendedTime = latencyName.equals(RESPONSE)
                 || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER)
                 || Basis.of(latencyName) == Basis.CORRECTED;

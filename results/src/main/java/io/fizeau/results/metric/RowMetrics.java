@@ -5,6 +5,7 @@ import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SizeClass;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,9 @@ public final class RowMetrics {
      */
     public static RowMetric reported(final Row row, final Metric metric) {
         final RowMetric rowMetric = read(row, metric);
-        final boolean isLatency = Metrics.PERCENTILES.contains(metric.id()) || metric.equals(Metrics.SCHEDULE_LAG);
+        final boolean isLatency = Metrics.PERCENTILES.contains(metric.id())
+                || metric.equals(Metrics.SCHEDULE_LAG)
+                || (SizeClass.ofMetric(metric.id()).isPresent() && metric.unit().equals("ns"));
         return isLatency
                         && OpenLoopMetrics.isOpenLoop(row)
                         && !row.key().params().containsKey("impair")

@@ -74,7 +74,7 @@ record RowGroup(String title, List<Row> rows) {
         return DEFAULT_VALUES.contains(value)
                 ? ""
                 : switch (name) {
-                    case MESSAGE_BYTES -> value + " B";
+                    case MESSAGE_BYTES -> key.workloadLabel();
                     case "rate" -> value + "/s";
                     default -> value;
                 };

@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.suite.SizeClass;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,8 +73,9 @@ public final class RecordedLatencies {
         if (log == null) {
             throw new CorruptLogException("does not exist");
         }
-        // An iteration without loss-affected messages has no interval.
-        return HistogramLog.read(log, benchmark, latencyName.startsWith("affected.") ? 0 : intervalCount);
+        // An iteration without loss-affected messages, or without messages of a size class, has no interval.
+        final boolean isSparse = latencyName.startsWith("affected.") || latencyName.startsWith(SizeClass.ID_PREFIX);
+        return HistogramLog.read(log, benchmark, isSparse ? 0 : intervalCount);
     }
 
     private Samples read(final String latencyName) {

@@ -57,6 +57,16 @@ public record RowKey(String benchmark, Map<String, String> params) {
         }
     }
 
+    /** Returns the size of all requests and responses in bytes, or NaN if the row has none or several. */
+    public double messageBytes() {
+        return WorkloadLabel.hasWorkload(params) ? Double.NaN : number(WorkloadLabel.MESSAGE_BYTES);
+    }
+
+    /** Returns the sizes and the payload for a heading, such as {@code 32 B}. */
+    public String workloadLabel() {
+        return WorkloadLabel.of(params);
+    }
+
     /** Returns the parameters as {@code name=value;name=value}. */
     public String paramText() {
         return params.entrySet().stream()
@@ -69,7 +79,7 @@ public record RowKey(String benchmark, Map<String, String> params) {
         return new Fields()
                 .with("benchmark", simpleName())
                 .with("transport", transport())
-                .with("message_bytes", number("messageBytes"))
+                .with("message_bytes", messageBytes())
                 .with("rate", number("rate"))
                 .with("impair", param("impair"))
                 .with("params", params)

@@ -121,7 +121,7 @@ final class RunRecords {
                 textOrNull(key.variant()),
                 textOrNull(key.transport()),
                 run.transport(key).map(ManifestTransport::waitStrategy).orElse(null),
-                roundedOrNull(key.number("messageBytes")),
+                roundedOrNull(key.messageBytes()),
                 finiteOrNull(key.number("rate")),
                 textOrNull(key.param("impair")),
                 key.params(),
@@ -207,7 +207,7 @@ final class RunRecords {
         fields.add(key.simpleName());
         fields.add(textOrNull(key.variant()));
         fields.add(textOrNull(key.transport()));
-        fields.add(roundedOrNull(key.number("messageBytes")));
+        fields.add(roundedOrNull(key.messageBytes()));
         fields.add(finiteOrNull(key.number("rate")));
         fields.add(textOrNull(key.param("impair")));
         fields.addAll(Arrays.asList(values));
@@ -221,7 +221,7 @@ final class RunRecords {
                 runName,
                 textOrNull(key.variant()),
                 textOrNull(key.transport()),
-                roundedOrNull(key.number("messageBytes")),
+                roundedOrNull(key.messageBytes()),
                 textOrNull(key.param("impair")),
                 (long) bracket.part(),
                 finiteOrNull(bracket.sustainedPerSecond()),

@@ -129,6 +129,12 @@ public final class Metrics {
     /** The mean time from the intended send time of a request to its response. */
     public static final Metric MEAN_RESPONSE_TIME = lowerIsBetter("balancing:mean", "mean response time", NS);
 
+    /** The speed of a replay, where 1 is the recorded speed. */
+    public static final Metric REPLAY_SPEED = descriptive("replay:speed", "ratio");
+
+    /** The rows that an iteration replayed, as a fraction of the trace; above 1 if the trace repeated. */
+    public static final Metric REPLAY_FRACTION = fraction("replay:fraction");
+
     static final Metric CLIENT_HEAP = cost("client:memory.heap", "client heap", "B/connection");
     static final Metric CLIENT_OFF_HEAP = cost("client:memory.offHeap", "client off-heap memory", "B/connection");
     static final Metric SERVER_HEAP = cost("server:memory.heap", "server heap", "B/connection");
@@ -153,7 +159,9 @@ public final class Metrics {
                             total("lost"),
                             total("messages:lost"),
                             total("goodput:lost")),
-                    DISTRIBUTIONS.stream()
+                    Stream.concat(
+                                    DISTRIBUTIONS.stream(),
+                                    Stream.of(SizeClass.values()).map(SizeClass::id))
                             .flatMap(name -> PERCENTILES.stream()
                                     .map(percentileName -> percentile(name + ':' + percentileName))))
             .toList();

@@ -11,11 +11,13 @@ import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingCategory;
@@ -86,11 +88,13 @@ final class RunDocument {
                 .values()
                 .forEach(scenarios ->
                         tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios, isFull).grid(footnotes))));
+        sizeClasses().ifPresent(tables::add);
         aaFindings
                 .filter(findings -> !findings.comparisons().isEmpty())
                 .ifPresent(findings -> tables.add(new DocumentTable(findings.table())));
         final ProfileTables profileTables = new ProfileTables(evaluation, isFull);
         final List<LabeledText> footerLines = new ArrayList<>();
+        LabeledText.of("replay", replayCoverage()).forEach(footerLines::add);
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
         if (isFull) {
             headerLines.addAll(header.lines());
@@ -118,6 +122,43 @@ final class RunDocument {
                         : new LabeledText("more", "./fizeau show " + run.location() + " --full, or --why ROW"));
         tables.addAll(profileTables.tables());
         return new Document(Document.NARROW_WIDTH, header.title(), headerLines, tables, footnotes.lines(), footerLines);
+    }
+
+    private Optional<DocumentTable> sizeClasses() {
+        final SizeClassTable table = new SizeClassTable();
+        for (final Scenario scenario : evaluation.scenarios()) {
+            table.add(
+                    scenario.fullTitle(),
+                    (isFull ? scenario.members() : scenario.withoutNoiseFloor())
+                            .stream()
+                                    .map(member -> new SizeClassTable.NamedRow(
+                                            member.name(),
+                                            member.row(),
+                                            evaluation.validity(member).isValid()))
+                                    .toList());
+        }
+        return table.table();
+    }
+
+    /** Returns a sentence for each scenario that replays a trace: its speed, and how much of it a fork measured. */
+    private List<String> replayCoverage() {
+        return evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream()
+                        .filter(member -> evaluation
+                                .value(member, Metrics.REPLAY_FRACTION)
+                                .isPresent())
+                        .limit(1))
+                .map(member -> {
+                    final double fraction =
+                            evaluation.value(member, Metrics.REPLAY_FRACTION).value();
+                    return "At speed "
+                            + evaluation.value(member, Metrics.REPLAY_SPEED).text() + ", an iteration replayed "
+                            + (fraction > 1
+                                    ? "the trace " + NumberFormats.significant(fraction) + " times."
+                                    : NumberFormats.percent(fraction) + " of the trace.");
+                })
+                .distinct()
+                .toList();
     }
 
     private Optional<DocumentTable> testedComparisons() {

@@ -19,6 +19,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SizeClass;
 import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -135,6 +136,8 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                         scenario.members().stream()
                                 .flatMap(member -> evaluation.comparisons(member).stream())
                                 .map(MetricComparison::metric),
+                        Stream.of(SizeClass.values()).flatMap(sizeClass -> sizeClass.reportedMetrics().stream()),
+                        Stream.of(Metrics.REPLAY_SPEED, Metrics.REPLAY_FRACTION),
                         SuiteColumn.CPU.metrics().stream(),
                         SuiteColumn.ALLOCATION.metrics().stream())
                 .flatMap(stream -> stream)

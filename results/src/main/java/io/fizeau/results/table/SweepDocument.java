@@ -16,7 +16,9 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The text form of a sweep: a table and the highest sustainable rate for each curve. */
 final class SweepDocument {
@@ -37,14 +39,33 @@ final class SweepDocument {
                 Document.NARROW_WIDTH,
                 title(),
                 new RunHeader(run).lines(),
-                curves.stream()
-                        .map(curve -> new DocumentTable(
-                                Document.joinNonEmpty(", ", curve.name(), curve.scenario(), curve.waitStrategy()),
-                                grid(curve),
-                                results(curve)))
+                Stream.concat(
+                                curves.stream()
+                                        .map(curve -> new DocumentTable(
+                                                Document.joinNonEmpty(
+                                                        ", ", curve.name(), curve.scenario(), curve.waitStrategy()),
+                                                grid(curve),
+                                                results(curve))),
+                                sizeClasses().stream())
                         .toList(),
                 notes(),
                 footer);
+    }
+
+    /** Returns the latency per size class at each curve's max sustained rate. */
+    private Optional<DocumentTable> sizeClasses() {
+        final SizeClassTable table = new SizeClassTable();
+        for (final SweepCurve curve : curves) {
+            table.add(
+                    curve.scenario() + ", at the max rate of " + formatRate(curve.maxSustainedPerSecond()) + "/s",
+                    run.rows().stream()
+                            .filter(row -> curve.contains(row)
+                                    && row.key().number(SweepCurve.RATE) == curve.maxSustainedPerSecond())
+                            .map(row -> new SizeClassTable.NamedRow(
+                                    curve.name(), row, curve.setupValidity().isValid()))
+                            .toList());
+        }
+        return table.table();
     }
 
     private String title() {

@@ -15,6 +15,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.validity.FindingCategory;
 import io.fizeau.results.validity.FindingKind;
@@ -38,8 +39,8 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                     + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,sustained,failed,inconclusive,outcome,reason,"
                     + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings,basis";
 
-    private static final Set<String> ALWAYS_SHOWN_PARAMS =
-            Set.of(Variant.PARAMETER, "transport", "messageBytes", "impair");
+    private static final Set<String> ALWAYS_SHOWN_PARAMS = Set.of(
+            Variant.PARAMETER, "transport", "messageBytes", WorkloadLabel.WORKLOAD, WorkloadLabel.PAYLOAD, "impair");
 
     /** Returns whether the sweep is complete and found a valid sustainable rate for each curve. */
     public boolean isValid() {
@@ -113,7 +114,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with("variant", curve.key().variant())
                 .with("transport", curve.key().transport())
                 .with("waitStrategy", curve.waitStrategy())
-                .with("messageBytes", curve.key().number("messageBytes"))
+                .with("messageBytes", curve.key().messageBytes())
                 .with("impair", curve.key().param("impair"))
                 .with("params", curve.key().params())
                 .with("maxSustainedPerSecond", curve.maxSustainedPerSecond())
@@ -170,7 +171,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 key,
                 Document.joinNonEmpty(
                         ", ",
-                        key.param("messageBytes") + " B",
+                        key.workloadLabel(),
                         key.param("impair"),
                         varyingParams.stream()
                                 .map(name -> name + '=' + key.param(name))

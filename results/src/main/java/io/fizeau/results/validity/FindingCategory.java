@@ -14,6 +14,8 @@ public enum FindingCategory {
     DELIVERY,
     /** The load generator. */
     GENERATOR,
+    /** The coverage of the workload. */
+    WORKLOAD,
     /** The emulated link. */
     LINK,
     /** Spinning threads and CPU affinity. */

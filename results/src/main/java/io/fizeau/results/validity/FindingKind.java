@@ -119,6 +119,13 @@ public enum FindingKind {
             "schedule lag of the load generator: up to {lagNs:ns} at {percentile} in {affected} of {forks:fork}, more than"
                     + " {limit:%} of the response time; the transport did not cause it"),
 
+    /** The forks ended before the trace. */
+    TRACE_PARTLY_REPLAYED(
+            FindingCategory.WORKLOAD,
+            "part of the trace",
+            "only the first {fraction:%} of the trace's rows were replayed: use a longer fork ('-- -r TIME'), a higher"
+                    + " speed or a shorter trace"),
+
     /** The emulated link failed, was bypassed or dropped packets that it should have delivered. */
     LINK_FAULT(FindingCategory.LINK, "link fault", "emulated link: {detail}"),
     /** The mean delay of the emulated link differs from the configured delay. */

@@ -7,6 +7,7 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +147,11 @@ final class Invariants {
     }
 
     private static boolean isThroughputOverLink(final Run run, final Row row, final ForkResult fork) {
+        // A layer may compress the user's samples, which then arrive faster than the link's rate.
+        final boolean isCompressible = row.key().params().containsKey(WorkloadLabel.PAYLOAD)
+                && row.key().transport().contains("+");
         return isThroughputRow(row)
+                && !isCompressible
                 && fork.note("server").equals("process")
                 && run.transport(row.key())
                         .filter(transport -> transport.guarantees().contains("cross-host"))

@@ -2,22 +2,28 @@ package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.ScheduleLag;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Metrics;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks the achieved rate, the schedule lag and the message counters of an open loop. */
 final class OpenLoopRules {
+    /** Allows for the last rows, which a fork as long as the trace may miss. */
+    private static final double MIN_REPLAY_FRACTION = 0.99;
+
     private OpenLoopRules() {}
 
     static Stream<Finding> findings(final Run run, final Row row) {
         return OpenLoopMetrics.isOpenLoop(row)
-                ? Stream.of(rate(row), scheduleLag(row), counters(run, row)).flatMap(findings -> findings)
+                ? Stream.of(rate(row), scheduleLag(row), replayCoverage(row), counters(run, row))
+                        .flatMap(findings -> findings)
                 : Stream.empty();
     }
 
@@ -82,5 +88,12 @@ final class OpenLoopRules {
                 .mapToDouble(fork -> OpenLoopMetrics.count(fork, counter))
                 .sum());
         return count == 0 ? Stream.empty() : Stream.of(Finding.of(kind, violatesGuarantee, count));
+    }
+
+    private static Stream<Finding> replayCoverage(final Row row) {
+        final double fraction = RowMetrics.value(row, Metrics.REPLAY_FRACTION).value();
+        return fraction < MIN_REPLAY_FRACTION
+                ? Stream.of(Finding.warning(FindingKind.TRACE_PARTLY_REPLAYED, fraction))
+                : Stream.empty();
     }
 }

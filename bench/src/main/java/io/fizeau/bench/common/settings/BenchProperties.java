@@ -27,6 +27,12 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the path of the emulated link's control socket. */
     public static final String LINK_PROPERTY = LinkControlServer.PROPERTY;
 
+    /** The property with the path of the converted trace that a fork replays. */
+    public static final String REPLAY_PROPERTY = "fizeau.replay";
+
+    /** The property with the path of the sample payload, for forks and servers. */
+    public static final String PAYLOAD_PROPERTY = "fizeau.payload";
+
     /** Reads the properties of this JVM. */
     public static BenchProperties read() {
         return new BenchProperties(
@@ -39,6 +45,16 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** Returns the time limit of the adaptive warm-up in this fork; zero if the warm-up is fixed. */
     public static Duration warmUpLimit() {
         return Duration.ofMillis(Long.getLong(WARM_UP_LIMIT_MS_PROPERTY, 0));
+    }
+
+    /** Returns the converted trace, or empty if the run replays none. */
+    public static Optional<Path> replayFile() {
+        return path(REPLAY_PROPERTY);
+    }
+
+    /** Returns the sample payload, or empty if the run has none. */
+    public static Optional<Path> payloadFile() {
+        return path(PAYLOAD_PROPERTY);
     }
 
     private static Optional<Path> path(final String property) {

@@ -281,7 +281,7 @@ final class ExperimentFile {
                 ? Path.of(System.getProperty("user.home"), value.substring(2))
                 : path.toAbsolutePath().resolveSibling(value).normalize();
         final boolean isPath = switch (key) {
-            case "plugin", "serverManifest" -> true;
+            case "plugin", "serverManifest", "replay", "payload" -> true;
             case "java" -> !JdkLocator.isVersion(value);
             case "build", "against" -> value.endsWith(".jar") || Files.exists(resolved);
             default -> false;

@@ -27,8 +27,8 @@ final class ExperimentOptions {
                             + " otherwise the profile's transports, or as many as fit its time budget")
     List<String> transports = new ArrayList<>();
 
-    @Option(names = "--sizes", split = ",", paramLabel = "BYTES", description = "the message sizes in bytes")
-    List<Integer> sizes = new ArrayList<>();
+    @Mixin
+    final WorkloadOptions workloadOptions = new WorkloadOptions();
 
     @Option(
             names = "--impair",

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
 import io.fizeau.bench.coordinator.hosts.SlurmJob;
@@ -10,6 +11,7 @@ import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runner.WorkloadFiles;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.transports.link.HeartbeatInputStream;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -108,6 +111,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
         if (options.expectsHeartbeat) {
             HeartbeatInputStream.exitWithParent();
         }
+        options.workloadOptions.load(settings.terminal().out());
         final PreparedRun run =
                 new PreparedRun(settings, options, variants, experiment(variants, jmh), () -> storedYaml(variants));
         final MeasurementJob measurementJob = measurementJob(run);
@@ -182,14 +186,17 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 options.transports.add(0, ExperimentOptions.DEFAULT_TRANSPORT);
             }
         }
+        final WorkloadOptions workloadOptions = options.workloadOptions;
+        final List<String> offeredRates = workloadOptions.rates(rates);
         return new Experiment(
                 profile,
                 suites,
                 options.transports,
                 allVariants,
                 baseline,
-                options.sizes,
-                rates,
+                workloadOptions.singleSizesBytes(),
+                workloadOptions.workload(),
+                offeredRates,
                 options.impairments,
                 rounds,
                 Objects.requireNonNull(options.seed),
@@ -197,22 +204,40 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 isSliced,
                 options.link,
                 options.isRemote(),
-                ExperimentException.attributeTo(ExperimentFile.JMH, () -> JmhArguments.parse(jmhArguments)));
+                ExperimentException.attributeTo(
+                        ExperimentFile.JMH,
+                        () -> JmhArguments.parse(
+                                workloadOptions.withReplayTime(jmhArguments, offeredRates, profile, suites))));
     }
 
     private int runOnHosts(final PreparedRun run, final VariantSet variants) {
+        try (WorkloadFiles files = new WorkloadFiles()) {
+            run.experiment().workload().samples().ifPresent(files::add);
+            return runOnHosts(run, variants, options.workloadOptions.trace().map(TraceFile::path), files.payloadFile());
+        }
+    }
+
+    private int runOnHosts(
+            final PreparedRun run,
+            final VariantSet variants,
+            final Optional<Path> trace,
+            final Optional<Path> samples) {
         final HostsRequest request = new HostsRequest(
                 options.hostsOption.names(),
                 options.hostsOption.usesSrun(),
-                variants.files(),
+                Stream.of(variants.files().stream(), trace.stream(), samples.stream())
+                        .flatMap(files -> files)
+                        .toList(),
+                samples,
                 variants.jvms(),
                 run.serverTransports(),
                 run.outputDirectory());
         return MultiHostRun.run(request, settings, run.redactedExperiment(), host -> {
             final List<String> command = new ArrayList<>(List.of(spec.name()));
             command.addAll(options.lockOption.arguments());
-            command.add(host.write("client.yaml", dispatchedYaml(variants.keys(host)))
-                    .toString());
+            final Map<String, Object> keys = new LinkedHashMap<>(variants.keys(host));
+            keys.putAll(WorkloadOptions.fileKeys(trace.map(host::path), samples.map(host::path)));
+            command.add(host.write("client.yaml", dispatchedYaml(keys)).toString());
             return command;
         });
     }
@@ -232,8 +257,10 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
 
     private String storedYaml(final VariantSet variants) {
+        final Map<String, Object> document = document(variants.keys());
+        document.putAll(options.workloadOptions.fileKeys(options.redact));
         return "# Repeat this run with: fizeau " + spec.name() + ' ' + RunFolder.EXPERIMENT_FILE + '\n'
-                + ExperimentFile.write(document(variants.keys()));
+                + ExperimentFile.write(document);
     }
 
     /** Returns the experiment for the process that measures on other hosts. */
@@ -255,6 +282,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
                     "serverManifest",
                     Path.of(options.serverManifest).toAbsolutePath().toString());
         }
+        document.putAll(options.workloadOptions.fileKeys(false));
         document.put(ExperimentFile.JMH, jmh);
         document.putAll(variantKeys);
         return document;

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.coordinator.plan.PlannedWorkload;
 import io.fizeau.transports.link.Links;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +23,11 @@ final class Overview {
 
     private Overview() {}
 
-    /** Returns whether the user selected no transport, variant, plug-in, link or host. */
+    /** Returns whether the user selected no transport, variant, plug-in, workload, link or host. */
     static boolean applies(final ExperimentOptions options, final VariantSet variants) {
         return options.transports.isEmpty()
                 && options.plugins.isEmpty()
+                && options.workloadOptions.workload().equals(PlannedWorkload.NONE)
                 && options.impairments.isEmpty()
                 && !variants.all().get(0).isNamed()
                 && !options.isRemote()

@@ -34,6 +34,7 @@ import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
 import io.fizeau.bench.fork.fixture.FanOutParams;
+import io.fizeau.bench.coordinator.runner.WorkloadFiles;
 import io.fizeau.bench.fork.fixture.MultiConnectionParams;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialSettings;
@@ -91,6 +92,7 @@ final class PreparedRun {
     private final String serverManifest;
     private final BuildInfo build;
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
+    private final WorkloadFiles workloadFiles = new WorkloadFiles(); // filled by measure
 
     /**
      * Plans an experiment, and checks that this host can measure it unless other hosts will.
@@ -174,7 +176,8 @@ final class PreparedRun {
     /** Returns the fork launch settings of each variant, keyed by variant name. */
     Map<String, ForkLaunch> launches() {
         final Map<String, ForkLaunch> launches = new HashMap<>();
-        deployments.forEach((name, deployment) -> launches.put(name, deployment.launch()));
+        deployments.forEach(
+                (name, deployment) -> launches.put(name, deployment.launch().with(workloadFiles)));
         return launches;
     }
 
@@ -208,10 +211,13 @@ final class PreparedRun {
             return Relaunch.inNamespace(arguments);
         }
         return options.lockOption.withLock(settings.terminal(), () -> {
-            try (GracefulShutdown shutdown = new GracefulShutdown();
+            try (workloadFiles;
+                    GracefulShutdown shutdown = new GracefulShutdown();
                     RunLink runLink = link.map(this::openLink).orElseGet(this::unimpairedLink)) {
                 printSummary(measurement);
                 settings.terminal().out().println(Diagnostics.loadSummary());
+                options.workloadOptions.trace().ifPresent(workloadFiles::add);
+                experiment.workload().samples().ifPresent(workloadFiles::add);
                 return measurement.measure(runLink, shutdown);
             }
         });
@@ -238,6 +244,7 @@ final class PreparedRun {
     void printSummary(final MeasurementJob measurement) {
         final boolean hasBaseline = measurement.hasBaseline();
         final PrintStream out = settings.terminal().out();
+        options.workloadOptions.describe().forEach(out::println);
         measurement.description().forEach(out::println);
         final String baseline =
                 plan.baseline().isEmpty() ? plan.variants().get(0).name() : plan.baseline();
@@ -363,13 +370,17 @@ final class PreparedRun {
                 isLoopback() ? "LOOPBACK" : "NETWORK",
                 linkRequirements.describe(link),
                 options.controlSocket == null
-                        ? settings.commandLine()
+                        ? storedCommandLine()
                         : List.of(settings.commandLine().get(0), RunFolder.EXPERIMENT_FILE),
                 entries.get(0).build(),
                 HostManifest.read(),
                 List.copyOf(transports.values()),
                 probes,
                 experiment.hasVariants() ? entries : List.of());
+    }
+
+    private List<String> storedCommandLine() {
+        return options.redact ? WorkloadOptions.redact(settings.commandLine()) : settings.commandLine();
     }
 
     /** Returns whether client and server share a host, even if it has two names. */

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.PlannedWorkload;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
@@ -29,6 +30,7 @@ import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.transports.consensus.ReplicationLayer;
@@ -72,7 +74,7 @@ final class RunCommand extends MeasuringCommand {
             description =
                     "the suites to run: ${COMPLETION-CANDIDATES}, or Class.method of a benchmark; default: roundtrip,throughput and"
                             + " loss recovery in the overview profile; otherwise roundtrip,openloop,throughput, or with --impair"
-                            + " losses,goodput,blackout")
+                            + " losses,goodput,blackout; only those that support the workload")
     private List<String> suites = new ArrayList<>();
 
     @Option(
@@ -237,8 +239,18 @@ final class RunCommand extends MeasuringCommand {
         if (!variants.pluginSuites().isEmpty()) {
             return variants.pluginSuites();
         }
+        final PlannedWorkload workload = options.workloadOptions.workload();
+        if (!options.impairments.isEmpty() && !workload.equals(PlannedWorkload.NONE)) {
+            return List.of("losses");
+        }
+        if (workload.hasTrace()) {
+            return List.of("openloop");
+        }
         if (isAaTest) {
             return List.of("roundtrip");
+        }
+        if (!workload.sizes().isEmpty()) {
+            return List.of("roundtrip", "openloop");
         }
         return options.impairments.isEmpty()
                 ? List.of("roundtrip", "openloop", "throughput")
@@ -331,7 +343,13 @@ final class RunCommand extends MeasuringCommand {
                 .map(row -> Suites.forPlanning(row.benchmark()))
                 .distinct()
                 .toList()) {
-            final List<String> ids = suite.comparableMetrics();
+            final List<String> ids = new ArrayList<>(suite.comparableMetrics());
+            if (ids.contains(Metrics.P99.id())) {
+                options.workloadOptions
+                        .workload()
+                        .reportedClasses()
+                        .forEach(sizeClass -> ids.addAll(sizeClass.comparableMetrics()));
+            }
             knownMetrics.addAll(ids);
             if (!metrics.isEmpty() && Collections.disjoint(ids, metrics)) {
                 throw new ExperimentException(
@@ -396,9 +414,13 @@ final class RunCommand extends MeasuringCommand {
                 : "";
         final String methodLine = "Method: " + plan.slices().description()
                 + (isUnsliced ? " (--no-slices)" : comparesDeepTail() ? " (--metric beyond p99)" : "") + stoppingText;
-        return enabledOptions.isEmpty()
-                ? List.of(sizeLine, methodLine)
-                : List.of(sizeLine, methodLine, "Options: " + enabledOptions);
+        final List<String> lines = new ArrayList<>(List.of(sizeLine, methodLine));
+        if (!enabledOptions.isEmpty()) {
+            lines.add("Options: " + enabledOptions);
+        }
+        lines.addAll(options.workloadOptions.coverageNotes(
+                run.experiment(), Suites.forPlanning(plan.rows().get(0).benchmark())));
+        return lines;
     }
 
     private int measure(

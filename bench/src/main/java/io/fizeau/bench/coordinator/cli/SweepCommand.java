@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class SweepCommand extends MeasuringCommand {
+    private static final String DEFAULT_ARRIVALS = "constant";
     private static final List<String> ITERATION_OPTIONS = List.of("-wi", "-w", "-i", "-r");
 
     @Option(
@@ -61,7 +62,7 @@ final class SweepCommand extends MeasuringCommand {
             names = "--arrivals",
             paramLabel = "PROCESS",
             description = "the arrival process: constant, poisson or burst:N; default: ${DEFAULT-VALUE}")
-    private String arrivals = "constant";
+    private String arrivals = DEFAULT_ARRIVALS;
 
     @Option(
             names = "--precision",
@@ -192,6 +193,9 @@ final class SweepCommand extends MeasuringCommand {
                         ExperimentFile.JMH,
                         "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
             }
+        }
+        if (options.workloadOptions.trace().isPresent() && arrivals.equals(DEFAULT_ARRIVALS)) {
+            return jmhArguments;
         }
         return Stream.concat(jmhArguments.stream(), Stream.of("-p", "arrivals=" + arrivals))
                 .toList();

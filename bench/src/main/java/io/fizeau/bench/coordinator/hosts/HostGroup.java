@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.core.address.Address;
@@ -316,6 +317,9 @@ final class HostGroup implements ClientFiles, AutoCloseable {
                 && (target.host().isSsh() || target.host().isLocal())) {
             launcherArguments.add("-D" + LinkControlServer.PROPERTY + '=' + controlSocketPath(LaunchPlan.SERVER));
         }
+        request.payloadFile()
+                .ifPresent(file -> launcherArguments.add(
+                        "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.addAll(arguments);
         String script = "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; "

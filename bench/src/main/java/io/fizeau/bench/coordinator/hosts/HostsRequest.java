@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.hosts;
 import io.fizeau.core.registry.TransportSpec;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The requirements of a run on several hosts. They are also its allowlist: the coordinator starts a server only with
@@ -13,6 +14,7 @@ import java.util.List;
  * @param usesSlurm whether commands reach the hosts by srun instead of ssh.
  * @param files the local jars and class directories to install on every host: other builds, and each class path entry
  *     of each plug-in. This build is always installed.
+ * @param payloadFile the samples from which servers generate responses; one of {@code files}.
  * @param jvms the JVM of each variant. Each must start on every host.
  * @param transports the transports that servers are started for.
  * @param outputDirectory the local directory for run folders.
@@ -21,6 +23,7 @@ public record HostsRequest(
         List<String> hosts,
         boolean usesSlurm,
         List<Path> files,
+        Optional<Path> payloadFile,
         List<RequestedJvm> jvms,
         List<TransportSpec> transports,
         Path outputDirectory) {
@@ -31,6 +34,7 @@ public record HostsRequest(
                 .map(file -> file.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
+        payloadFile = payloadFile.map(file -> file.toAbsolutePath().normalize());
         jvms = jvms.isEmpty()
                 ? List.of(RequestedJvm.DEFAULT)
                 : jvms.stream().distinct().toList();

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -87,7 +88,8 @@ public final class MultiHostRun {
         final PrintStream console = settings.terminal().out();
         int status = 0;
         try (HostGroup hosts = new HostGroup(
-                new HostsRequest(names, usesSlurm, List.of(), List.of(), List.of(), settings.runsDirectory()),
+                new HostsRequest(
+                        names, usesSlurm, List.of(), Optional.empty(), List.of(), List.of(), settings.runsDirectory()),
                 settings)) {
             for (final PreparedHost preparedHost : hosts.all()) {
                 console.println("\n" + describe(preparedHost.manifest()));

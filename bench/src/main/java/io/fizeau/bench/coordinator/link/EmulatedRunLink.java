@@ -7,6 +7,7 @@ import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.LinkKind;
@@ -157,17 +158,20 @@ public final class EmulatedRunLink implements RunLink {
             if (rate == null) {
                 return;
             }
-            final int messageBytes = Integer.parseInt(row.params().getOrDefault(MESSAGE_BYTES, "0"));
+            // In a workload with several sizes, messageBytes is only the maximum, so one packet each way is assumed.
+            final int messageBytes = WorkloadLabel.hasWorkload(row.params())
+                    ? 0
+                    : Integer.parseInt(row.params().getOrDefault(MESSAGE_BYTES, "0"));
             // Request and response. This is a lower bound, because it excludes acknowledgements.
             final long packetsPerMessage = 2L * Math.max(1, (messageBytes + PAYLOAD_BYTES - 1) / PAYLOAD_BYTES);
             final double requiredPacketsPerSecond = Arrivals.parseRate(rate) * packetsPerMessage;
             if (requiredPacketsPerSecond > packetsPerSecond) {
                 throw TransportException.badRequest(String.format(
                         Locale.ROOT,
-                        "rate=%s with %d B needs %,.0f packets/s, but link %s reaches %,d on this machine:"
+                        "rate=%s with %s needs %,.0f packets/s, but link %s reaches %,d on this machine:"
                                 + " offer at most %d msg/s with --rates",
                         rate,
-                        messageBytes,
+                        WorkloadLabel.of(row.params()),
                         requiredPacketsPerSecond,
                         linkName,
                         packetsPerSecond,

@@ -12,7 +12,8 @@ import java.util.List;
  * @param variants the compared variants, or a single unnamed variant.
  * @param baseline the name of the baseline variant or, in a run without variants, a value of the compared parameter;
  *     empty to use the first variant or value.
- * @param sizesBytes the message sizes; empty to use the defaults.
+ * @param sizesBytes the message sizes; empty to use the defaults, or if the workload has sizes.
+ * @param workload the size distributions, the trace and the sample payload.
  * @param rates the offered rates, in the syntax of {@link Arrivals#parseRate}; empty to use the defaults.
  * @param impairments the network impairments, in the syntax of {@link Impairment#parse}; empty to use the defaults.
  * @param rounds the number of forks of every row; 0 to use the profile's default.
@@ -29,6 +30,7 @@ public record Experiment(
         List<PlannedVariant> variants,
         String baseline,
         List<Integer> sizesBytes,
+        PlannedWorkload workload,
         List<String> rates,
         List<String> impairments,
         int rounds,
@@ -39,7 +41,6 @@ public record Experiment(
         boolean isRemote,
         JmhArguments jmh) {
     private static final int MAX_ROUNDS = 1_000;
-    private static final int MAX_SIZE_BYTES = 64 << 20;
 
     /** Throws an {@link ExperimentException} if a value is out of range, or if two values conflict. */
     public Experiment {
@@ -54,12 +55,6 @@ public record Experiment(
                 .toList();
         if (rounds < 0 || rounds > MAX_ROUNDS) {
             throw new ExperimentException("rounds", "--rounds " + rounds + " must be from 1 to " + MAX_ROUNDS);
-        }
-        for (final int size : sizesBytes) {
-            if (size < 1 || size > MAX_SIZE_BYTES) {
-                throw new ExperimentException(
-                        "sizes", "--sizes " + size + " must be from 1 to " + MAX_SIZE_BYTES + " bytes");
-            }
         }
         rates.forEach(rate -> ExperimentException.attributeTo(
                 "rates", () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));

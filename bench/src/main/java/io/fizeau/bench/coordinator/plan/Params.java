@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.common.workload.Workload;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -9,6 +10,11 @@ final class Params {
     static final String TRANSPORT = "transport";
     static final String VARIANT = "variant";
     static final String MESSAGE_BYTES = "messageBytes";
+    static final String WORKLOAD = Workload.SIZES_PARAM;
+    static final String PAYLOAD = Workload.PAYLOAD_PARAM;
+    static final String DATA = "data";
+    static final String ARRIVALS = "arrivals";
+    static final String SEED = "seed";
     static final String SERVER = "server";
     static final String SENDS = "sends";
     static final String RATE = "rate";
@@ -27,6 +33,10 @@ final class Params {
             "--transports",
             MESSAGE_BYTES,
             "--sizes",
+            WORKLOAD,
+            "--sizes or --replay",
+            PAYLOAD,
+            "--payload",
             RATE,
             "--rates",
             SERVER,

@@ -133,6 +133,12 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     "sizes",
                     "--sizes " + size + " fits no transport: " + reasons);
         }
+        for (final PlannedSizes sizes : experiment.workload().sizes()) {
+            rejectIf(
+                    !contains(rows, Params.WORKLOAD, sizes.param()),
+                    sizes.key(),
+                    sizes.option() + " fits no transport: " + reasons);
+        }
         for (final String param : experiment.jmh().paramNames()) {
             for (final String value : experiment.jmh().param(param)) {
                 rejectIf(

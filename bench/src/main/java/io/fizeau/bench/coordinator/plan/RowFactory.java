@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.common.host.OpenFiles;
+import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -11,6 +13,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.LinkConfig;
 import io.fizeau.results.suite.LinkGrid;
 import io.fizeau.results.suite.Suite;
@@ -18,6 +21,7 @@ import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.impair.Impairment;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -156,12 +160,50 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                 && benchmark.has(SuiteTrait.NOISE_FLOOR)
                 && !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
         final int rounds = isNoiseFloor ? NOISE_FLOOR_ROUNDS : rounds(benchmark);
-        for (final PlannedRow row : rows(
-                benchmark, linkParams(benchmark, transport), param -> values(benchmark, transport, param), rounds)) {
-            rows.put(row, transport);
+        for (final Map<String, String> sizeParams : sizeParams(transport)) {
+            final List<Map<String, String>> fixedParams = linkParams(benchmark, transport).stream()
+                    .map(link -> merged(link, sizeParams))
+                    .toList();
+            rows(benchmark, fixedParams, param -> values(benchmark, transport, param), rounds)
+                    .forEach(row -> rows.put(row, transport));
         }
         multiThreadedRows(benchmark, transport, rows.keySet()).forEach(row -> rows.put(row, transport));
         return rows;
+    }
+
+    /** Returns the parameters of each size distribution or trace, preceded by an empty map for the plain sizes. */
+    private List<Map<String, String>> sizeParams(final ConfiguredTransport transport) {
+        final List<Map<String, String>> params = new ArrayList<>();
+        if (experiment.workload().sizes().isEmpty() || !experiment.sizesBytes().isEmpty()) {
+            params.add(Map.of());
+        }
+        for (final PlannedSizes sizes : experiment.workload().sizes()) {
+            if (fits(sizes, transport)) {
+                params.add(Map.of(
+                        Params.WORKLOAD,
+                        sizes.param(),
+                        Params.MESSAGE_BYTES,
+                        Integer.toString(sizes.bounds().maxBytes())));
+            }
+        }
+        return params;
+    }
+
+    /** Skips a default transport that cannot carry the largest message, and rejects one that the user selected. */
+    private boolean fits(final PlannedSizes sizes, final ConfiguredTransport transport) {
+        final int limitBytes = transport.guarantees().maxMessageBytes();
+        if (sizes.bounds().maxBytes() <= limitBytes) {
+            return true;
+        }
+        final String message = "a message of " + sizes.bounds().maxBytes() + " B";
+        final String limit = " exceeds its max message size of " + limitBytes + " B";
+        if (experiment.transports(variant).isEmpty()) {
+            // The reason is stored with the run, so it names the line but not the file.
+            return skip(transport, message + sizes.lineText() + limit);
+        }
+        throw new ExperimentException(
+                sizes.key(),
+                sizes.largestMessage() + ": " + transport.spec().text() + " cannot be measured: " + message + limit);
     }
 
     private boolean isMeasurable(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
@@ -275,6 +317,12 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                 experiment.rates().isEmpty() && isShortened(benchmark)
                         ? List.of(Profile.OVERVIEW_RATE)
                         : experiment.rates();
+            case Params.PAYLOAD ->
+                experiment.workload().samples().stream().map(SamplePayload::id).toList();
+            case Params.DATA ->
+                experiment.workload().samples().isPresent()
+                        ? List.of("samples")
+                        : List.copyOf(experiment.jmh().param(param));
             case Params.MESSAGE_BYTES -> benchmark.has(Params.TRANSPORT) ? List.of() : sizes(benchmark);
             default -> withBaselineValue(benchmark, param, experiment.jmh().param(param));
         };
@@ -411,8 +459,15 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         final Map<String, String> params = new LinkedHashMap<>();
         Stream.concat(benchmark.params().keySet().stream(), Stream.of(Params.IMPAIR))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
+        // Without these defaults, a row has the same identity as in runs of builds without workloads.
+        params.remove(Params.WORKLOAD, Workload.NO_SIZES);
+        params.remove(Params.PAYLOAD, Workload.RANDOM_PAYLOAD);
+        if (experiment.workload().hasTrace()) {
+            params.keySet().removeAll(List.of(Params.ARRIVALS, Params.SEED));
+        }
         final StringBuilder label = new StringBuilder(benchmark.methodName());
-        params.forEach((name, value) -> label.append(label(benchmark, name, value)));
+        params.forEach((name, value) -> label.append(
+                name.equals(Params.MESSAGE_BYTES) ? ' ' + WorkloadLabel.of(params) : label(benchmark, name, value)));
         if (variant.isNamed()) {
             params.put(Params.VARIANT, variant.name());
         }
@@ -431,11 +486,16 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         }
         final List<String> defaults = benchmark.defaults(name);
         return switch (name) {
-            case Params.TRANSPORT, Params.SERVER -> "";
-            case Params.MESSAGE_BYTES -> ' ' + value + " B";
+            case Params.TRANSPORT, Params.SERVER, Params.WORKLOAD, Params.PAYLOAD -> "";
             case Params.RATE -> ' ' + value + "/s";
             default -> defaults.equals(List.of(value)) ? "" : ' ' + name + '=' + value;
         };
+    }
+
+    private static Map<String, String> merged(final Map<String, String> params, final Map<String, String> more) {
+        final Map<String, String> copy = new LinkedHashMap<>(params);
+        copy.putAll(more);
+        return copy;
     }
 
     private static Map<String, String> with(final Map<String, String> params, final String name, final String value) {

@@ -69,6 +69,8 @@ public final class RunPlanner {
         final List<SelectedBenchmark> benchmarks = selectBenchmarks(experiment);
         final PlanValidation validation = new PlanValidation(experiment, benchmarks);
         validation.checkSupport();
+        final WorkloadValidation workloadValidation = new WorkloadValidation(experiment);
+        workloadValidation.checkOptions();
         final Map<String, String> skipped = new LinkedHashMap<>();
         final Map<PlannedRow, Optional<ConfiguredTransport>> rows = new LinkedHashMap<>();
         for (final PlannedVariant variant : experiment.variants()) {
@@ -81,6 +83,8 @@ public final class RunPlanner {
                             ? defaultRows(factory, benchmarks)
                             : selectedRows(factory, benchmarks);
             PlanValidation.checkProperties(variant, variantRows.values());
+            variantRows.forEach(
+                    (row, transport) -> workloadValidation.checkSamples(row, transport, factory.registry()));
             variantRows.forEach((row, transport) -> rows.put(row, Optional.of(transport)));
         }
         final Map<String, ConfiguredTransport> transports = new LinkedHashMap<>();
@@ -122,12 +126,14 @@ public final class RunPlanner {
     private List<SelectedBenchmark> selectBenchmarks(final Experiment experiment) {
         final Map<String, SelectedBenchmark> benchmarks = new LinkedHashMap<>();
         for (final String name : experiment.suites()) {
-            for (final String benchmarkName : ExperimentException.attributeTo("suites", () -> catalog.find(name))) {
-                benchmarks.putIfAbsent(
-                        benchmarkName,
-                        new SelectedBenchmark(
-                                name, benchmarkName, Suites.forPlanning(benchmarkName), catalog.params(benchmarkName)));
-            }
+            final List<SelectedBenchmark> suiteBenchmarks =
+                    ExperimentException.attributeTo("suites", () -> catalog.find(name)).stream()
+                            .map(benchmark -> new SelectedBenchmark(
+                                    name, benchmark, Suites.forPlanning(benchmark), catalog.params(benchmark)))
+                            .toList();
+            new WorkloadValidation(experiment)
+                    .supported(suiteBenchmarks)
+                    .forEach(benchmark -> benchmarks.putIfAbsent(benchmark.benchmark(), benchmark));
         }
         return List.copyOf(benchmarks.values());
     }

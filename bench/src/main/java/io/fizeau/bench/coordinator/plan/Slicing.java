@@ -81,6 +81,8 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
         } else if (!experiment.jmh().options().getProfilers().isEmpty()
                 || experiment.jmh().options().shouldDoGC().orElse(false)) {
             reason = "-prof and -gc act on every iteration";
+        } else if (experiment.workload().hasTrace()) {
+            reason = "slices would cut the bursts of the trace";
         } else if (row.connections() > 1) {
             reason = "several connections";
         } else if (rate(row) < MIN_RATE_PER_SECOND) {

@@ -227,6 +227,8 @@ public final class JmhJson {
                 .filter(argument -> !argument.startsWith("-D" + BenchProperties.NOTES_PROPERTY + '=')
                         && !argument.startsWith("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '=')
                         && !argument.startsWith("-D" + SliceSettings.PROPERTY + '=')
+                        && !argument.startsWith("-D" + BenchProperties.REPLAY_PROPERTY + '=')
+                        && !argument.startsWith("-D" + BenchProperties.PAYLOAD_PROPERTY + '=')
                         && !argument.startsWith(LINK_RESET_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)

@@ -117,7 +117,7 @@ final class BuildCompatibility {
         final List<String> warnings = new ArrayList<>();
         for (final Map.Entry<String, String[]> param : localParams.entrySet()) {
             final String value = row.params().get(param.getKey());
-            if (!otherParams.containsKey(param.getKey())) {
+            if (value != null && !otherParams.containsKey(param.getKey())) {
                 if (!List.of(value).equals(Arrays.asList(param.getValue()))) {
                     throw ExternalBuild.unusableBuildError(
                             buildName,

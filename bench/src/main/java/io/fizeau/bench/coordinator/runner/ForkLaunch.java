@@ -25,19 +25,37 @@ import org.openjdk.jmh.util.Utils;
  * @param jvmArgs the user's JVM options.
  * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#toPropertyValue}.
  * @param benchmarks the benchmarks of the variant's build by fully qualified name. They supply the default JVM options.
+ * @param workloadArgs the JVM options that locate the {@link WorkloadFiles}.
  */
 public record ForkLaunch(
         String java,
         List<String> jvmArgs,
         String classPath,
         String plugins,
-        Map<String, BenchmarkListEntry> benchmarks) {
+        Map<String, BenchmarkListEntry> benchmarks,
+        List<String> workloadArgs) {
     private static final String CLASS_PATH_PROPERTY = "java.class.path";
 
     /** Copies the collections. */
     public ForkLaunch {
         jvmArgs = List.copyOf(jvmArgs);
         benchmarks = Map.copyOf(benchmarks);
+        workloadArgs = List.copyOf(workloadArgs);
+    }
+
+    /** Creates a configuration without workload files. */
+    public ForkLaunch(
+            final String java,
+            final List<String> jvmArgs,
+            final String classPath,
+            final String plugins,
+            final Map<String, BenchmarkListEntry> benchmarks) {
+        this(java, jvmArgs, classPath, plugins, benchmarks, List.of());
+    }
+
+    /** Returns a copy whose forks read the given files. */
+    public ForkLaunch with(final WorkloadFiles files) {
+        return new ForkLaunch(java, jvmArgs, classPath, plugins, benchmarks, files.jvmArguments());
     }
 
     /**

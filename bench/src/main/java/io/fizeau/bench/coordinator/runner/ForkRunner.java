@@ -383,6 +383,7 @@ public final class ForkRunner implements AutoCloseable {
             arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
                     + warmUpLimit(row).toMillis());
         }
+        arguments.addAll(launch.workloadArgs());
         arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
         if (launch.isThreadConfined(row)) {

@@ -52,6 +52,12 @@ record ProbeMetrics(
                         score(result, FanOutMetrics.SLOW_LOSSLESS_QUEUE.id())));
     }
 
+    /** Returns the rate of the messages that were scheduled during a probe: those sent in time, plus the backlog. */
+    static double scheduledPerSecond(final RunResult result) {
+        final double scheduled = count(result, "scheduled");
+        return result.getPrimaryResult().getScore() * scheduled / Math.max(1, scheduled - count(result, "backlog"));
+    }
+
     private static LatencyDistribution latency(final RunResult result, final String label) {
         if (result.getSecondaryResults().get(label) instanceof LatencyResult latency) {
             return latency.distribution();

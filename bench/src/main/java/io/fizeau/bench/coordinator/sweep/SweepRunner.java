@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.sweep;
 
+import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Profile;
@@ -20,6 +21,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Suites;
+import io.fizeau.results.run.WorkloadLabel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -181,7 +183,7 @@ public final class SweepRunner {
             return new ProbeEvaluation(ProbeOutcome.FAIL, "the fork failed: " + outcome.reason(), false);
         }
         try {
-            return rowSweep.evaluate(ProbeMetrics.of(result), rate, duration);
+            return rowSweep.evaluate(result, rate, duration);
         } catch (final TransportException e) {
             return new ProbeEvaluation(ProbeOutcome.FAIL, String.valueOf(e.getMessage()), false);
         }
@@ -288,7 +290,7 @@ public final class SweepRunner {
             return new PlannedRow(
                     baseRow.benchmark(),
                     params,
-                    params.getOrDefault("messageBytes", "") + " B at " + SweepFormat.plain(ratePerSecond) + "/s"
+                    WorkloadLabel.of(params) + " at " + SweepFormat.plain(ratePerSecond) + "/s"
                             + (params.containsKey("impair") ? ' ' + params.get("impair") : "") + effectLabel(),
                     1);
         }
@@ -299,8 +301,17 @@ public final class SweepRunner {
                     .collect(Collectors.joining());
         }
 
-        /** Returns the probe duration that gives the percentiles enough tail samples. */
+        /** Returns the probe duration. It covers a replayed trace, up to the maximum duration. */
         Duration durationAt(final double ratePerSecond) {
+            final long traceMs = (long)
+                    Math.ceil(1_000 * ReplayTrace.rowCountOf(baseRow.params()).orElse(0) / ratePerSecond);
+            return Duration.ofMillis(Math.max(
+                    durationForPercentilesAt(ratePerSecond).toMillis(),
+                    Math.min(traceMs, SweepPlan.MAX_PROBE_TIME.toMillis())));
+        }
+
+        /** Returns the probe duration that gives the percentiles enough tail samples. */
+        private Duration durationForPercentilesAt(final double ratePerSecond) {
             final Duration extendedTime = extendedDurations.get(ratePerSecond);
             if (extendedTime != null) {
                 return extendedTime;
@@ -315,9 +326,16 @@ public final class SweepRunner {
                     : Duration.ofMillis((long) Math.ceil(requiredSeconds * 1_000));
         }
 
-        ProbeEvaluation evaluate(final ProbeMetrics metrics, final double ratePerSecond, final Duration duration) {
+        ProbeEvaluation evaluate(final RunResult result, final double ratePerSecond, final Duration duration) {
+            // The replayed part of a trace need not have the trace's mean rate.
+            final double offeredPerSecond =
+                    ReplayTrace.rowCountOf(baseRow.params()).isPresent()
+                            ? ProbeMetrics.scheduledPerSecond(result)
+                            : ratePerSecond;
             return criterion.evaluate(
-                    metrics, Arrivals.parse(plan.arrivals(), ratePerSecond, 0), duration.toNanos() / NS_PER_SECOND);
+                    ProbeMetrics.of(result),
+                    Arrivals.parse(plan.arrivals(), offeredPerSecond, 0),
+                    duration.toNanos() / NS_PER_SECOND);
         }
 
         /**

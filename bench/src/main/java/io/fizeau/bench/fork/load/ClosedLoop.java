@@ -20,6 +20,7 @@ import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
@@ -38,9 +39,8 @@ public final class ClosedLoop implements AutoCloseable {
     private static final VarHandle LAST_RESPONSE_SEQUENCE = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "lastResponseSequence", VarHandle.class, ClosedLoop.class, long.class);
 
-    private final RandomMessage randomMessage;
-    private final UnsafeBuffer message;
-    private final MessageContent sentContent = new MessageContent();
+    private final RequestWriter requests;
+    private final @Nullable SizeClassRecorder sizeClasses;
     private final ControlChannel controlChannel;
     private final Connection connection;
     private final int messageBytes;
@@ -73,8 +73,8 @@ public final class ClosedLoop implements AutoCloseable {
      */
     public ClosedLoop(final ClientContext context) {
         this.messageBytes = context.settings().messageBytes();
-        this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
-        this.message = randomMessage.buffer();
+        this.requests = new RequestWriter(context.settings(), context.runId());
+        this.sizeClasses = SizeClassRecorder.of(context.settings().workload());
         this.runId = context.runId();
         this.stallDetector = context.stallDetector();
         slowMessages.reserve(stallDetector.isEnabled() ? MessageLog.MAX_MESSAGES / 2 : 0);
@@ -100,6 +100,10 @@ public final class ClosedLoop implements AutoCloseable {
         LAST_RESPONSE_SEQUENCE.setRelease(this, -1L);
         serviceTimes.reset();
         slowMessages.clear();
+        requests.begin(phase, check);
+        if (sizeClasses != null) {
+            sizeClasses.reset();
+        }
         controlChannel.begin(ServerRole.ECHO, check, runId, phase, 0);
     }
 
@@ -116,14 +120,14 @@ public final class ClosedLoop implements AutoCloseable {
      */
     public long roundTrip() {
         final long sequence = nextSequence++;
-        BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
+        final UnsafeBuffer message = requests.write(sequence, 0);
         final PayloadCodec codec = payloadCodec;
         if (codec != null) {
             codec.write(message, BenchmarkFrame.HEADER_BYTES);
         }
-        send(sequence);
+        send(message, sequence);
         if (codec == null) {
-            randomMessage.refresh();
+            requests.onSent(sequence);
         }
         awaitResponse(sequence);
         return sequence;
@@ -138,10 +142,14 @@ public final class ClosedLoop implements AutoCloseable {
      */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long recordedRoundTrip() {
+        final int tag = requests.tag();
         final long startNs = System.nanoTime();
         final long sequence = roundTrip();
         final long endNs = System.nanoTime();
         recorder.record(endNs - startNs);
+        if (sizeClasses != null && recorder == serviceTimes) {
+            sizeClasses.record(tag, startNs, endNs);
+        }
         if (endNs - startNs > StallDetector.THRESHOLD_NS) {
             slowMessages.onResponse(slowMessages.onSend(startNs), endNs);
         }
@@ -181,6 +189,11 @@ public final class ClosedLoop implements AutoCloseable {
         return serviceTimes.drain();
     }
 
+    /** Returns the round-trip times of the last phase per size class; empty if the workload has only one class. */
+    public List<SizeClassLatency> drainSizeClasses() {
+        return sizeClasses == null ? List.of() : sizeClasses.drain(0, 0);
+    }
+
     /**
      * Returns lower and upper bounds of the last phase's stall-corrected latency. The result is empty if no round trip
      * was recorded, or if the log of slow round trips overflowed.
@@ -213,9 +226,8 @@ public final class ClosedLoop implements AutoCloseable {
         begin(MessageCheck.CONTENT);
         for (int i = 0; i < messageCount; i++) {
             final long sequence = nextSequence++;
-            BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
-            sentContent.fill(message, 0);
-            send(sequence);
+            send(requests.write(sequence, 0), sequence);
+            requests.onSent(sequence);
             awaitResponse(sequence);
         }
         endPhase();
@@ -241,12 +253,12 @@ public final class ClosedLoop implements AutoCloseable {
         connection.close();
     }
 
-    private void send(final long sequence) {
-        SendStatus status = connection.send(message, 0, messageBytes);
+    private void send(final UnsafeBuffer message, final long sequence) {
+        SendStatus status = connection.send(message, 0, requests.requestBytes());
         while (status != SendStatus.ACCEPTED) {
             backPressureCount++;
             controlChannel.onNotAccepted(status, sequence);
-            status = connection.send(message, 0, messageBytes);
+            status = connection.send(message, 0, requests.requestBytes());
         }
         controlChannel.onDutyCycle(sequence);
     }
@@ -289,7 +301,7 @@ public final class ClosedLoop implements AutoCloseable {
             // Only one message is in flight, so the expected sequence is the last one plus 1.
             if (sequence != lastResponseSequence + 1 || BenchmarkFrame.phaseId(buffer, offset) != phase) {
                 staleCount.incrementAndGet();
-            } else if (isContentChecked && !content.isIntact(buffer, offset, length)) {
+            } else if (isContentChecked && !isIntact(content, buffer, offset, length)) {
                 corruptCount.incrementAndGet();
             } else {
                 final PayloadCodec codec = payloadCodec;

@@ -161,8 +161,9 @@ public final class ControlChannel {
                 newRunId,
                 newPhase,
                 EchoHandler.roleBits(role, check),
-                settings.messageBytes(),
+                settings.maxRequestBytes(),
                 messagesPerCredit);
+        ControlFrame.addWorkload(requestBuffer, settings.workload());
         exchange();
         // Counters restart at 0 in a new phase, so a repeated value must not count as a lack of progress.
         lastProgress = Long.MIN_VALUE;

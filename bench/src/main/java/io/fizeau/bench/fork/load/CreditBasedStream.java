@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.workload.MessageSource;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -46,8 +47,7 @@ public final class CreditBasedStream implements AutoCloseable {
     private static final VarHandle ACKNOWLEDGED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "acknowledged", VarHandle.class, CreditBasedStream.class, long.class);
 
-    private final RandomMessage randomMessage;
-    private UnsafeBuffer[] messages; // the length is a power of two
+    private MessageSource source; // replaced by setContents
     private final MessageContent content = new MessageContent();
     private final ControlChannel controlChannel;
     private final Connection connection;
@@ -87,8 +87,7 @@ public final class CreditBasedStream implements AutoCloseable {
      */
     public CreditBasedStream(final ClientContext context) {
         this.messageBytes = context.settings().messageBytes();
-        this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
-        this.messages = new UnsafeBuffer[] {randomMessage.buffer()};
+        this.source = context.settings().workload().newSource(messageBytes);
         this.runId = context.runId();
         this.maxWindow = Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
         this.window = maxWindow;
@@ -127,17 +126,16 @@ public final class CreditBasedStream implements AutoCloseable {
     /**
      * Replaces the random message content, starting with the next phase.
      *
-     * @param contents the contents, used round-robin; their number must be a power of two. The header overwrites the
-     *     first bytes.
+     * @param contents the contents, used round-robin. The header overwrites the first bytes.
      */
     public void setContents(final List<byte[]> contents) {
-        messages = contents.stream()
+        source = new RoundRobinSource(contents.stream()
                 .map(content -> {
                     final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
                     message.putBytes(0, content, 0, messageBytes);
                     return message;
                 })
-                .toArray(UnsafeBuffer[]::new);
+                .toArray(UnsafeBuffer[]::new));
     }
 
     private static int maxBurst(final int window) {
@@ -279,23 +277,17 @@ public final class CreditBasedStream implements AutoCloseable {
         if (isContentFilled) {
             return sendVerifiable(sequenceLimit);
         }
-        final UnsafeBuffer[] contents = messages;
-        final int mask = contents.length - 1;
-        UnsafeBuffer message = contents[0]; // usually the only one, which avoids an array lookup
+        final MessageSource messages = source;
         SendStatus status = SendStatus.ACCEPTED;
         long sequence = nextSequence;
         while (sequence < sequenceLimit) {
-            if (mask > 0) {
-                message = contents[(int) sequence & mask];
-            }
+            final UnsafeBuffer message = messages.next(messageBytes);
             BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
             status = connection.send(message, 0, messageBytes);
             if (status != SendStatus.ACCEPTED) {
                 break;
             }
-            if (mask == 0) {
-                randomMessage.refresh();
-            }
+            messages.onSent(messageBytes);
             sequence++;
         }
         nextSequence = sequence;
@@ -303,14 +295,15 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     private SendStatus sendVerifiable(final long sequenceLimit) {
-        final UnsafeBuffer message = messages[0];
         while (nextSequence < sequenceLimit) {
+            final UnsafeBuffer message = source.next(messageBytes);
             BenchmarkFrame.writeHeader(message, 0, runId, phase, nextSequence, 0, messageBytes);
             content.fill(message, 0);
             final SendStatus status = connection.send(message, 0, messageBytes);
             if (status != SendStatus.ACCEPTED) {
                 return status;
             }
+            source.onSent(messageBytes);
             nextSequence++;
         }
         return SendStatus.ACCEPTED;
@@ -400,6 +393,26 @@ public final class CreditBasedStream implements AutoCloseable {
     private TransportException corruptionError(final long count) {
         return controlChannel.failure("the transport corrupts messages: " + count + " of " + nextSequence + ", of "
                 + messageBytes + " bytes each, arrived at the server with a wrong length or content");
+    }
+
+    /** Prepared messages, sent without a copy. */
+    private static final class RoundRobinSource implements MessageSource {
+        private final UnsafeBuffer[] messages;
+        private int index; // written by the sending thread
+
+        RoundRobinSource(final UnsafeBuffer[] messages) {
+            this.messages = messages;
+        }
+
+        @Override
+        public UnsafeBuffer next(final int messageBytes) {
+            return messages[index];
+        }
+
+        @Override
+        public void onSent(final int messageBytes) {
+            index = index + 1 == messages.length ? 0 : index + 1;
+        }
     }
 
     /** The handler of credits. */

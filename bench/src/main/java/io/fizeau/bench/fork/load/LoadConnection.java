@@ -1,7 +1,9 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.protocol.ControlFrame;
+import io.fizeau.bench.protocol.SizeTag;
 import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
@@ -17,10 +19,11 @@ public abstract class LoadConnection implements ConnectionHandler {
     /** The ID that distinguishes this load's messages from those of other runs. */
     protected final int runId;
 
-    /** The length of each message. */
+    /** The length of each message, or of the largest one if the workload has several sizes. */
     protected final int messageBytes;
 
     private final ClientContext context;
+    private final boolean hasSizeTags;
     private volatile @Nullable ControlChannel controlChannel; // written once, by the load generator's thread
 
     /** Creates an unconnected instance. */
@@ -28,6 +31,7 @@ public abstract class LoadConnection implements ConnectionHandler {
         this.context = context;
         this.runId = context.runId();
         this.messageBytes = context.settings().messageBytes();
+        this.hasSizeTags = context.settings().workload().sizes().isPresent();
     }
 
     /**
@@ -61,7 +65,7 @@ public abstract class LoadConnection implements ConnectionHandler {
     @Override
     public final Delivery onMessage(
             final Connection sourceConnection, final DirectBuffer buffer, final int offset, final int length) {
-        if (length == messageBytes
+        if ((hasSizeTags ? hasTaggedLength(buffer, offset, length) : length == messageBytes)
                 && BenchmarkFrame.runId(buffer, offset) == runId
                 && BenchmarkFrame.messageBytes(buffer, offset) == length) {
             return onResponse(buffer, offset, length);
@@ -75,6 +79,17 @@ public abstract class LoadConnection implements ConnectionHandler {
             onCorrupt();
         }
         return Delivery.CONSUMED;
+    }
+
+    private static boolean hasTaggedLength(final DirectBuffer buffer, final int offset, final int length) {
+        return length >= BenchmarkFrame.HEADER_BYTES
+                && SizeTag.responseBytes(BenchmarkFrame.tag(buffer, offset)) == length;
+    }
+
+    /** Returns whether every byte of a response in a verification phase is correct. */
+    final boolean isIntact(
+            final MessageContent content, final DirectBuffer buffer, final int offset, final int length) {
+        return hasSizeTags ? content.isPayloadIntact(buffer, offset, length) : content.isIntact(buffer, offset, length);
     }
 
     /** Handles a response of this run. The phase has not been checked. */

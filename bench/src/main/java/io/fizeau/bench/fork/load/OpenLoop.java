@@ -3,6 +3,7 @@ package io.fizeau.bench.fork.load;
 import io.fizeau.bench.common.stall.LatencyBounds;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallWindow;
+import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -20,7 +21,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
@@ -50,9 +51,8 @@ public final class OpenLoop implements AutoCloseable {
     private final ClientContext context;
     private final LoadSettings settings;
     private final OpenLoopSettings loopSettings;
-    private final RandomMessage randomMessage;
-    private final UnsafeBuffer message;
-    private final MessageContent content = new MessageContent();
+    private final RequestWriter requests;
+    private final @Nullable SizeClassRecorder sizeClasses;
     private final PacedSender sender;
     private final List<ResponseTracker> trackers = new ArrayList<>();
     private final List<OpenLoopConnection> connections = new ArrayList<>();
@@ -60,7 +60,6 @@ public final class OpenLoop implements AutoCloseable {
     private final RoundRobinSink sink = new RoundRobinSink();
     private final PhaseState phaseState = new PhaseState();
     private final StallDetector stallDetector;
-    private boolean isContentFilled;
     private int phase;
     private long startNs;
     private long elapsedNs; // finish() writes this field, unsentCount and serverCorruptCount.
@@ -84,10 +83,12 @@ public final class OpenLoop implements AutoCloseable {
         this.stallDetector = context.stallDetector();
         this.settings = context.settings();
         this.loopSettings = loopSettings;
-        this.randomMessage = new RandomMessage(settings.messageBytes(), BenchmarkFrame.HEADER_BYTES);
-        this.message = randomMessage.buffer();
+        this.requests = new RequestWriter(settings, context.runId());
+        this.sizeClasses = SizeClassRecorder.of(settings.workload());
         this.sender = new PacedSender(
-                loopSettings.arrivals().newSchedule(),
+                replayedTrace()
+                        .<SendSchedule>map(trace -> new TraceSchedule(trace, ratePerSecond()))
+                        .orElseGet(loopSettings.arrivals()::newSchedule),
                 loopSettings.arrivals().ratePerSecond(),
                 loopSettings.deadlineNs(),
                 this::nowNs,
@@ -103,7 +104,11 @@ public final class OpenLoop implements AutoCloseable {
 
     /** Preallocates the state for a phase of the given duration, so that the phase does not allocate. */
     public void reserve(final double seconds) {
-        final long messageCount = (long) Math.ceil(loopSettings.arrivals().ratePerSecond() * seconds);
+        final long durationNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
+        final long messageCount = replayedTrace()
+                .map(trace -> trace.countWithin(durationNs, ratePerSecond()) + 1)
+                .orElse((long) Math.ceil(ratePerSecond() * seconds));
+        replayedTrace().ifPresent(trace -> sender.setPlannedDuration(durationNs));
         trackers.forEach(tracker -> tracker.reserve(messageCount));
         if (stallDetector.isEnabled()) {
             // An iteration may last somewhat longer than planned.
@@ -133,7 +138,10 @@ public final class OpenLoop implements AutoCloseable {
     public void begin(final MessageCheck check) {
         phase++;
         unsentCount = 0;
-        isContentFilled = check == MessageCheck.CONTENT;
+        requests.begin(phase, check);
+        if (sizeClasses != null) {
+            sizeClasses.reset();
+        }
         sender.begin(phase);
         trackers.forEach(ResponseTracker::open);
         phaseState.open(phase, check);
@@ -272,6 +280,27 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /**
+     * Returns the response times of the last phase per size class; empty if the workload has only one class.
+     *
+     * @param counts the counters of that phase's {@link #report()}.
+     */
+    public List<SizeClassLatency> drainSizeClasses(final OpenLoopCounts counts) {
+        return sizeClasses == null
+                ? List.of()
+                : sizeClasses.drain(counts.missing() > 0 ? counts.scheduled() : 0, loopSettings.deadlineNs());
+    }
+
+    /** Returns the trace that sets the send times, if any. */
+    public Optional<ReplayTrace> replayedTrace() {
+        return settings.workload().trace();
+    }
+
+    /** Returns the mean offered rate in messages per second. */
+    public double ratePerSecond() {
+        return loopSettings.arrivals().ratePerSecond();
+    }
+
+    /**
      * Returns lower and upper bounds of the last phase's stall-corrected latency. The result is empty if no message was
      * accepted, a message was not sent, or the message log overflowed. Call it after {@link #finish()} and before the
      * next phase.
@@ -350,7 +379,7 @@ public final class OpenLoop implements AutoCloseable {
         }
         for (int i = 0; i < loopSettings.connections(); i++) {
             final OpenLoopConnection connection =
-                    new OpenLoopConnection(context, phaseState, trackers.get(i % trackerCount));
+                    new OpenLoopConnection(context, phaseState, trackers.get(i % trackerCount), sizeClasses);
             connections.add(connection);
             connection.connect(
                     loopSettings.responseThread() == ResponseThread.RECEIVER
@@ -398,17 +427,12 @@ public final class OpenLoop implements AutoCloseable {
             final int count = connections.size();
             final OpenLoopConnection connection =
                     count == 1 ? connections.get(0) : connections.get((int) (sequence % count));
-            BenchmarkFrame.writeHeader(
-                    message, 0, context.runId(), phase, sequence, intendedNs, settings.messageBytes());
-            if (isContentFilled) {
-                content.fill(message, 0);
-            }
-            return connection.connection().send(message, 0, settings.messageBytes());
+            return connection.connection().send(requests.write(sequence, intendedNs), 0, requests.requestBytes());
         }
 
         @Override
         public void prepareNext() {
-            randomMessage.refresh();
+            requests.onSent(sender.accepted() - 1);
         }
 
         @Override

@@ -14,15 +14,21 @@ final class OpenLoopConnection extends LoadConnection {
     private final PhaseState phaseState;
     private final StallDetector stallDetector;
     private final ResponseTracker tracker;
+    private final @Nullable SizeClassRecorder sizeClasses;
     private final MessageContent content = new MessageContent();
     final AtomicLong staleCount = new AtomicLong(); // responses from earlier phases; never reset
     private @Nullable DeliveryTrace trace; // written by the sending thread between phases; published by phaseState
 
-    OpenLoopConnection(final ClientContext context, final PhaseState phaseState, final ResponseTracker tracker) {
+    OpenLoopConnection(
+            final ClientContext context,
+            final PhaseState phaseState,
+            final ResponseTracker tracker,
+            final @Nullable SizeClassRecorder sizeClasses) {
         super(context);
         this.phaseState = phaseState;
         this.stallDetector = context.stallDetector();
         this.tracker = tracker;
+        this.sizeClasses = sizeClasses;
     }
 
     void traceInto(final DeliveryTrace deliveryTrace) {
@@ -45,11 +51,13 @@ final class OpenLoopConnection extends LoadConnection {
         final long nowNs = System.nanoTime();
         if (BenchmarkFrame.phaseId(buffer, offset) != phaseState.phase || !tracker.isOpen()) {
             staleCount.incrementAndGet();
-        } else if (phaseState.isContentChecked && !content.isIntact(buffer, offset, length)) {
+        } else if (phaseState.isContentChecked && !isIntact(content, buffer, offset, length)) {
             tracker.onCorrupt();
         } else {
-            tracker.onResponse(
-                    BenchmarkFrame.sequence(buffer, offset), BenchmarkFrame.intendedNs(buffer, offset), nowNs);
+            final long intendedNs = BenchmarkFrame.intendedNs(buffer, offset);
+            if (tracker.onResponse(BenchmarkFrame.sequence(buffer, offset), intendedNs, nowNs) && sizeClasses != null) {
+                sizeClasses.record(BenchmarkFrame.tag(buffer, offset), intendedNs, nowNs);
+            }
             stallDetector.heartbeat(nowNs);
             if (trace != null) {
                 trace.record(nowNs);

@@ -40,6 +40,7 @@ public final class PacedSender {
     private long lastOffsetNs; // The offset of the last message taken from the schedule.
     private long backPressureCount;
     private long backlog;
+    private long maxOverdueOffsetNs = Long.MAX_VALUE;
 
     // The last message's send start and end, and the attribution of its lag.
     private long sendStartNs;
@@ -135,11 +136,11 @@ public final class PacedSender {
      */
     public long finish(final long nowNs, final long sendDeadlineNs) {
         final long initialSequence = nextSequence;
-        while (hasStarted && startNs + nextOffsetNs - nowNs <= 0 && clock.nanoTime() - sendDeadlineNs < 0) {
+        while (isOverdue(nowNs) && clock.nanoTime() - sendDeadlineNs < 0) {
             sendNext();
         }
         long unsentCount = 0;
-        while (hasStarted && startNs + nextOffsetNs - nowNs <= 0) {
+        while (isOverdue(nowNs)) {
             unsentCount++;
             lastOffsetNs = nextOffsetNs;
             nextOffsetNs = schedule.nextOffsetNs();
@@ -147,6 +148,18 @@ public final class PacedSender {
         backlog += nextSequence - initialSequence + unsentCount;
         hasStarted = false;
         return unsentCount;
+    }
+
+    private boolean isOverdue(final long nowNs) {
+        return hasStarted && startNs + nextOffsetNs - nowNs <= 0 && nextOffsetNs <= maxOverdueOffsetNs;
+    }
+
+    /**
+     * Sets the planned duration of a phase. Later messages never count as overdue. An iteration that ends during a gap
+     * in the schedule returns with the first message of the next burst, and the rest of that burst is not a backlog.
+     */
+    void setPlannedDuration(final long durationNs) {
+        maxOverdueOffsetNs = durationNs;
     }
 
     /** Returns the number of messages accepted in this phase. */

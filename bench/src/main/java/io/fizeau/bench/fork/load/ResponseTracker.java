@@ -109,11 +109,12 @@ public final class ResponseTracker {
      * @param sequence the sequence number in the response.
      * @param intendedNs the intended send time in the response.
      * @param nowNs the current time on the sender's clock.
+     * @return false if the response is corrupt or a duplicate, and therefore has no latency.
      */
-    public void onResponse(final long sequence, final long intendedNs, final long nowNs) {
+    public boolean onResponse(final long sequence, final long intendedNs, final long nowNs) {
         if (sequence < 0 || sequence >= sendTimestamps.next()) {
             corruptCount++; // never sent
-            return;
+            return false;
         }
         final long sentIntendedNs = sendTimestamps.intendedNs(sequence);
         final long sendStartNs = sendTimestamps.sendStartNs(sequence);
@@ -121,11 +122,11 @@ public final class ResponseTracker {
         final boolean hasTimestamps = sendTimestamps.isValid(sequence);
         if (hasTimestamps && sentIntendedNs != intendedNs) {
             corruptCount++;
-            return;
+            return false;
         }
         if (!markReceived(stride == 1 ? sequence : sequence / stride)) {
             duplicateCount++;
-            return;
+            return false;
         }
         checkOrder(sequence);
         record(intendedNs, nowNs);
@@ -134,6 +135,7 @@ public final class ResponseTracker {
             recordServiceAndFlight(sendStartNs, sendEndNs, nowNs);
         }
         RESPONSE_COUNT.setRelease(this, responseCount + 1);
+        return true;
     }
 
     /** Counts a response with a wrong length, header or content. Called on the delivering thread. */

@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite.balance;
 
-import io.fizeau.bench.fork.load.RandomMessage;
+import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.HeaderScrambler;
 import io.fizeau.core.transport.Connection;

@@ -1,7 +1,7 @@
 package io.fizeau.bench.suite.baseline;
 
 import io.aeron.logbuffer.FragmentHandler;
-import io.fizeau.bench.fork.load.RandomMessage;
+import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 

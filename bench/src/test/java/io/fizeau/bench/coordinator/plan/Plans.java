@@ -29,6 +29,7 @@ public final class Plans {
                 List.of(PlannedVariant.DEFAULT),
                 "",
                 sizes,
+                PlannedWorkload.NONE,
                 rates,
                 impairments,
                 rounds,

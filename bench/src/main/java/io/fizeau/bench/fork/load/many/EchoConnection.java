@@ -1,8 +1,8 @@
 package io.fizeau.bench.fork.load.many;
 
+import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.LoadConnection;
-import io.fizeau.bench.fork.load.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.CloseReason;

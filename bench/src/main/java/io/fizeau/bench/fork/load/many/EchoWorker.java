@@ -1,9 +1,9 @@
 package io.fizeau.bench.fork.load.many;
 
+import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.ControlChannel;
 import io.fizeau.bench.fork.load.DeliveryThread;
-import io.fizeau.bench.fork.load.RandomMessage;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;

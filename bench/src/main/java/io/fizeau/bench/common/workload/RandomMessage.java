@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.load;
+package io.fizeau.bench.common.workload;
 
 import io.fizeau.core.random.SplitMix64;
 import java.nio.ByteBuffer;
@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * alternative, a ring of pre-generated messages, would be slower: to exceed the compression windows, the ring would
  * have to be larger than the L2 cache. Used by one thread at a time.
  */
-public final class RandomMessage {
+public final class RandomMessage implements MessageSource {
     private final UnsafeBuffer buffer;
     private final LongBuffer longView;
     private final int firstPayloadWord;
@@ -45,14 +45,29 @@ public final class RandomMessage {
 
     /** Replaces the payload. May overwrite the end of an unaligned header. Does not allocate. */
     public void refresh() {
-        if (payloadWords.length == 0) {
+        refreshWords(payloadWords.length);
+    }
+
+    @Override
+    public UnsafeBuffer next(final int messageBytes) {
+        return buffer;
+    }
+
+    /** Replaces only the bytes that were sent, so a small message does not pay for the size of the buffer. */
+    @Override
+    public void onSent(final int messageBytes) {
+        refreshWords((messageBytes + Long.BYTES - 1) / Long.BYTES - firstPayloadWord);
+    }
+
+    private void refreshWords(final int wordCount) {
+        if (wordCount == 0) {
             return;
         }
         // C2 vectorises this loop over an array, but not a loop over the buffer.
         final long increment = SplitMix64.mix(refreshCount++);
-        for (int i = 0; i < payloadWords.length; i++) {
+        for (int i = 0; i < wordCount; i++) {
             payloadWords[i] += increment;
         }
-        longView.put(firstPayloadWord, payloadWords);
+        longView.put(firstPayloadWord, payloadWords, 0, wordCount);
     }
 }

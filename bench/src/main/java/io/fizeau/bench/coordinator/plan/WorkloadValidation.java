@@ -1,0 +1,103 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.SpecPart;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.transports.layer.BatchLayer;
+import java.util.List;
+
+/** Rejects a workload that a suite, a server or a transport cannot measure. Throws {@link ExperimentException}. */
+record WorkloadValidation(Experiment experiment) {
+    /**
+     * Returns those benchmarks of a suite that can send the workload. For example, a trace excludes the closed loop of a
+     * suite that also has an open loop.
+     */
+    List<SelectedBenchmark> supported(final List<SelectedBenchmark> benchmarks) {
+        final PlannedWorkload workload = experiment.workload();
+        final List<SelectedBenchmark> supported =
+                benchmarks.stream().filter(workload::isSupportedBy).toList();
+        if (!supported.isEmpty()) {
+            return supported;
+        }
+        final String suite = " does not apply to suite " + benchmarks.get(0).suiteName();
+        for (final PlannedSizes sizes : workload.sizes()) {
+            if (benchmarks.stream().noneMatch(sizes::isSupportedBy)) {
+                throw new ExperimentException(
+                        sizes.key(),
+                        sizes.option()
+                                + suite
+                                + (sizes.isTrace()
+                                        ? ": use --suites openloop or losses"
+                                        : ", which has one message size: use --suites roundtrip, openloop or losses"));
+            }
+        }
+        throw new ExperimentException(
+                "payload",
+                "--payload" + suite + ": use --suites roundtrip, openloop, throughput, losses or compression");
+    }
+
+    /** Checks the workload against the other options. */
+    void checkOptions() {
+        final PlannedWorkload workload = experiment.workload();
+        final List<String> params = experiment.jmh().paramNames();
+        for (final String param : List.of(Params.ARRIVALS, Params.SEED)) {
+            if (workload.hasTrace() && params.contains(param)) {
+                throw new ExperimentException(
+                        "replay", param + " cannot be combined with --replay: the trace sets the send times");
+            }
+        }
+        if (workload.samples().isEmpty()) {
+            return;
+        }
+        if (params.contains(Params.DATA)) {
+            throw new ExperimentException("payload", "-p data cannot be combined with --payload, which replaces it");
+        }
+        if (experiment.server().isExternal()
+                && workload.sizes().stream().anyMatch(sizes -> !sizes.bounds().isEcho())) {
+            throw new ExperimentException(
+                    "payload",
+                    "--payload with separate response sizes cannot be combined with --server "
+                            + experiment.server().text() + ", which does not have the samples: use --hosts");
+        }
+    }
+
+    /** Checks that the samples neither repeat within a row's message or batch, nor are displaced by the header. */
+    void checkSamples(final PlannedRow row, final ConfiguredTransport transport, final Transports registry) {
+        final SamplePayload samples = experiment.workload().samples().orElse(null);
+        if (samples == null) {
+            return;
+        }
+        final int payloadBytes =
+                Integer.parseInt(row.params().getOrDefault(Params.MESSAGE_BYTES, "0")) - BenchmarkFrame.HEADER_BYTES;
+        if (payloadBytes <= 0) {
+            throw new ExperimentException(
+                    "payload",
+                    "--payload has no effect on messages of " + BenchmarkFrame.HEADER_BYTES
+                            + " B, which hold only the header: select larger ones with --sizes");
+        }
+        final int minBytes = Math.max(payloadBytes, batchBytes(transport, registry));
+        if (samples.lengthBytes() < minBytes) {
+            throw new ExperimentException(
+                    "payload",
+                    "--payload has " + samples.lengthBytes() + " bytes, but a message or batch of "
+                            + transport.spec().text() + " holds up to " + minBytes
+                            + ": repeated samples would inflate the compression ratio; add samples");
+        }
+    }
+
+    private static int batchBytes(final ConfiguredTransport transport, final Transports registry) {
+        int maxBytes = 0;
+        for (final SpecPart part : transport.spec().layers()) {
+            if (registry.layers().get(part.name()) instanceof BatchLayer layer) {
+                maxBytes = Math.max(
+                        maxBytes,
+                        Settings.of(part.name(), layer.options(), part.options())
+                                .get(BatchLayer.BYTES));
+            }
+        }
+        return maxBytes;
+    }
+}

@@ -1,0 +1,92 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.bench.common.workload.TraceFile;
+import io.fizeau.bench.common.workload.TraceParser;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.file.ScratchDirectory;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Temporary copies of a run's trace and samples. Forks and servers read only these copies, so the user's paths appear in
+ * no log, and a file that changes during the run has no effect. Closing or JVM shutdown deletes them. Used by one thread.
+ */
+public final class WorkloadFiles implements AutoCloseable {
+    private static final String TRACE = "trace";
+    private static final String PAYLOAD = "payload";
+
+    private @Nullable TemporaryWorkspace workspace; // created with the first file
+
+    /**
+     * Converts a trace for the forks.
+     *
+     * @throws TransportException if the file has changed since it was validated.
+     */
+    public void add(final TraceFile trace) {
+        try (OutputStream records =
+                new BufferedOutputStream(Files.newOutputStream(directory().resolve(TRACE)))) {
+            if (!TraceParser.parse(trace.path(), records).id().equals(trace.id())) {
+                throw TransportException.badRequest(trace.path() + " changed while it was read: start the run again");
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot copy the trace to the temporary directory: " + e.getMessage(), e);
+        }
+    }
+
+    /** Copies the samples. */
+    public void add(final SamplePayload samples) {
+        try {
+            samples.writeTo(directory().resolve(PAYLOAD));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot copy the samples to the temporary directory: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the copy of the samples, if they were added. */
+    public Optional<Path> payloadFile() {
+        return file(PAYLOAD);
+    }
+
+    /** Returns the JVM options with which a fork finds the copies. */
+    public List<String> jvmArguments() {
+        return Stream.of(
+                        file(TRACE).map(file -> "-D" + BenchProperties.REPLAY_PROPERTY + '=' + file),
+                        file(PAYLOAD).map(file -> "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + file))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (workspace != null) {
+                workspace.close();
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot delete the copies of the workload: " + e.getMessage(), e);
+        }
+    }
+
+    private Optional<Path> file(final String name) {
+        return Optional.ofNullable(workspace)
+                .map(each -> each.root().resolve(name))
+                .filter(Files::exists);
+    }
+
+    private Path directory() throws IOException {
+        if (workspace == null) {
+            workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-workload-"));
+        }
+        return workspace.root();
+    }
+}

@@ -1,0 +1,96 @@
+package io.fizeau.results.run;
+
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.NumberFormats;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the messages of a row for headings, such as {@code 200 B requests, 4 KiB responses}. Stateless. */
+public final class WorkloadLabel {
+    /** The parameter with a size distribution or {@code trace:HASH:ROWS}; absent if all messages have one size. */
+    public static final String WORKLOAD = "workload";
+
+    /** The parameter with the content hash of the sample files; absent for incompressible bytes. */
+    public static final String PAYLOAD = "payload";
+
+    /** The parameter with the message size. In a row with a workload, it is the size of the largest message. */
+    public static final String MESSAGE_BYTES = "messageBytes";
+
+    /** The parameters that the label describes. */
+    public static final List<String> PARAMS = List.of(MESSAGE_BYTES, WORKLOAD, PAYLOAD);
+
+    private static final String RANGE = "(\\d{1,9}(?:-\\d{1,9})?)";
+    private static final Pattern COMPONENT = Pattern.compile(RANGE + "(?:/" + RANGE + ")?(?:@([\\d.]+%))?");
+    private static final Pattern TRACE = Pattern.compile("trace:(\\p{XDigit}+):(\\d{1,18})");
+    private static final int KIB = 1 << 10;
+    private static final int MIB = 1 << 20;
+
+    private WorkloadLabel() {}
+
+    /** Returns the label of a row's parameters. */
+    public static String of(final Map<String, String> params) {
+        final String payload = params.getOrDefault(PAYLOAD, "random");
+        return Document.joinNonEmpty(
+                ", ",
+                hasWorkload(params)
+                        ? workload(params.getOrDefault(WORKLOAD, ""))
+                        : params.getOrDefault(MESSAGE_BYTES, "") + " B",
+                payload.equals("random") ? "" : "samples " + payload);
+    }
+
+    /** Returns whether the requests and responses of a row have more than one size. */
+    public static boolean hasWorkload(final Map<String, String> params) {
+        return !params.getOrDefault(WORKLOAD, "none").equals("none");
+    }
+
+    /** Returns whether the label of a row's message size already describes another of its parameters. */
+    public static boolean isCoveredBySize(final Map<String, String> params, final String name) {
+        return params.containsKey(MESSAGE_BYTES) && (name.equals(WORKLOAD) || name.equals(PAYLOAD));
+    }
+
+    private static String workload(final String text) {
+        final Matcher trace = TRACE.matcher(text);
+        if (trace.matches()) {
+            return "trace " + trace.group(1) + " (" + NumberFormats.pluralize(Long.parseLong(trace.group(2)), "row")
+                    + ')';
+        }
+        final String[] sizesAndSeed = text.split(":", 2);
+        return Stream.of(sizesAndSeed[0].split("\\+", -1))
+                        .map(WorkloadLabel::component)
+                        .collect(Collectors.joining(" + "))
+                + (sizesAndSeed.length > 1 ? ", " + sizesAndSeed[1] : "");
+    }
+
+    private static String component(final String text) {
+        final Matcher component = COMPONENT.matcher(text);
+        if (!component.matches()) {
+            return text;
+        }
+        final String request = range(component.group(1));
+        final String percent = component.group(3) == null ? "" : component.group(3) + ' ';
+        if (component.group(2) == null) {
+            return percent + request;
+        }
+        final String response = range(component.group(2));
+        return percent.isEmpty()
+                ? request + " requests, " + response + " responses"
+                : percent + request + '/' + response;
+    }
+
+    private static String range(final String text) {
+        return Stream.of(text.split("-", -1))
+                .map(size -> bytes(Integer.parseInt(size)))
+                .collect(Collectors.joining("-"));
+    }
+
+    private static String bytes(final int bytes) {
+        if (bytes % MIB == 0) {
+            return bytes / MIB + " MiB";
+        }
+        return bytes % KIB == 0 ? bytes / KIB + " KiB" : bytes + " B";
+    }
+}
