@@ -31,6 +31,9 @@ class OptionEffectIT {
     private static final Map<String, String> VALUES = Map.ofEntries(
             Map.entry("transports", "arq-selective?windowDatagrams=7"),
             Map.entry("sizes", "77"),
+            Map.entry("replay", "TRACE"),
+            Map.entry("speed", "3"),
+            Map.entry("payload", "SAMPLES"),
             Map.entry("rates", "333"),
             Map.entry("impair", "delay=7ms"),
             Map.entry("link", "udp-proxy"),
@@ -69,7 +72,8 @@ class OptionEffectIT {
             Map.entry("time", "3s"));
 
     /** Options that must show in every row, because the whole run is labelled with them. */
-    private static final Map<String, String> IN_EVERY_ROW = Map.of("impair", "delay=7ms", "against", "[");
+    private static final Map<String, String> IN_EVERY_ROW =
+            Map.of("impair", "delay=7ms", "against", "[", "replay", "trace ", "payload", "samples ");
 
     /** Options that must show in at least one row. */
     private static final Map<String, String> IN_SOME_ROW =
@@ -123,6 +127,11 @@ class OptionEffectIT {
     private String sample(String key) throws IOException {
         return switch (VALUES.get(key)) {
             case "PLUGIN" -> PluginJar.of(home, PluginJar.Plugged.class).toString();
+            case "TRACE" ->
+                Files.writeString(home.resolve("trace.csv"), "0,64,64\n0.001,64,900\n")
+                        .toString();
+            case "SAMPLES" ->
+                Files.writeString(home.resolve("samples"), "x".repeat(100_000)).toString();
             case "JDK" -> Integer.toString(Runtime.version().feature());
             case "MANIFEST" ->
                 Files.writeString(home.resolve("server.json"), "{\"schema\": \"fizeau.remote/1\"}")

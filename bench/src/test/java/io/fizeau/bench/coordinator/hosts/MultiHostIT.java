@@ -74,6 +74,25 @@ class MultiHostIT {
         }
     }
 
+    /** The server fails the fork if it does not have the samples for its responses. */
+    @Test
+    void shouldCopyTheTraceAndTheSamplesToHostsThatLackThem(@TempDir Path directory) throws IOException {
+        Path trace = Files.writeString(directory.resolve("trace.csv"), "0,64,4000\n0.001,200,64\n");
+        Path samples = Files.writeString(directory.resolve("samples"), "sample ".repeat(1_000));
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "mount -t tmpfs none " + directory)) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+                    "run --hosts box1,box2 --rounds 1 --transports tcp-nio --replay " + trace + " --payload " + samples,
+                    SHORT_RUN.subList(4, SHORT_RUN.size()),
+                    "-r",
+                    "100ms");
+
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(forkNotes(hosts)).hasSize(1);
+            assertThat(run.outputText()).contains("(2 rows), samples ", "1-4 KiB");
+            assertThat(hosts.runFolder().resolve("histograms/000-size.4k.hlog")).exists();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "mount -t tmpfs none /usr/lib/jvm, on box1: no Java 17 or newer was found",

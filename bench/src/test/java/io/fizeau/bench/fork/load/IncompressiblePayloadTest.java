@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.fork.load.fanout.FanOutLoad;
 import io.fizeau.bench.fork.load.fanout.FanOutSettings;
+import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.fork.load.many.FanOutLoad;
 import io.fizeau.bench.fork.load.many.MultiConnectionEchoLoad;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -34,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -83,6 +86,36 @@ class IncompressiblePayloadTest {
                     messages);
         }
 
+        assertCapturesIncompressible(transport, messages, messageBytes);
+    }
+
+    @Test
+    void shouldNotShrinkAcrossGeneratedResponses() {
+        final int responseBytes = 4_001;
+        final ConfiguredTransport transport = Transports.of(
+                        Transports.installed().transports().values(), List.of(new CaptureLayer(responseBytes)))
+                .resolve("inproc+capture");
+        try (ServerThread server = ServerThread.start(
+                        transport,
+                        transport.loopbackAddress(),
+                        new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), IdleMode.YIELD));
+                Node node = transport.open(NodeContext.named("client", error -> {}))) {
+            final Workload workload =
+                    Workload.ofParams("32/" + responseBytes + "@50%+32/9000@50%", Workload.RANDOM_PAYLOAD);
+            final LoadSettings settings =
+                    new LoadSettings(9_000, transport.guarantees(), IdleMode.YIELD, TIMEOUT_NS, workload);
+            send(
+                    Generator.CLOSED,
+                    transport,
+                    new ClientContext(node, server.address(), ThreadingMode.CALLER, settings, 1, PeerMonitor.NONE),
+                    64);
+        }
+
+        assertCapturesIncompressible(transport, 16, responseBytes);
+    }
+
+    private void assertCapturesIncompressible(
+            final ConfiguredTransport transport, final int messages, final int messageBytes) {
         assertThat(captures).anyMatch(capture -> capture.size() >= messages * messageBytes);
         assertThat(Transports.installed().layers().values())
                 .filteredOn(CompressionLayer.class::isInstance)

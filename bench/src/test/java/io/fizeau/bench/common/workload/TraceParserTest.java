@@ -1,0 +1,80 @@
+package io.fizeau.bench.common.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TraceParserTest {
+    private static final long MS = 1_000_000;
+
+    @TempDir
+    Path directory;
+
+    private TraceFile parse(String text) throws IOException {
+        try (OutputStream records = Files.newOutputStream(directory.resolve("records"))) {
+            return TraceParser.parse(Files.writeString(directory.resolve("t.csv"), text), records);
+        }
+    }
+
+    @Test
+    void shouldKeepTheGapsScaleThemToTheRateAndRepeat() throws IOException {
+        TraceFile file = parse("\uFEFFtime,request,response\r\n# Unix times\r\n1767225600.5,100,0\r\n\r\n"
+                + "1767225600.501, 200, 9000\r\n1767225600.520,9000,300");
+        ReplayTrace trace = ReplayTrace.map(directory.resolve("records"));
+
+        assertThat(file.paddedRowCount()).isEqualTo(1);
+        assertThat(file.largestMessageLine()).isEqualTo(5);
+        assertThat(trace.statistics().ratePerSecond()).isEqualTo(100);
+        assertThat(trace.speed(200)).isEqualTo(2);
+        assertThat(trace.offsetNs(1, 100) - trace.offsetNs(0, 100)).isCloseTo(MS, within(2L));
+        assertThat(trace.offsetNs(2, 200) - trace.offsetNs(0, 200)).isCloseTo(10 * MS, within(2L));
+        assertThat(trace.offsetNs(4, 100) - trace.offsetNs(1, 100)).isCloseTo(30 * MS, within(2L));
+        assertThat(trace.countWithin(10 * MS, 100)).isEqualTo(2);
+        assertThat(trace.countWithin(60 * MS, 100)).isEqualTo(6);
+        assertThat(trace.responseBytes(0)).isEqualTo(32);
+        assertThat(trace.requestBytes(4)).isEqualTo(200);
+    }
+
+    @Test
+    void shouldIdentifyATraceByItsRows() throws IOException {
+        String id = parse("0,100,100\n1,100,100\n").id();
+
+        assertThat(parse("a,b,c\n5.0,100,100\n6e0,100,100").id()).isEqualTo(id);
+        assertThat(parse("0,100,100\n1,100,101\n").id()).isNotEqualTo(id);
+        assertThat(parse("0,100,100\n1.1,100,100\n").id()).isNotEqualTo(id);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0,1,1;1,1 | t.csv:2: expected the 3 fields",
+                "x,64,64;1,1,1;2,1,1 | t.csv:1: the time 'x' is not a number",
+                "a,b,c;0,1,1;a,b,c | t.csv:3: the time 'a'",
+                "0,1,1;#;2,1,1;1,1,1 | t.csv:4: the time is earlier",
+                "0,1,1;1,1.5,1 | t.csv:2: the request size '1.5'",
+                "0,1,1;1,1,-1 | t.csv:2: the response size -1 must be",
+                "0,1,1;1,1,67108865 | t.csv:2: the response size 67108865 must be",
+                "1767225600000,1,1 | t.csv:1: the time '1767225600000' is out of range",
+                "0,1,1;1e-999999999,1,1 | t.csv:2: the time",
+                "1,1,1;1,1,1 | at least two rows with different times",
+                "a,b,c | at least two rows"
+            })
+    void shouldNameTheLineOfAnError(String lines, String message) {
+        assertThatThrownBy(() -> parse(lines.replace(';', '\n'))).hasMessageContaining(message);
+    }
+
+    @Test
+    void shouldRejectAFileWithoutLines() {
+        assertThatThrownBy(() -> parse("0".repeat(5_000))).hasMessageContaining("t.csv:1: the line exceeds");
+    }
+}

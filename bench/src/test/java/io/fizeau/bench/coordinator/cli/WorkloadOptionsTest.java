@@ -1,0 +1,88 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkloadOptionsTest {
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        Files.writeString(home.resolve("t.csv"), "time,request,response\n0,64,64\n1,64,3000000\n2,64,64\n3,64,64\n");
+        Files.writeString(home.resolve("small.csv"), "0,64,64\n1,64,300\n2,64,64\n3,64,64\n");
+        Files.writeString(home.resolve("bad.csv"), "0,64,64\n1,64\n");
+        Files.writeString(home.resolve("samples"), "x".repeat(5_000));
+    }
+
+    private DryRun dryRun(String arguments) {
+        return DryRun.of(home, arguments.replace("HOME", home.toString()).split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "run --replay HOME/bad.csv | bad.csv:2: expected the 3 fields",
+                "run --replay HOME/t.csv --transports udp | t.csv:3: udp cannot be measured: a message of 3000000 B",
+                "run --sizes 64,200/100k --transports tcp-nio,udp | --sizes 200/102400: udp cannot be measured",
+                "run --replay HOME/none.csv | is not a file",
+                "run --replay HOME/small.csv --suites roundtrip | --replay does not apply to suite roundtrip",
+                "run --replay HOME/small.csv --sizes 64 | the trace sets the sizes",
+                "run --replay HOME/small.csv --speed 0 | the rate must be from",
+                "run --replay HOME/small.csv --speed 2 --rates 1k | --speed cannot be combined",
+                "sweep --replay HOME/small.csv --speed 2 | --speed cannot be combined",
+                "sweep --replay HOME/small.csv --arrivals poisson | the trace sets the send times",
+                "run --speed 2 | no effect without --replay",
+                "run --sizes 200/4k --suites roundtrip,throughput | does not apply to suite throughput",
+                "run --payload HOME/samples --suites codecs | --payload does not apply to suite codecs",
+                "run --payload HOME/samples | hold only the header",
+                "run --payload HOME/samples --sizes 200/8k | would inflate the compression ratio",
+                "run --payload HOME/samples --sizes 64 --transports tcp-nio+lz4+batch?bytes=8192 | holds up to 8192",
+                "run --payload HOME/samples --sizes 200/4k --transports tcp-nio --server 127.0.0.1:4000 | use --hosts",
+                "run -- -p workload=200/4096 | use --sizes or --replay"
+            })
+    void shouldRejectBeforeMeasuring(String arguments, String reason) {
+        assertThat(dryRun(arguments).error()).contains(reason);
+    }
+
+    @Test
+    void shouldPlanEachSizeAsAScenarioOfTheLatencySuites() {
+        assertThat(dryRun("run --transports tcp-nio --sizes 64,200/4KiB")
+                        .plan()
+                        .lines()
+                        .filter(line -> line.startsWith("  ")))
+                .containsExactly(
+                        "  roundtrip  tcp-nio closed 64 B",
+                        "  roundtrip  tcp-nio closed 200 B requests, 4 KiB responses",
+                        "  openloop  tcp-nio offered 64 B 10k/s",
+                        "  openloop  tcp-nio offered 200 B requests, 4 KiB responses 10k/s");
+    }
+
+    @Test
+    void shouldMeasureTheWholeTraceOrStateThePart() throws IOException {
+        Path experiment =
+                Files.writeString(home.resolve("e.yaml"), "transports: tcp-nio,uds\nreplay: small.csv\nspeed: 2");
+
+        assertThat(dryRun("run " + experiment).plan())
+                .contains("(4 rows) 2/s", "1 x 2000 ms measurement", "not sliced")
+                .doesNotContain("a fork replays");
+        assertThat(dryRun("run " + experiment + " --speed 0.1").plan())
+                .contains("a fork replays the first 30.0 s of 40.0 s", "-r 40s");
+    }
+
+    @Test
+    void shouldRedactTheFileNamesOfACommandLine() {
+        assertThat(WorkloadOptions.redact(List.of("run", "--replay", "a.csv", "--payload=b,c", "--speed", "2")))
+                .containsExactly("run", "--replay", "<file>", "--payload=<file>", "--speed", "2");
+    }
+}
