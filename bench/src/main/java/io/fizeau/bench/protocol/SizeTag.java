@@ -14,7 +14,7 @@ public final class SizeTag {
 
     /** Returns the tag of a request and its response, whose lengths are at most {@link SizeClass#MAX_BYTES}. */
     public static int of(final int requestBytes, final int responseBytes) {
-        return SizeClass.of(requestBytes, responseBytes).ordinal() << LENGTH_BITS | responseBytes;
+        return (SizeClass.of(requestBytes, responseBytes).index() << LENGTH_BITS) | responseBytes;
     }
 
     /** Returns the length of the response. */
@@ -22,7 +22,7 @@ public final class SizeTag {
         return tag & ((1 << LENGTH_BITS) - 1);
     }
 
-    /** Returns the ordinal of the size class, from 0 to 15. A corrupt tag may name no class. */
+    /** Returns the index of the size class, from 0 to 15. A corrupt tag may name no class. */
     public static int classIndex(final int tag) {
         return tag >>> LENGTH_BITS;
     }

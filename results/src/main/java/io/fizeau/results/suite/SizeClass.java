@@ -64,6 +64,11 @@ public enum SizeClass {
                 : Optional.empty();
     }
 
+    /** Returns the position in ascending order, from 0. It is part of the message header, and is not stored in runs. */
+    public int index() {
+        return ordinal();
+    }
+
     /** Returns the name of the latency distribution, such as {@code size.4k}. */
     public String id() {
         return ID_PREFIX + limit;

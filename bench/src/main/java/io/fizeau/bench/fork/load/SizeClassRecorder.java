@@ -23,7 +23,7 @@ final class SizeClassRecorder {
 
     private SizeClassRecorder(final MessageSizes sizes) {
         this.sizes = sizes;
-        sizes.bounds().classes().forEach(sizeClass -> recorders[sizeClass.ordinal()] = LatencyRecorder.withEpisodes());
+        sizes.bounds().classes().forEach(sizeClass -> recorders[sizeClass.index()] = LatencyRecorder.withEpisodes());
     }
 
     /** Returns a recorder, or null if all messages of the workload are in one class. */
@@ -64,11 +64,11 @@ final class SizeClassRecorder {
         for (long sequence = 0; sequence < scheduledCount; sequence++) {
             scheduledCounts[
                     SizeClass.of(sizes.requestBytes(sequence), sizes.responseBytes(sequence))
-                            .ordinal()]++;
+                            .index()]++;
         }
         final List<SizeClassLatency> classes = new ArrayList<>();
         for (final SizeClass sizeClass : SizeClass.values()) {
-            final int index = sizeClass.ordinal();
+            final int index = sizeClass.index();
             final LatencyRecorder recorder = recorders[index];
             final long missingCount = Math.max(0, scheduledCounts[index] - responseCounts[index]);
             if (recorder != null && responseCounts[index] + missingCount > 0) {
