@@ -65,6 +65,7 @@ public enum SizeClass {
     }
 
     /** Returns the position in ascending order, from 0. It is part of the message header, and is not stored in runs. */
+    @SuppressWarnings("EnumOrdinal") // the constants are declared in ascending order
     public int index() {
         return ordinal();
     }

@@ -74,12 +74,12 @@ class MultiHostIT {
         }
     }
 
-    /** The server fails the fork if it does not have the samples for its responses. */
+    /** Each host has its own /tmp. The server fails the fork if it does not have the samples for its responses. */
     @Test
     void shouldCopyTheTraceAndTheSamplesToHostsThatLackThem(@TempDir Path directory) throws IOException {
         Path trace = Files.writeString(directory.resolve("trace.csv"), "0,64,4000\n0.001,200,64\n");
         Path samples = Files.writeString(directory.resolve("samples"), "sample ".repeat(1_000));
-        try (NamespaceHosts hosts = NamespaceHosts.start(2, "mount -t tmpfs none " + directory)) {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             NamespaceHosts.LauncherProcess run = hosts.fizeau(
                     "run --hosts box1,box2 --rounds 1 --transports tcp-nio --replay " + trace + " --payload " + samples,
                     SHORT_RUN.subList(4, SHORT_RUN.size()),
