@@ -67,7 +67,8 @@ public record Percentile(String latencyName, String percentileName) implements F
         if (sizeClass.isPresent()) {
             // Missing messages have the highest ranks.
             return ForkMetrics.count(fork, sizeClass.get().missing().id())
-                    > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100 || Saturation.isLatencyUnbounded(fork);
+                            > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100
+                    || Saturation.isLatencyUnbounded(fork);
         }
         final boolean isFromIntendedTime = latencyName.equals(RESPONSE)
                 || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER)

@@ -1,8 +1,8 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.OpenLoopMetrics;
-import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.ScheduleLag;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;

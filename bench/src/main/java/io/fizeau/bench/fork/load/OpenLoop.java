@@ -9,8 +9,6 @@ import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.message.BenchmarkFrame;
-import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;

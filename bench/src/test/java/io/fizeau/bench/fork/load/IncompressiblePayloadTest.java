@@ -3,10 +3,9 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.load.fanout.FanOutLoad;
 import io.fizeau.bench.fork.load.fanout.FanOutSettings;
-import io.fizeau.bench.common.workload.Workload;
-import io.fizeau.bench.fork.load.many.FanOutLoad;
 import io.fizeau.bench.fork.load.many.MultiConnectionEchoLoad;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;

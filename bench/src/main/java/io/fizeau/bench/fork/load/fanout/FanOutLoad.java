@@ -1,11 +1,11 @@
 package io.fizeau.bench.fork.load.fanout;
 
+import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.OpenLoopCounts;
 import io.fizeau.bench.fork.load.PacedSender;
 import io.fizeau.bench.fork.load.PacedSink;
 import io.fizeau.bench.fork.load.PhaseReport;
-import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
