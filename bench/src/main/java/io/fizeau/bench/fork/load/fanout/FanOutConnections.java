@@ -6,6 +6,7 @@ import io.fizeau.bench.fork.load.DeliveryThread;
 import io.fizeau.bench.fork.load.LoadConnection;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
+import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import java.util.ArrayList;
@@ -102,7 +103,9 @@ final class FanOutConnections implements AutoCloseable {
                 throw connection.controlChannel().failure("a connection of the fan-out is closed");
             }
         }
-        return context.usesInternalThreads() ? 0 : context.node().poll(POLL_LIMIT);
+        PollLog.beforePoll();
+        return PollLog.afterPoll(
+                context.usesInternalThreads() ? 0 : context.node().poll(POLL_LIMIT));
     }
 
     /**
