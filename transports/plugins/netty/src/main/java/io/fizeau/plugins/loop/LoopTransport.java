@@ -42,6 +42,14 @@ public abstract class LoopTransport implements Transport {
     /** The kernel reports a closed or killed peer at once. This bound leaves room for a loaded host. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(5);
 
+    // Netty reads both properties when its classes initialise. A value from --jvm-args takes precedence.
+    static {
+        // A fork's heap of 512 MiB would select the low-memory mode, which has no thread-local buffer caches.
+        System.getProperties().putIfAbsent("io.netty.allocator.lowMemory", "false");
+        // The leak detector samples stack traces, so its cost would depend on the depth of the harness's stack.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+    }
+
     /** Creates the transport. */
     protected LoopTransport() {}
 
