@@ -1,5 +1,5 @@
 # Is io_uring faster than epoll here? Both run under Netty, once spinning and once blocking.
-suites: [roundtrip, throughput]
+suites: roundtrip
 sizes: 256
 transports:
   - netty?io=epoll

@@ -8,23 +8,29 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.profile.CodeCategory;
 import io.fizeau.results.profile.FrameChange;
 import io.fizeau.results.profile.RunProfiles;
 import io.fizeau.results.profile.SideProfile;
 import io.fizeau.results.profile.StackFrames;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The text form of a run's profiles: the costs per message of each side, and the frames that grew most. */
 final class ProfileTables {
     private static final int MAX_NAMED_FRAMES = 3;
+
+    /** The ratio of profiled to measured CPU time above which a profile no longer explains the measurement. */
+    private static final double MAX_INFLATION = 1.5;
 
     private final RunEvaluation evaluation;
     private final RunProfiles profiles;
@@ -70,10 +76,15 @@ final class ProfileTables {
         final Grid grid = new Grid(columns.toArray(GridColumn[]::new));
         final List<String> growth = new ArrayList<>();
         final List<String> largest = new ArrayList<>();
+        final List<String> inflated = new ArrayList<>();
         for (final ScenarioMember member : profiles.members(scenario)) {
             for (final SideProfile profile : profiles.sides(member.key())) {
                 grid.add(cells(member.name(), profile));
                 largest.add(member.name() + ", " + profile.side() + ": " + largestFrames(profile));
+            }
+            final double inflation = inflation(member);
+            if (inflation > MAX_INFLATION) {
+                inflated.add(String.format(Locale.ROOT, "%s (%.1f times)", member.name(), inflation));
             }
             member.baseline()
                     .ifPresent(baseline -> growth.add(
@@ -82,10 +93,28 @@ final class ProfileTables {
         return new DocumentTable(
                 "CPU time per message: " + scenario.fullTitle(),
                 grid,
-                Stream.concat(
+                Stream.of(
                                 LabeledText.of("grew", growth),
-                                LabeledText.of("largest", isFull || growth.isEmpty() ? largest : List.of()))
+                                LabeledText.of("largest", isFull || growth.isEmpty() ? largest : List.of()),
+                                LabeledText.of(
+                                        "inflated",
+                                        inflated.isEmpty()
+                                                ? List.of()
+                                                : List.of(
+                                                        String.join(", ", inflated)
+                                                                + ": more CPU time than the measured forks, from profiler overhead, JIT or a slower host. Use proportions, not times.")))
+                        .flatMap(Function.identity())
                         .toList());
+    }
+
+    /** Returns the ratio of a row's profiled to its measured CPU time per message; NaN if the latter is unknown. */
+    private double inflation(final ScenarioMember member) {
+        final double profiledNs = profiles.sides(member.key()).stream()
+                .mapToDouble(side -> SideProfile.totalNs(side.workNs()) + SideProfile.totalNs(side.emptyPollNs()))
+                .sum();
+        return profiledNs
+                / (RowMetrics.value(member.row(), Metrics.CLIENT_CPU).value()
+                        + RowMetrics.value(member.row(), Metrics.SERVER_CPU).value());
     }
 
     private static List<String> cells(final String name, final SideProfile profile) {

@@ -75,6 +75,14 @@ class FlameGraphSectionTest {
                 .doesNotContain("<img");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, false", "1000000000000, true"})
+    void shouldWarnIfAProfileHasFarMoreCpuTimeThanTheMeasurement(long totalNs, boolean isInflated) throws IOException {
+        String report = report(runWith("[work];a.B.c_[j] " + totalNs + '\n'));
+
+        assertThat(report.contains("more CPU time than the measured forks")).isEqualTo(isInflated);
+    }
+
     @Test
     void shouldBoundTheSizeOfAGraph() throws IOException {
         String stacks = IntStream.range(0, 300)

@@ -183,7 +183,7 @@ public final class ControlChannel {
     }
 
     /**
-     * Polls the node if the poll interval has elapsed, and makes one round trip with a control message. Blocks until
+     * Polls a non-blocking node if the poll interval has elapsed, and makes one round trip with a control message. Blocks until
      * the response arrives.
      *
      * @param pauseServerCounters true to pause the server's cost counters, false to resume them. Starting a new phase also resumes
@@ -192,7 +192,9 @@ public final class ControlChannel {
      */
     void ping(final boolean pauseServerCounters) {
         areServerCountersPaused = pauseServerCounters;
-        checkLiveness(System.nanoTime());
+        if (!isBlocking) { // with nothing in flight, a blocking poll would wait for its whole timeout
+            checkLiveness(System.nanoTime());
+        }
         requestProgress();
     }
 

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
  * that first runs it, and {@code io_uring_enter} fails with EINVAL on any other.
  */
 final class CallerEventLoop implements LoopDriver {
-    private static final long MAX_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Short, because the harness also polls an idle node between time slices. Still longer than a kernel tick. */
+    private static final long MAX_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private static final long AWAIT_STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long AWAIT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long NON_BLOCKING = -1;
