@@ -16,9 +16,10 @@ public final class Saturation {
         return hasQueue(fork, FanOutMetrics.STANDING_QUEUE);
     }
 
-    /** Returns whether the fork is saturated and has a slow subscriber. Saturation is then a result, not an error. */
+    /** Returns whether the fork is saturated and its server waits for a slow subscriber. Saturation is then a result, not an error. */
     public static boolean isHeldBack(final ForkResult fork) {
-        return isSaturated(fork) && fork.secondary(FanOutMetrics.SLOW_RATE.id()).isPresent();
+        return isSaturated(fork)
+                && fork.secondary(FanOutMetrics.SLOW_LOSSLESS_QUEUE.id()).isPresent();
     }
 
     /** Returns whether the slow subscriber fell behind, but buffers absorbed its whole backlog. */

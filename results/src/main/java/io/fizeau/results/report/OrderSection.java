@@ -2,6 +2,7 @@ package io.fizeau.results.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
@@ -105,12 +106,15 @@ final class OrderSection {
     /** Returns the benchmark and the parameters that usually distinguish rows. */
     private static String label(final ForkEntry fork) {
         final StringBuilder label = new StringBuilder(fork.key().simpleName());
-        for (final String name : List.of("transport", "messageBytes", "rate", "sends", "impair", "congestion")) {
+        for (final String name :
+                List.of("transport", "rate", "sends", "impair", "congestion", "subscribers", "slowSubscriber")) {
             final String value = fork.key().param(name);
             if (!value.isEmpty() && !value.equals("none") && !value.equals("host")) {
                 label.append(' ').append(name.equals("transport") ? value : name + '=' + value);
             }
         }
-        return label.toString();
+        final boolean hasSize = !fork.key().param("messageBytes").isEmpty();
+        return Document.joinNonEmpty(
+                ", ", label.toString(), hasSize ? fork.key().workloadLabel() : "");
     }
 }

@@ -2,12 +2,15 @@ package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.StoredProfile;
+import io.fizeau.results.table.RunTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,11 +79,27 @@ class FlameGraphSectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, false", "1000000000000, true"})
+    @CsvSource({"2900000, false", "3100000, true"})
     void shouldWarnIfAProfileHasFarMoreCpuTimeThanTheMeasurement(long totalNs, boolean isInflated) throws IOException {
-        String report = report(runWith("[work];a.B.c_[j] " + totalNs + '\n'));
+        Path run = runWith("[work];a.B.c_[j] " + totalNs + '\n');
+        ObjectMapper json = new ObjectMapper();
+        try (Stream<Path> forks = Files.list(run.resolve("jmh"))) {
+            for (Path fork : forks.toList()) {
+                JsonNode result = json.readTree(fork.toFile());
+                for (String metric : List.of("client:cpu.norm", "server:cpu.norm")) {
+                    result.get(0)
+                            .withObject("/secondaryMetrics")
+                            .putObject(metric)
+                            .put("score", 1_000)
+                            .put("scoreUnit", "ns/op");
+                }
+                json.writeValue(fork.toFile(), result);
+            }
+        }
 
-        assertThat(report.contains("more CPU time than the measured forks")).isEqualTo(isInflated);
+        String text = OutputFormat.TEXT.render(RunTable.of(RunReader.read(run)), false);
+
+        assertThat(text.contains("inflated")).as(text).isEqualTo(isInflated);
     }
 
     @Test

@@ -17,7 +17,8 @@ final class EmptyPollRule {
     /** Delivery, and socket writes: a transport may transmit in a poll that delivers nothing. */
     private static final Pattern WORK = Pattern.compile("io\\.fizeau\\..*\\.onMessage_\\[j]"
             + "|(sun\\.nio\\.ch|.*\\.channel\\.unix)\\.\\w+\\.(write|send)\\w*_\\[j]"
-            + "|(__GI_)?(__libc_|__)?(writev?|send|sendto|sendm?msg)");
+            + "|(__GI_)?(__libc_|__)?(writev?|send|sendto|sendm?msg)"
+            + "|(tcp|udp)_sendmsg_\\[k]");
 
     private EmptyPollRule() {}
 

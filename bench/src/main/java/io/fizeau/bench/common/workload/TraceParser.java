@@ -33,6 +33,10 @@ public final class TraceParser {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final Pattern HEADER = Pattern.compile("\"?\\p{L}[^,]*(, *\"?\\p{L}[^,]*){2}");
 
+    /** A header that names another time unit, or the response before the request. */
+    private static final Pattern CONTRADICTING_HEADER =
+            Pattern.compile("(?i)^[^,]*((?<!\\p{L})[mun]s(?!\\p{L})|milli|micro|nano)|^[^,]*,[^,]*(resp|reply)");
+
     private final Path path;
     private final OutputStream records;
     private final TraceStatistics statistics = new TraceStatistics();
@@ -100,6 +104,9 @@ public final class TraceParser {
             return;
         }
         if (statistics.rowCount() == 0 && !hasHeader && HEADER.matcher(line).matches()) {
+            if (CONTRADICTING_HEADER.matcher(line).find()) {
+                throw error("the columns must be time in seconds, request size and response size, in this order");
+            }
             hasHeader = true;
             return;
         }

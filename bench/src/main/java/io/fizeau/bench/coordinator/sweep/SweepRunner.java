@@ -39,6 +39,9 @@ import org.openjdk.jmh.results.RunResult;
  * before the next fork starts. Not thread-safe.
  */
 public final class SweepRunner {
+    /** A probe cannot show that a rate is sustained if it offered less than this fraction of it. */
+    private static final double MIN_OFFERED_FRACTION = 0.9;
+
     /** The key of the fork note that holds the probe's outcome. */
     private static final String VERDICT_NOTE = "sweep";
 
@@ -332,10 +335,16 @@ public final class SweepRunner {
                     ReplayTrace.rowCountOf(baseRow.params()).isPresent()
                             ? ProbeMetrics.scheduledPerSecond(result)
                             : ratePerSecond;
-            return criterion.evaluate(
+            final ProbeEvaluation evaluation = criterion.evaluate(
                     ProbeMetrics.of(result),
                     Arrivals.parse(plan.arrivals(), offeredPerSecond, 0),
                     duration.toNanos() / NS_PER_SECOND);
+            return evaluation.outcome() == ProbeOutcome.PASS && offeredPerSecond < MIN_OFFERED_FRACTION * ratePerSecond
+                    ? new ProbeEvaluation(
+                            ProbeOutcome.INCONCLUSIVE,
+                            "the replayed start of the trace is below its mean rate: use a shorter trace",
+                            true)
+                    : evaluation;
         }
 
         /**

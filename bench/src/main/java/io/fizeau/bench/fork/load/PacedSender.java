@@ -24,6 +24,11 @@ public final class PacedSender {
     private static final int MAX_RING_CAPACITY = 1 << 20;
     private static final double NS_PER_SECOND = 1e9;
 
+    /** The longest wait for a message beyond the planned end of a phase. A trace may be idle for minutes. */
+    private static final long MAX_OVERRUN_NS = 1_000_000_000;
+
+    private static final long END_MARGIN_NS = 100_000_000;
+
     private final SendSchedule schedule;
     private final NanoClock clock;
     private final PacedSink sink;
@@ -95,10 +100,14 @@ public final class PacedSender {
      * Polls for responses until the next intended send time, and sends a message. If behind schedule, polls once and
      * sends immediately. Retries under back pressure.
      *
-     * @return the message's sequence number.
+     * @return the message's sequence number; -1 if the phase's planned duration ended in a long gap of the schedule.
      */
     public long sendNext() {
         final long intendedNs = nextIntendedNs();
+        if (nextOffsetNs > maxOverdueOffsetNs && intendedNs - clock.nanoTime() > MAX_OVERRUN_NS) {
+            idleUntilPlannedEnd();
+            return -1;
+        }
         lastOffsetNs = nextOffsetNs;
         nextOffsetNs = schedule.nextOffsetNs();
         long nowNs = clock.nanoTime();
@@ -150,12 +159,21 @@ public final class PacedSender {
         return unsentCount;
     }
 
+    /** Waits a little longer than planned, so that JMH has ended the iteration and counts no further operation. */
+    private void idleUntilPlannedEnd() {
+        final long nowNs = clock.nanoTime();
+        final long endNs = nowNs + Math.max(0, startNs + maxOverdueOffsetNs - nowNs) + END_MARGIN_NS;
+        while (clock.nanoTime() - endNs < 0) {
+            sink.idle(endNs);
+        }
+    }
+
     private boolean isOverdue(final long nowNs) {
         return hasStarted && startNs + nextOffsetNs - nowNs <= 0 && nextOffsetNs <= maxOverdueOffsetNs;
     }
 
     /**
-     * Sets the planned duration of a phase. Later messages never count as overdue. An iteration that ends during a gap
+     * Sets the planned duration of a phase. Later messages never count as overdue. An iteration that ends in a short gap
      * in the schedule returns with the first message of the next burst, and the rest of that burst is not a backlog.
      */
     void setPlannedDuration(final long durationNs) {

@@ -34,6 +34,7 @@ class SampleAttributionTest {
         "io.fizeau.bench.L.run_[j];x.C.send_[j], true, false",
         "x.Sender.doWork_[j];x.Publication.send_[j], true, true",
         "x.Sender.doWork_[j];x.Publication.send_[j];sendto;udp_sendmsg_[k], true, false",
+        "x.L.run_[j];x.Ring.enter_[j];io_send_[k];tcp_sendmsg_[k], true, false",
         "x.L.run_[j];org.agrona.concurrent.YieldingIdleStrategy.idle_[j];sched_yield, false, true"
     })
     void shouldCountOnlyWaitingAsEmptyPolls(String stack, boolean wasWaiting, boolean isEmptyPoll) {

@@ -67,6 +67,8 @@ class TraceParserTest {
                 "1767225600000,1,1 | t.csv:1: the time '1767225600000' is out of range",
                 "0,1,1;1e-999999999,1,1 | t.csv:2: the time",
                 "1,1,1;1,1,1 | at least two rows with different times",
+                "time,response,request;0,1,1;1,1,1 | t.csv:1: the columns must be",
+                "time_ms,request,response;0,1,1;1,1,1 | t.csv:1: the columns must be",
                 "a,b,c | at least two rows"
             })
     void shouldNameTheLineOfAnError(String lines, String message) {

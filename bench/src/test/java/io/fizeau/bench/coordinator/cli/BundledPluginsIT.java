@@ -59,8 +59,8 @@ class BundledPluginsIT {
                     .hasSize(2)
                     .allSatisfy(row -> assertThat(row.forks()).hasSize(1));
             assertThat(fizeau.out())
-                    .containsPattern("netty +spinning +[\\d.]+ [mu]s")
-                    .containsPattern("grpc\\S+ +spinning +[\\d.]+ [mu]s");
+                    .containsPattern("netty +~?[\\d.]+ [mu]s")
+                    .containsPattern("grpc\\S+ +~?[\\d.]+ [mu]s");
             assertThat(Files.readString(folder.resolve("experiment.yaml"))).doesNotContain("plugin");
         }
     }

@@ -51,6 +51,31 @@ class VirtualTimeTest {
     }
 
     @Test
+    void shouldEndAPhaseInALongGapOfTheScheduleWithoutSending() {
+        final VirtualServer server = new VirtualServer(sequence -> MS);
+        final PacedSender sender = new PacedSender(
+                new SendSchedule() {
+                    @Override
+                    public void restart(final int phase) {}
+
+                    @Override
+                    public long nextOffsetNs() {
+                        return 600_000 * MS;
+                    }
+                },
+                1,
+                DEADLINE_NS,
+                server,
+                server);
+        sender.setPlannedDuration(2_000 * MS);
+        sender.begin(1);
+
+        assertThat(sender.sendNext()).isNegative();
+        assertThat(server.nanoTime()).isBetween(2_000 * MS, 3_000 * MS);
+        assertThat(sender.accepted()).isZero();
+    }
+
+    @Test
     void shouldMatchMeanOfMD1Queue() {
         // Pollaczek-Khinchine: at 50% utilization, the mean wait is half the service time.
         final PhaseReport report =

@@ -72,8 +72,8 @@ final class CopyTracker {
         }
         copyCount++;
         copyLatencies.recordConcurrent(intendedNs, nowNs);
-        standingQueue.record(sequence, nowNs - intendedNs);
         if (pendingCopies.isComplete(sequence)) {
+            standingQueue.record(sequence, pendingCopies.lastArrivalNs(sequence) - intendedNs);
             lastCopies.onResponse(sequence, intendedNs, pendingCopies.lastArrivalNs(sequence));
         }
     }
