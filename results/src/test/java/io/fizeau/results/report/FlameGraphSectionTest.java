@@ -91,7 +91,10 @@ class FlameGraphSectionTest {
                             .withObject("/secondaryMetrics")
                             .putObject(metric)
                             .put("score", 1_000)
-                            .put("scoreUnit", "ns/op");
+                            .put("scoreUnit", "ns/op")
+                            .putArray("rawData")
+                            .addArray()
+                            .add(1_000);
                 }
                 json.writeValue(fork.toFile(), result);
             }

@@ -71,6 +71,10 @@ public abstract class LoopTransport implements Transport {
                 Guarantee.CROSSES_HOSTS,
                 Guarantee.ALLOCATES);
         if (isInternal(settings)) {
+            if (settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN) {
+                throw TransportException.badRequest(
+                        name() + ": wait=spin cannot be combined with threading=internal, whose event loop blocks");
+            }
             return common.with(Guarantee.LIBRARY_THREADS, Guarantee.CONCURRENT_SEND);
         }
         return settings.get(WAIT) == LoopWaitStrategy.SELECT
