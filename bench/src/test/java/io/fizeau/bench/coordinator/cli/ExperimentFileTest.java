@@ -99,7 +99,11 @@ class ExperimentFileTest {
         DryRun run = DryRun.of(Path.of("..").toAbsolutePath().normalize(), "run", example.toString(), "--out=" + home);
 
         assumeTrue(!run.err().matches("(?s).*(no JDK \\d+ was found|no git working tree).*"), run.err());
-        assertThat(run.plan()).contains("(baseline)", "about ");
+        assumeTrue(
+                Files.exists(Path.of("../transports/plugins/netty/target/plugin"))
+                        || !run.err().contains("'netty'"),
+                "the Netty plug-in is built in the package phase");
+        assertThat(run.plan()).containsPattern("\\(baseline\\)|Baseline: ").contains("about ");
     }
 
     private String write(String yaml) throws IOException {
