@@ -52,7 +52,8 @@ public final class FlameGraphProfiler implements InternalProfiler {
             final BenchmarkParams benchmarkParams,
             final IterationParams iterationParams,
             final IterationResult result) {
-        if (isMeasuring) {
+        // A failed iteration has no result, and an exception from here would hide its cause.
+        if (isMeasuring && !result.getRawPrimaryResults().isEmpty()) {
             sampleBufferBytes -= new Allocation(0, 0)
                     .withoutSampleBuffer(result.getPrimaryResult(), benchmarkParams.getTimeUnit())
                     .bytes();

@@ -74,7 +74,7 @@ final class SampleFile {
 
     private static String name(final RecordedFrame frame) {
         final RecordedMethod method = frame.getMethod();
-        if (method == null) {
+        if (method == null || method.getName() == null || method.getDescriptor() == null || method.getType() == null) {
             return "[unknown]";
         }
         return method.getDescriptor().endsWith(NON_JAVA_DESCRIPTOR)

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
@@ -126,7 +127,7 @@ public final class ProfileRunner {
                     final ForkLaunch launch = Objects.requireNonNull(launches.get(row.variant()));
                     try (ForkRunner runner =
                             new ForkRunner(experiment.profile(), experiment.jmh(), folder, link, launch)) {
-                        files.write(row, runner.profile(row, round));
+                        files.write(row, profileWithOneRetry(runner, row, round, progress, shutdown));
                     } catch (final TransportException e) {
                         failedRows.add(row);
                         files.writeFailure(
@@ -140,5 +141,23 @@ public final class ProfileRunner {
             return new RunOutcome(false, String.valueOf(e.getMessage()), measured.failedForks());
         }
         return new RunOutcome(!shutdown.isRequested(), "", measured.failedForks() + failedRows.size());
+    }
+
+    /** Repeats a failed fork once, and reports that. A profile enters no verdict, so the repetition cannot bias one. */
+    private static ProfiledFork profileWithOneRetry(
+            final ForkRunner runner,
+            final PlannedRow row,
+            final int round,
+            final ProgressListener progress,
+            final GracefulShutdown shutdown) {
+        try {
+            return runner.profile(row, round);
+        } catch (final TransportException e) {
+            if (shutdown.isRequested()) {
+                throw e;
+            }
+            progress.onStep("profiling " + row + " again, because it failed: " + TransportException.messageOf(e));
+            return runner.profile(row, round);
+        }
     }
 }
