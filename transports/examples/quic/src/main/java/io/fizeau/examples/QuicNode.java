@@ -218,7 +218,7 @@ final class QuicNode extends CallbackNode {
                     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(200));
                 }
             } catch (final IOException e) {
-                dispatchClose(CloseReason.PEER_LOST);
+                dispatchClose(isOpenReceived ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
