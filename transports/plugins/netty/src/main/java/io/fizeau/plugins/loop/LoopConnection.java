@@ -19,8 +19,6 @@ public abstract class LoopConnection extends CallbackConnection {
     protected final LoopDriver driver;
 
     private final int batchBytes;
-    /** A write to io_uring is only a queued request, until the loop's next iteration submits it. */
-    private final boolean writesNeedIteration;
 
     private int untransmittedBytes; // sending thread only
 
@@ -33,7 +31,6 @@ public abstract class LoopConnection extends CallbackConnection {
         super(node, remoteAddress, node.settings().maxMessageBytes(), handler, isAccepted);
         this.driver = node.driver();
         this.batchBytes = node.settings().batchBytes();
-        this.writesNeedIteration = node.settings().io() == IoType.URING;
     }
 
     /** Returns {@code ACCEPTED} if the library can take a message now, otherwise {@code BACK_PRESSURED} or {@code CLOSED}. */
@@ -116,9 +113,6 @@ public abstract class LoopConnection extends CallbackConnection {
         if (untransmittedBytes > 0) {
             untransmittedBytes = 0;
             transmit();
-            if (writesNeedIteration) {
-                driver.runIo();
-            }
         }
     }
 }
