@@ -6,7 +6,7 @@
 
   <groupId>io.fizeau</groupId>
   <artifactId>fizeau-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Fizeau</name>
   <description>A JMH benchmark harness for message transports.</description>
@@ -22,6 +22,7 @@
     <module>core</module>
     <module>transports</module>
     <module>transports/plugins/netty</module>
+    <module>transports/plugins/aeron-cluster</module>
     <module>results</module>
     <module>bench</module>
   </modules>
@@ -459,6 +460,16 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.7.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.11.2</version>
         </plugin>
 
         <!-- Only in the profile jcstress. -->

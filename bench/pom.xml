@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.fizeau</groupId>
     <artifactId>fizeau-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>fizeau-bench</artifactId>
@@ -116,10 +116,23 @@
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
     </dependency>
-    <!-- Only orders the build: the launcher, the release and the tests need the plug-in. It adds nothing to a class path. -->
+    <!-- These only order the build: the launcher, the release and the tests need the plug-ins. They add nothing to a class path. -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-plugin-netty</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.fizeau</groupId>
+      <artifactId>fizeau-plugin-aeron-cluster</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.fizeau</groupId>
     <artifactId>fizeau-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>fizeau-results</artifactId>
@@ -130,6 +130,33 @@
   </build>
 
   <profiles>
+    <!-- The release archive has DuckDB's native libraries for all supported platforms. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>duckdb-release</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeArtifactIds>duckdb_jdbc</includeArtifactIds>
+                  <includes>libduckdb_java.so_linux_*,libduckdb_java.so_macos_*</includes>
+                  <outputDirectory>${project.build.directory}/duckdb</outputDirectory>
+                  <markersDirectory>${project.build.directory}/duckdb-markers</markersDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>linux-arm64</id>
       <activation>

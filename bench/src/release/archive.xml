@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The release archive: the launcher, both jars and the plug-ins in lib, and the documentation. It needs only a Java 17 runtime. -->
+<!-- The release archive: the launcher, the jars and native libraries in lib, the SPI, the docs, the notebooks and the reference runs. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
@@ -24,17 +24,37 @@
   </files>
   <fileSets>
     <fileSet>
+      <directory>../core/target</directory>
+      <outputDirectory>spi</outputDirectory>
+      <includes>
+        <include>fizeau-core-${project.version}*.jar</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../results/target/duckdb</directory>
+      <outputDirectory>lib</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>../transports/plugins/netty/target/plugin</directory>
       <outputDirectory>lib/plugins/netty</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>../transports/plugins/aeron-cluster/target/plugin</directory>
+      <outputDirectory>lib/plugins/aeron-cluster</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>..</directory>
       <outputDirectory/>
       <includes>
         <include>LICENSE</include>
+        <include>CITATION.cff</include>
         <include>*.md</include>
         <include>config/jvm-options</include>
         <include>docs/**</include>
+        <include>notebooks/*.*</include>
+        <include>notebooks/fizeau/*.py</include>
+        <include>results/reference/*.zip</include>
+        <include>results/reference/README.md</include>
       </includes>
     </fileSet>
   </fileSets>

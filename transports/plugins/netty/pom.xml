@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.fizeau</groupId>
     <artifactId>fizeau-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../..</relativePath>
   </parent>
 

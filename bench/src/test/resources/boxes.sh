@@ -106,7 +106,11 @@ EOF
         if nsenter --net="/run/netns/$name-0" sinfo --noheader --nodes="box$3" --format=%T | grep -q completing; then
             nsenter --net="/run/netns/$name-0" scontrol update "node=box$3" State=DOWN Reason=killed || true
         fi
-        for job in $(nsenter --net="/run/netns/$name-0" squeue --noheader --states=PENDING --format=%A); do
+        # slurmd refuses a job that is launched in the second of its requeue, because the job's credential counts as
+        # revoked, and the job then ends for good. The task IDs of %i keep an update from reaching the whole array.
+        pending=$(nsenter --net="/run/netns/$name-0" squeue --noheader --array --states=PENDING --format=%i)
+        sleep 2
+        for job in $pending; do
             nsenter --net="/run/netns/$name-0" scontrol update "job=$job" StartTime=now || true
         done
         ;;

@@ -91,7 +91,6 @@ class ArchitectureTest {
                 .isSubsetOf(
                         "ScratchDirectory",
                         "OwnedFiles",
-                        "Cluster",
                         "TckCache",
                         "ListenerDirectory",
                         "PackedRun",

@@ -1,8 +1,9 @@
 package io.fizeau.bench.jmh;
 
+import io.fizeau.bench.common.latency.Disturbance;
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.common.latency.SlowMessage;
 import io.fizeau.bench.protocol.AtomicFile;
+import io.fizeau.results.run.TimelineBin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ import org.HdrHistogram.HistogramLogWriter;
 
 /**
  * Writes a fork's histograms to {@code PREFIX-LABEL.hlog}, in HdrHistogram's log format with one interval per
- * measurement iteration, and its slowest messages to {@code PREFIX-slowest.csv}. The benchmark and its parameters are
+ * measurement iteration, and its latency over time to {@code PREFIX-timeline.csv}. The benchmark and its parameters are
  * in each log's header comment. Files are replaced atomically after each iteration. Not thread-safe.
  *
  * <p>If a write fails, all of the fork's files are deleted and the error is printed to JMH's log. JMH's results are
@@ -32,8 +33,7 @@ final class HistogramLogs {
     private final String prefix;
     private final String description;
     private final Map<String, List<Histogram>> intervals = new LinkedHashMap<>();
-    private final StringBuilder slowestCsv = new StringBuilder("iteration,intendedEpochNs,latencyNs\n");
-    private int iterationCount;
+    private final StringBuilder timelineCsv = new StringBuilder(TimelineBin.CSV_HEADER + '\n');
     private boolean hasFailed; // set by add() after a failed write
 
     /**
@@ -50,8 +50,11 @@ final class HistogramLogs {
     }
 
     /** Adds an iteration and rewrites the files. */
-    void add(final IterationMetrics metrics, final long startEpochMs, final long endEpochMs) {
-        iterationCount++;
+    void add(
+            final IterationMetrics metrics,
+            final List<Disturbance> disturbances,
+            final long startEpochMs,
+            final long endEpochMs) {
         if (hasFailed) {
             return;
         }
@@ -67,11 +70,11 @@ final class HistogramLogs {
                 histograms.add(interval);
                 AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms));
             }
-            addSlowest(metrics.slowest());
+            addTimeline(metrics, disturbances);
         } catch (final IOException e) {
             hasFailed = true;
             intervals.keySet().forEach(label -> deleteIncomplete(logFile(label)));
-            deleteIncomplete(slowestFile());
+            deleteIncomplete(timelineFile());
             System.err.println("cannot write the histograms of this fork to " + directory + ": " + e);
         }
     }
@@ -80,8 +83,8 @@ final class HistogramLogs {
         return directory.resolve(prefix + '-' + label + ".hlog");
     }
 
-    private Path slowestFile() {
-        return directory.resolve(prefix + "-slowest.csv");
+    private Path timelineFile() {
+        return directory.resolve(prefix + '-' + TimelineBin.FILE_SUFFIX);
     }
 
     /** Deletes a log that lacks its last iterations, so that it is not mistaken for a complete one. */
@@ -93,16 +96,14 @@ final class HistogramLogs {
         }
     }
 
-    private void addSlowest(final List<SlowMessage> messages) throws IOException {
-        if (messages.isEmpty()) {
-            return;
+    private void addTimeline(final IterationMetrics metrics, final List<Disturbance> disturbances) throws IOException {
+        final LatencyDistribution latencies = metrics.distributions()
+                .getOrDefault(IterationMetrics.RESPONSE, metrics.distributions().get(IterationMetrics.SERVICE));
+        if (latencies != null && !latencies.timeline().isEmpty()) {
+            Timelines.of(latencies.timeline(), disturbances, System.currentTimeMillis() * 1_000_000 - System.nanoTime())
+                    .forEach(bin -> timelineCsv.append(bin.csvLine()).append('\n'));
+            AtomicFile.write(timelineFile(), timelineCsv.toString().getBytes(StandardCharsets.UTF_8));
         }
-        final long epochOffsetNs = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
-        for (final SlowMessage message : messages) {
-            slowestCsv.append(iterationCount + "," + (epochOffsetNs + message.intendedSendNs()) + ','
-                    + message.latencyNs() + '\n');
-        }
-        AtomicFile.write(slowestFile(), slowestCsv.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private byte[] formatLog(final String label, final List<Histogram> histograms) {

@@ -1,7 +1,6 @@
 package io.fizeau.bench.jmh;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.common.latency.SlowMessage;
 import io.fizeau.bench.fork.load.OpenLoopCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
 import java.util.ArrayList;
@@ -18,14 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param distributions the latency distributions by label, in display order.
  * @param counts the message counters; {@link OpenLoopCounts#NONE} for a closed loop, which cannot lose messages.
- * @param slowest the slowest messages.
  * @param scalars the scalar metrics, such as the cost per message and protocol counters.
  */
 public record IterationMetrics(
-        Map<String, LatencyDistribution> distributions,
-        OpenLoopCounts counts,
-        List<SlowMessage> slowest,
-        List<SecondaryMetric> scalars) {
+        Map<String, LatencyDistribution> distributions, OpenLoopCounts counts, List<SecondaryMetric> scalars) {
     /** The label of the response time: from the intended send time to the response. */
     public static final String RESPONSE = "response";
 
@@ -55,7 +50,6 @@ public record IterationMetrics(
     /** Copies the collections. */
     public IterationMetrics {
         distributions = new LinkedHashMap<>(distributions);
-        slowest = List.copyOf(slowest);
         scalars = List.copyOf(scalars);
     }
 
@@ -63,7 +57,7 @@ public record IterationMetrics(
     public IterationMetrics with(final List<SecondaryMetric> additionalScalars) {
         final List<SecondaryMetric> allScalars = new ArrayList<>(scalars);
         allScalars.addAll(additionalScalars);
-        return new IterationMetrics(distributions, counts, slowest, allScalars);
+        return new IterationMetrics(distributions, counts, allScalars);
     }
 
     /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
@@ -73,12 +67,12 @@ public record IterationMetrics(
         }
         final Map<String, LatencyDistribution> allDistributions = new LinkedHashMap<>(distributions);
         allDistributions.put(label, distribution);
-        return new IterationMetrics(allDistributions, counts, slowest, scalars);
+        return new IterationMetrics(allDistributions, counts, scalars);
     }
 
     /** Returns a copy with other message counters. */
     public IterationMetrics withCounts(final OpenLoopCounts newCounts) {
-        return new IterationMetrics(distributions, newCounts, slowest, scalars);
+        return new IterationMetrics(distributions, newCounts, scalars);
     }
 
     /** Returns the metrics of an open loop. */
@@ -89,7 +83,7 @@ public record IterationMetrics(
         distributions.put(SCHEDULE_LAG, report.scheduleLag());
         distributions.put(SEND_LAG, report.sendLag());
         distributions.put(FLIGHT, report.flightTime());
-        return new IterationMetrics(distributions, report.counts(), report.slowestMessages(), costMetrics);
+        return new IterationMetrics(distributions, report.counts(), costMetrics);
     }
 
     /**
@@ -100,15 +94,12 @@ public record IterationMetrics(
     public static IterationMetrics ofClosedLoop(
             final LatencyDistribution service, final List<SecondaryMetric> costMetrics) {
         return new IterationMetrics(
-                service.count() == 0 ? Map.of() : Map.of(SERVICE, service),
-                OpenLoopCounts.NONE,
-                List.of(),
-                costMetrics);
+                service.count() == 0 ? Map.of() : Map.of(SERVICE, service), OpenLoopCounts.NONE, costMetrics);
     }
 
     /** Returns the metrics of a load that records no latencies. */
     public static IterationMetrics ofCostMetrics(final List<SecondaryMetric> costMetrics) {
-        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, List.of(), costMetrics);
+        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics);
     }
 
     /** Publishes these as the metrics of the iteration that has just ended. */

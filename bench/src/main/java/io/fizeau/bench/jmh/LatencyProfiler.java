@@ -87,6 +87,9 @@ public final class LatencyProfiler implements InternalProfiler {
         }
         primaryResults.clear();
         IterationMetrics.take();
+        if (directory != null) {
+            Disturbances.drain();
+        }
         Allocation.takeForClient();
         startCompilationTimeMs = compilationTimeMs();
         startEpochMs = System.currentTimeMillis();
@@ -107,7 +110,8 @@ public final class LatencyProfiler implements InternalProfiler {
         final double jitFraction = (double) (compilationTimeMs() - startCompilationTimeMs)
                 / Math.max(1, System.currentTimeMillis() - startEpochMs);
         if (directory != null) {
-            getOrCreateLogs(benchmarkParams, directory).add(metrics, startEpochMs, System.currentTimeMillis());
+            getOrCreateLogs(benchmarkParams, directory)
+                    .add(metrics, Disturbances.drain(), startEpochMs, System.currentTimeMillis());
         }
         final List<Result<?>> results = new ArrayList<>();
         metrics.distributions().forEach((label, distribution) -> results.add(new LatencyResult(label, distribution)));

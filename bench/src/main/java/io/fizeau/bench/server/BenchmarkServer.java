@@ -5,6 +5,7 @@ import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.datagram.trace.Trace;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,14 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
     /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
     default Optional<StallLog> drainStalls() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns the GC pauses of the server process since the previous call, as pairs of start and end on its
+     * {@link System#nanoTime()} clock. The result is empty for the first call, and if there is no separate process. May block.
+     */
+    default long[] drainGcPauses() {
+        return new long[0];
     }
 
     /** Returns the JVM version and flags of the server process, or an empty map if there is no separate process. */

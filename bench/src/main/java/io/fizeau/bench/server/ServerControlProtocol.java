@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfiler;
@@ -17,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * The server side of the control protocol between a benchmark and its server process. Responses are lines on standard
@@ -38,6 +41,7 @@ public final class ServerControlProtocol {
     static final String COUNTERS = "counters";
     static final String TRACES = "traces";
     static final String STALLS = "stalls";
+    static final String GC_PAUSES = "gc-pauses";
     static final String NOTES = "notes";
     static final String BEGIN_WARM_UP = "begin-warm-up";
     static final String END_WARM_UP = "end-warm-up";
@@ -90,6 +94,8 @@ public final class ServerControlProtocol {
                 yield "";
             }
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
+            case GC_PAUSES ->
+                LongStream.of(GcPauseLog.drain()).mapToObj(Long::toString).collect(Collectors.joining(" "));
             case MEMORY -> format(ProcessMemory.afterCollection());
             case TRACES -> TraceTransfer.write(NodeTraces.snapshotAll());
             case PROFILE_RESUME, PROFILE_PAUSE -> {

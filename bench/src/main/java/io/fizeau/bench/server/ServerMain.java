@@ -38,21 +38,23 @@ public final class ServerMain {
      * Serves one transport.
      *
      * @param args the spec, the bind address ({@code auto} for a free local one), the serving thread's CPU or
-     *     {@code none}, the allowed CPUs, the idle mode, the service time, then any CPUs for driver threads.
+     *     {@code none}, the allowed CPUs, the idle mode, the service time, then optionally the worker CPU count and the spare CPUs.
      */
     public static void main(final String[] args) {
         run(() -> {
             // This resets the inherited CPU affinity, from which transports may derive defaults when they are loaded.
             final ServerSettings serverSettings = parseSettings(args[2], args[3], args[4], args[5]);
             final List<Integer> spareCpus =
-                    Stream.of(args).skip(6).map(Integer::valueOf).toList();
+                    Stream.of(args).skip(7).map(Integer::valueOf).toList();
             final ConfiguredTransport transport = Transports.installed().resolve(args[0]);
             final Address bindAddress =
                     args[1].equals(CpuPlacement.AUTO) ? transport.loopbackAddress() : Address.parse(args[1]);
             return new ServerThread(
                     transport,
                     bindAddress,
-                    spareCpus.isEmpty() ? serverSettings : serverSettings.withSpareCpus(spareCpus),
+                    spareCpus.isEmpty()
+                            ? serverSettings
+                            : serverSettings.withSpareCpus(spareCpus, Integer.parseInt(args[6])),
                     error -> {},
                     ServerMain::fail);
         });
@@ -91,6 +93,7 @@ public final class ServerMain {
     static List<String> arguments(final String spec, final String bindAddress, final ServerSettings serverSettings) {
         final List<String> arguments = new ArrayList<>(List.of(spec, bindAddress));
         arguments.addAll(arguments(serverSettings));
+        arguments.add(Integer.toString(serverSettings.workerCpuCount()));
         serverSettings.spareCpus().forEach(cpu -> arguments.add(cpu.toString()));
         return arguments;
     }
@@ -122,7 +125,7 @@ public final class ServerMain {
             final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, localCpus);
             return ServerSettings.forMeasurement(placement.server(), localCpus, preferredIdleMode)
                     .withServiceTime(serviceTime)
-                    .withSpareCpus(placement.serverSpareCpus(localCpus));
+                    .withSpareCpus(placement);
         }
         final CpuSet allowedCpus = CpuSet.parse(allowedCpuList);
         // The thread that started this process may have been pinned. New threads must not inherit its affinity.

@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +167,14 @@ public final class ServerProcess implements BenchmarkServer {
         return request(ServerControlProtocol.STALLS)
                 .filter(line -> !line.isEmpty())
                 .map(StallLog::decode);
+    }
+
+    @Override
+    public synchronized long[] drainGcPauses() {
+        return request(ServerControlProtocol.GC_PAUSES).filter(line -> !line.isEmpty()).stream()
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .mapToLong(Long::parseLong)
+                .toArray();
     }
 
     @Override

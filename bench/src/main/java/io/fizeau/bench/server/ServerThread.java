@@ -2,7 +2,6 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.common.pin.DriverCpus;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.pin.TransportNotes;
 import io.fizeau.bench.common.settings.JvmNotes;
@@ -111,9 +110,7 @@ public final class ServerThread implements BenchmarkServer {
         this.fatalErrorHandler = fatalErrorHandler;
         this.transportIdleMode = transport.settings().get(CommonOptions.IDLE);
         this.threads = new PinnedThreads(
-                "server",
-                usesInternalThreads ? servingCpus : settings.allowedCpus(),
-                new DriverCpus(settings.spareCpus(), settings.allowedCpus()));
+                "server", usesInternalThreads ? settings.workerCpus() : settings.allowedCpus(), settings.driverCpus());
         this.costs = new ServerCosts(threads);
         this.isBlocking = transport.guarantees().has(Guarantee.BLOCKING_DELIVERY);
         this.supportsConcurrentSend = transport.guarantees().has(Guarantee.CONCURRENT_SEND);
@@ -128,7 +125,7 @@ public final class ServerThread implements BenchmarkServer {
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
         final ConnectionHandler handler =
-                isPolledPerConnection ? withThreadPerConnection(echoHandler, servingCpus) : echoHandler;
+                isPolledPerConnection ? withThreadPerConnection(echoHandler, settings.workerCpus()) : echoHandler;
         try {
             this.node = callAsOwner(() -> transport.open(new NodeContext("server", threads, this::onError)));
         } catch (final RuntimeException | Error e) {
@@ -206,6 +203,9 @@ public final class ServerThread implements BenchmarkServer {
         final Map<String, String> notes = JvmNotes.of("server");
         notes.put("serverTransport", transport.spec().text());
         notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinningError()));
+        if (settings.workerCpuCount() > 1 && (threadingMode == ThreadingMode.INTERNAL || isPolledPerConnection)) {
+            notes.put("serverWorkerCpus", settings.workerCpus().toString());
+        }
         notes.put("serverThreading", listener.threadingMode().name().toLowerCase(Locale.ROOT));
         notes.put("serverWaits", waitStrategyName());
         notes.putAll(TransportNotes.of("server", transport, threads));

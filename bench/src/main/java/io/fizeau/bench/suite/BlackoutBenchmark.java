@@ -4,10 +4,12 @@ import io.fizeau.bench.fork.fixture.BlackoutRecovery;
 import io.fizeau.bench.fork.fixture.BlackoutScheduler;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TracedOpenLoopTrial;
+import io.fizeau.bench.jmh.Disturbances;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
+import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.LinkClient;
@@ -107,6 +109,7 @@ public class BlackoutBenchmark extends ImpairedParams {
     public void endIteration() {
         final long[] responseTimestampsNs = trial.finish();
         final Blackout blackoutInterval = blackoutScheduler.await();
+        Disturbances.add(DisturbanceKind.FAULT, blackoutInterval.startNs(), blackoutInterval.endNs());
         final BlackoutRecovery recovery = BlackoutRecovery.of(responseTimestampsNs, blackoutInterval);
         trial.publish(metrics -> metrics.with(List.of(
                 SecondaryMetric.mean(

@@ -1,10 +1,7 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.common.settings.BenchProperties;
-import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
-import io.fizeau.bench.fork.fixture.StreamTrial;
-import io.fizeau.bench.fork.fixture.Trial;
-import io.fizeau.core.settings.SendMode;
+import io.fizeau.bench.fork.cluster.ClusterParams;
+import io.fizeau.bench.fork.cluster.CommitLoad;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -16,77 +13,63 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * Measures the cost of consensus. The server is a cluster that responds once a quorum has replicated the message.
- *
- * <p>It uses the same loops as {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
- * transport without a cluster; {@code fizeau run} measures both in each round. {@code +copies} reproduces a cluster's
- * message flow without its protocol.
+ * Measures the latency and the throughput of commits in a cluster of processes. The leader responds to a write once a quorum
+ * has logged it. The secondary result {@code service} covers every commit.
  */
-public class ConsensusBenchmark extends BaseBenchmark {
-    private static final int BATCH_SIZE = 100;
+@State(Scope.Thread)
+public class ConsensusBenchmark extends ClusterBenchmark {
+    private static final int BATCH_SIZE = 16;
 
-    /**
-     * The parameters shared by both benchmarks.
-     *
-     * @param <T> the trial type.
-     */
-    @State(Scope.Thread)
-    public abstract static class ConsensusBenchmarkState<T extends Trial> extends TrialBenchmark<T> {
-        /** The transport's spec string, with the protocol as a layer. */
-        @Param({"tcp-nio+raft", "tcp-nio+multi-paxos", "tcp-nio+microraft", "tcp-nio+copies", "aeron-udp+raft"})
-        public String transport;
+    /** The minimum time without a leader after which a follower starts an election. */
+    @Param("1s")
+    public String electionTimeout;
 
-        /** The length of each command in bytes, header included. */
-        @Param("256")
-        public int messageBytes;
+    /** The durability of each node's log file: off, on, or an injected fsync time such as 20ms. */
+    @Param("off")
+    public String fsync;
+
+    private CommitLoad load;
+
+    /** Starts the nodes and the client. */
+    @Setup(Level.Trial)
+    public void open(final BenchmarkParams params) {
+        load = new CommitLoad(ClusterParams.setup(ClusterParams.of(params)), messageBytes);
     }
 
-    /** The state for one command in flight. */
-    @State(Scope.Thread)
-    public static class CommitLatencyState extends ConsensusBenchmarkState<ClosedLoopTrial> {
-        /** Opens client and cluster, and verifies the full payload of a few messages. */
-        @Setup(Level.Trial)
-        public void open() {
-            trial = ClosedLoopTrial.open(settings(transport, SendMode.EACH, messageBytes));
-        }
+    /** Resets the latencies. */
+    @Setup(Level.Iteration)
+    public void beginIteration() {
+        load.beginIteration();
     }
 
-    /** The state for as many commands in flight as the cluster accepts, or 32 over an impaired link. */
-    @State(Scope.Thread)
-    public static class CommitThroughputState extends ConsensusBenchmarkState<StreamTrial> {
-        /** An emulated link forwards tens of thousands of packets per second, and each command needs several. */
-        private static final int MAX_IN_FLIGHT_OVER_LINK = 32;
-
-        /** Opens client and cluster, and verifies the full payload of a few messages. */
-        @Setup(Level.Trial)
-        public void open() {
-            trial = StreamTrial.open(settings(transport, SendMode.BATCHED, messageBytes));
-            if (BenchProperties.read().linkSocket().isPresent()) {
-                trial.stream().limitWindow(MAX_IN_FLIGHT_OVER_LINK);
-            }
-        }
+    /** Publishes the latencies. Fails unless every acknowledged write was applied exactly once. */
+    @TearDown(Level.Iteration)
+    public void endIteration() {
+        load.endIteration();
     }
 
-    /**
-     * Measures one commit, from the client's send to the response. The secondary result {@code service} covers every
-     * commit.
-     *
-     * @return the sequence number.
-     */
+    /** Stops the client and the nodes. */
+    @TearDown(Level.Trial)
+    public void close() {
+        load.close();
+    }
+
+    /** Measures one commit, from the client's send to the response. */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long commit(final CommitLatencyState state) {
-        return state.trial.loop().recordedRoundTrip();
+    public long commit() {
+        return load.commit();
     }
 
-    /** Sends commands until another batch has been applied. Returns the number applied in this iteration. */
+    /** Keeps 128 commands in flight, or 32 over an emulated link, until another batch has been committed. */
     @Benchmark
     @OperationsPerInvocation(BATCH_SIZE)
-    public long commits(final CommitThroughputState state, final ThroughputCounters counters) {
-        counters.trial = state.trial;
-        return state.trial.stream().advance(BATCH_SIZE);
+    public long commits() {
+        return load.commitPipelined(BATCH_SIZE);
     }
 }

@@ -1,17 +1,9 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.OpenLoopParams;
-import io.fizeau.bench.fork.fixture.TracedOpenLoopTrial;
-import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.core.settings.SendMode;
-import io.fizeau.transports.consensus.NodeFault;
-import io.fizeau.transports.consensus.NodeFaultKind;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.function.Function;
+import io.fizeau.bench.fork.cluster.ClusterParams;
+import io.fizeau.bench.fork.cluster.FailoverLoad;
+import io.fizeau.results.suite.ClusterMetrics;
+import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
@@ -22,130 +14,77 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Measures the client-visible impact of a cluster node failure.
- *
- * <p>An open loop sends commands. Every 800 ms, one node fails for 400 ms. The secondary results are medians over an
- * iteration's faults: {@code failover:detection} is the time from the fault until another node starts an election,
- * {@code failover:election} the time from then until that node is leader, and {@code failover:commit} the time from
- * then until its first commit. {@code failover:gap} is the maximum time between two responses, which is all that the
- * client observes.
- *
- * <p>The cluster runs in the fork, which injects the faults, so this benchmark has no {@code server} parameter.
+ * Measures what a client sees when a node of a cluster crashes, stops or is partitioned. An open loop sends reads and writes.
+ * Each operation of a measurement iteration is one fault and the recovery from it, so the results are the secondary ones:
+ * see {@link ClusterMetrics}. Every iteration ends with a linearizability check of the client's history.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 5)
-public class FailoverBenchmark extends PinnedBenchmark {
-    private static final Duration FAULT_DURATION = Duration.ofMillis(400);
-    private static final long FAULT_INTERVAL_NS = 2 * FAULT_DURATION.toNanos();
+public class FailoverBenchmark extends ClusterBenchmark {
+    /** The minimum time without a leader after which a follower starts an election. */
+    @Param("200ms")
+    public String electionTimeout;
 
-    /** The transport's spec string, with the protocol as a layer. */
-    @Param({"tcp-nio+raft?electionTimeout=100ms", "tcp-nio+multi-paxos?electionTimeout=100ms"})
-    public String transport;
+    /** The durability of each node's log file: off, on, or an injected fsync time such as 20ms. */
+    @Param("on")
+    public String fsync;
 
-    /** The type of fault and the node that it affects. */
-    @Param({"leader-stops", "leader-partitioned", "leader-slow", "follower-stops", "follower-slow"})
+    /**
+     * The fault: leader-killed, leader-paused, follower-killed, majority-killed or disks-full; or one of the partitions
+     * leader-isolated, leader-inbound-cut, follower-inbound-cut and partial-partition.
+     */
+    @Param({"leader-killed", "leader-paused"})
     public String fault;
 
-    /** The length of each command in bytes, header included. */
-    @Param("256")
-    public int messageBytes;
+    /** The duration of a fault, or auto for seven election timeouts. */
+    @Param("auto")
+    public String faultTime;
 
     /** The command rate per second, such as 500 or 1k. */
     @Param("1k")
     public String rate;
 
-    private final List<NodeFault> faults = new ArrayList<>();
-    private TracedOpenLoopTrial trial;
-    private NodeFaultKind faultKind;
-    private long nextFaultNs;
+    private FailoverLoad load;
+    private boolean isWarmUp;
 
-    /**
-     * Opens client and cluster, and verifies the full payload of a few messages.
-     *
-     * @param params provides the iteration time, which is used to preallocate buffers.
-     */
+    /** Starts the nodes and the client. */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        faultKind = NodeFaultKind.parse(fault);
-        trial = TracedOpenLoopTrial.open(
-                new TrialSettings(transport, SendMode.EACH, messageBytes, TrialSettings.THREAD, clientCpu, serverCpu),
-                OpenLoopParams.parse(rate, "constant", 1, "auto", "10s", 0),
-                OpenLoopParams.maxIterationSeconds(params));
+        final Map<String, String> values = ClusterParams.of(params);
+        load = new FailoverLoad(ClusterParams.setup(values), ClusterParams.faultPlan(values), messageBytes);
     }
 
-    /** Schedules the first fault. */
+    /** Restarts the schedule. */
     @Setup(Level.Iteration)
-    public void beginIteration() {
-        faults.clear();
-        trial.beginIteration();
-        nextFaultNs = System.nanoTime() + FAULT_INTERVAL_NS / 4;
+    public void beginIteration(final IterationParams params) {
+        isWarmUp = params.getType() == IterationType.WARMUP;
+        load.beginIteration();
     }
 
-    /** Stops the client and the cluster. */
-    @TearDown(Level.Trial)
-    public void close() {
-        trial.close();
-    }
-
-    /** Reports the failover times of the iteration. */
+    /** Publishes the metrics. Fails if the history is not linearizable. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final long[] responseTimestampsNs = trial.finish();
-        final double maxGapNs = faults.stream()
-                .mapToDouble(nodeFault -> gapNs(responseTimestampsNs, nodeFault))
-                .max()
-                .orElse(Double.NaN);
-        trial.publish(metrics -> metrics.with(List.of(
-                medianMetric("detection", NodeFault::detectionNs),
-                medianMetric("election", NodeFault::electionNs),
-                medianMetric("commit", NodeFault::commitNs),
-                medianMetric("gap", nodeFault -> OptionalLong.of(gapNs(responseTimestampsNs, nodeFault))),
-                new SecondaryMetric("failover:maxGap", maxGapNs, "ns", AggregationPolicy.MAX))));
+        load.endIteration();
     }
 
-    private SecondaryMetric medianMetric(final String name, final Function<NodeFault, OptionalLong> timeOfFault) {
-        final double[] sortedTimesNs = faults.stream()
-                .flatMapToLong(nodeFault -> timeOfFault.apply(nodeFault).stream())
-                .sorted()
-                .asDoubleStream()
-                .toArray();
-        return SecondaryMetric.mean(
-                "failover:" + name,
-                sortedTimesNs.length == 0 ? Double.NaN : sortedTimesNs[sortedTimesNs.length / 2],
-                "ns");
+    /** Stops the client and the nodes. */
+    @TearDown(Level.Trial)
+    public void close() {
+        load.close();
     }
 
-    /**
-     * Returns the longest gap between responses that overlaps the fault. The gap is not stall-corrected, because
-     * election timers also run during host stalls.
-     */
-    private static long gapNs(final long[] responseTimestampsNs, final NodeFault nodeFault) {
-        long maxGapNs = 0;
-        for (int i = 1;
-                i < responseTimestampsNs.length
-                        && responseTimestampsNs[i - 1] < nodeFault.interval().endNs();
-                i++) {
-            if (responseTimestampsNs[i] > nodeFault.interval().startNs()) {
-                maxGapNs = Math.max(maxGapNs, responseTimestampsNs[i] - responseTimestampsNs[i - 1]);
-            }
-        }
-        return maxGapNs;
-    }
-
-    /**
-     * Injects a fault if one is scheduled, then sends one command at its intended send time. Returns its sequence
-     * number.
-     */
+    /** Runs the load through one fault, or briefly without a fault during the warm-up. */
     @Benchmark
-    public long streamed() {
-        if (System.nanoTime() - nextFaultNs >= 0) {
-            nextFaultNs += FAULT_INTERVAL_NS;
-            faults.add(NodeFault.begin(faultKind, FAULT_DURATION));
+    public void recover() {
+        if (isWarmUp) {
+            load.warmUp();
+        } else {
+            load.runFault();
         }
-        return trial.loop().sendNext();
     }
 }

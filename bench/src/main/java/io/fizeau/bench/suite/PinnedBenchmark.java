@@ -11,7 +11,7 @@ public abstract class PinnedBenchmark extends BaseBenchmark {
     @Param("auto")
     public String clientCpu;
 
-    /** The CPU of the serving thread: auto, none or a number. */
+    /** The CPU of the serving thread: auto, none or a number. auto:4 gives a multi-threaded server four CPUs. */
     @Param("auto")
     public String serverCpu;
 }

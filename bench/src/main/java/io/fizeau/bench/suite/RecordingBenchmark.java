@@ -1,7 +1,6 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.latency.SlowestMessages;
 import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.fork.load.Arrivals;
@@ -28,7 +27,7 @@ import org.openjdk.jmh.annotations.State;
  *
  * <p>{@link #sendAndReceive} measures the total, with a stub sink that responds immediately and a simulated clock. Its
  * baseline is {@link #baseline}, which makes the same clock and sink calls without bookkeeping. {@link #recordLatencies}
- * measures only the recording: five histograms, episodes and the slowest messages. {@link #receive} measures the
+ * measures only the recording: five histograms, episodes and the timeline. {@link #receive} measures the
  * receive side: the response tracker and three histograms. {@link #send} measures the send side: schedule, pacing, the
  * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall correction.
  * Each message also needs four reads of the real clock; see {@link BaselineBenchmark#clockCost}.
@@ -56,8 +55,8 @@ public class RecordingBenchmark extends BaseBenchmark {
     private final LatencyRecorder flightTime = LatencyRecorder.withoutEpisodes();
     private final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes();
     private final LatencyRecorder sendLag = LatencyRecorder.withoutEpisodes();
-    private final SlowestMessages slowestMessages = new SlowestMessages();
 
+    private long clockNs;
     private EchoStub stub;
     private PacedSender sender;
     private ResponseTracker tracker;
@@ -91,8 +90,8 @@ public class RecordingBenchmark extends BaseBenchmark {
         for (int i = 0; i < BATCH_SIZE; i++) {
             final long lagNs = lagsNs[i];
             responseNs = latenciesNs[i];
-            responseTime.record(responseNs);
-            slowestMessages.record(responseNs, i);
+            responseTime.recordMessage(clockNs, clockNs + responseNs);
+            clockNs += responseNs;
             serviceTime.record(responseNs - lagNs);
             flightTime.record(responseNs - 2 * lagNs);
             scheduleLag.record(lagNs);

@@ -17,15 +17,15 @@ class HistogramLogsTest {
     @Test
     void shouldDeleteAllLogsIfOneCannotBeWritten() throws IOException {
         HistogramLogs logs = new HistogramLogs(directory, "000", "a test");
-        logs.add(metrics(), 0, 1_000);
+        logs.add(metrics(), List.of(), 0, 1_000);
         assertThat(directory.resolve("000-service.hlog")).exists();
         assertThat(directory.resolve("000-copy.hlog")).exists();
 
         // A non-empty directory cannot be replaced.
         Files.delete(directory.resolve("000-copy.hlog"));
         Files.createDirectories(directory.resolve("000-copy.hlog/taken"));
-        logs.add(metrics(), 1_000, 2_000);
-        logs.add(metrics(), 2_000, 3_000);
+        logs.add(metrics(), List.of(), 1_000, 2_000);
+        logs.add(metrics(), List.of(), 2_000, 3_000);
 
         assertThat(directory.resolve("000-service.hlog")).doesNotExist();
     }

@@ -34,7 +34,7 @@ public final class HostFiles {
 
     /** Returns a reader of this host's file system. */
     public static HostFiles ofThisHost() {
-        return new HostFiles(Path.of("/"));
+        return HostPlatform.current().files();
     }
 
     /** Returns whether a value was read successfully, that is, does not start with {@link #UNAVAILABLE}. */
@@ -139,7 +139,8 @@ public final class HostFiles {
         }
     }
 
-    private Path resolve(final String path) {
+    /** Returns the location of an absolute path, for callers that read the file themselves. */
+    public Path resolve(final String path) {
         return root.resolve(path.substring(1));
     }
 }

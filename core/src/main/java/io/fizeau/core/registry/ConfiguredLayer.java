@@ -4,4 +4,4 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Layer;
 
 /** A layer of a {@link ConfiguredTransport}, with its settings. */
-record ConfiguredLayer(Layer layer, Settings settings) {}
+public record ConfiguredLayer(Layer layer, Settings settings) {}

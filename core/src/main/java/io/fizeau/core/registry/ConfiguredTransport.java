@@ -51,6 +51,20 @@ public final class ConfiguredTransport {
         return settings;
     }
 
+    /** Returns the layers, innermost first. */
+    public List<ConfiguredLayer> layers() {
+        return layers;
+    }
+
+    /** Returns this stack with only its innermost layers. */
+    public ConfiguredTransport withLayerCount(final int count) {
+        return new ConfiguredTransport(
+                new TransportSpec(spec.transport(), spec.layers().subList(0, count)),
+                transport,
+                settings,
+                layers.subList(0, count));
+    }
+
     /** Returns the guarantees of the whole stack. */
     public Guarantees guarantees() {
         Guarantees guarantees = transport.guarantees(settings);
@@ -116,14 +130,12 @@ public final class ConfiguredTransport {
     /**
      * Opens a node and wraps it in the layers.
      *
-     * @param callerContext the node's name, thread factory and error handler.
+     * @param context the node's name, thread factory and error handler.
      * @return a new node, which the caller must close.
      * @throws TransportException if the stack or a required resource is unavailable. Resources acquired so far are
      *     released.
      */
-    public Node open(final NodeContext callerContext) {
-        final NodeContext context =
-                new NodeContext(callerContext.name(), callerContext.threads(), callerContext.errors(), spec.text());
+    public Node open(final NodeContext context) {
         final Availability availability = availability();
         if (!availability.isAvailable()) {
             throw new TransportException(

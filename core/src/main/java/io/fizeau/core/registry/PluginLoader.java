@@ -195,8 +195,7 @@ public final class PluginLoader extends URLClassLoader {
                     thread.setContextClassLoader(loader);
                     return thread;
                 },
-                context.errors(),
-                context.spec());
+                context.errors());
         return new PluginNode(loader, loader.callWithContextClassLoader(() -> opener.apply(pluginContext)));
     }
 

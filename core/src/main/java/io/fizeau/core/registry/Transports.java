@@ -105,6 +105,11 @@ public final class Transports {
      */
     public ConfiguredTransport resolve(final TransportSpec spec) {
         final SpecPart transportPart = spec.transport();
+        if (layers.containsKey(transportPart.name()) && !transports.containsKey(transportPart.name())) {
+            throw TransportException.badRequest(
+                    "'" + transportPart.name() + "' is a layer or a consensus protocol, not a transport:"
+                            + " write TRANSPORT+" + transportPart.name());
+        }
         final Transport transport = lookUp(transports, "transport", transportPart.name());
         final List<Option<?>> options = new ArrayList<>(transport.options());
         options.addAll(CommonOptions.all());

@@ -11,15 +11,8 @@ import org.agrona.ErrorHandler;
  * @param threads the factory for all of the node's threads, which lets the harness name, count and pin them.
  * @param errors receives the errors of the node's internal threads and the exceptions thrown by handlers. It may be
  *     called from any of these threads.
- * @param spec the spec of the transport and its layers, from which another process can open an equivalent node; empty
- *     if the node was opened without a spec.
  */
-public record NodeContext(String name, ThreadFactory threads, ErrorHandler errors, String spec) {
-    /** Creates a context without a spec. */
-    public NodeContext(final String name, final ThreadFactory threads, final ErrorHandler errors) {
-        this(name, threads, errors, "");
-    }
-
+public record NodeContext(String name, ThreadFactory threads, ErrorHandler errors) {
     /**
      * Returns a thread factory that delegates to {@link #threads()} and tags each thread with the given role.
      * Thread-safe.

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 record Claim(String id, String doc, String quote, Optional<ClaimCriterion> criterion, String reproductionNote) {
     static final String SCHEMA = "fizeau.claims/1";
 
+    private static final String BENCHMARK_KEY = "benchmark";
     private static final String METRIC_KEY = "metric";
     private static final String DENOMINATOR_KEY = "denominator";
 
@@ -51,11 +52,14 @@ record Claim(String id, String doc, String quote, Optional<ClaimCriterion> crite
 
     private static ClaimCriterion parseCriterion(
             final ArtifactJsonFile file, final JsonNode node, final String context) {
-        final MetricSelector selector =
-                parseSelector(file, node, context, Map.of(), file.requireText(node, context, METRIC_KEY));
+        final MetricSelector selector = parseSelector(
+                node,
+                new MetricSelector(
+                        file.requireText(node, context, BENCHMARK_KEY),
+                        Map.of(),
+                        file.requireText(node, context, METRIC_KEY)));
         final Optional<MetricSelector> denominator = node.has(DENOMINATOR_KEY)
-                ? Optional.of(parseSelector(
-                        file, node.path(DENOMINATOR_KEY), context, selector.params(), selector.metricName()))
+                ? Optional.of(parseSelector(node.path(DENOMINATOR_KEY), selector))
                 : Optional.empty();
         double low = Double.NEGATIVE_INFINITY;
         double high = Double.POSITIVE_INFINITY;
@@ -83,18 +87,13 @@ record Claim(String id, String doc, String quote, Optional<ClaimCriterion> crite
                 high);
     }
 
-    /** Parses a selector. A denominator inherits omitted parameters and the metric from its numerator. */
-    private static MetricSelector parseSelector(
-            final ArtifactJsonFile file,
-            final JsonNode node,
-            final String context,
-            final Map<String, String> inheritedParams,
-            final String metricName) {
-        final Map<String, String> params = new TreeMap<>(inheritedParams);
+    /** Parses a selector, which inherits the benchmark, the parameters and the metric that it omits. */
+    private static MetricSelector parseSelector(final JsonNode node, final MetricSelector inherited) {
+        final Map<String, String> params = new TreeMap<>(inherited.params());
         params.putAll(ArtifactJsonFile.toStringMap(node.path("params")));
         return new MetricSelector(
-                file.requireText(node, context, "benchmark"),
+                node.path(BENCHMARK_KEY).asText(inherited.benchmark()),
                 params,
-                node.has(METRIC_KEY) ? file.requireText(node, context, METRIC_KEY) : metricName);
+                node.path(METRIC_KEY).asText(inherited.metricName()));
     }
 }

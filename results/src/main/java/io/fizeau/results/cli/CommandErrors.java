@@ -83,7 +83,10 @@ public final class CommandErrors {
                 .filter(name -> !command.getCommandSpec().optionsMap().containsKey(name))
                 .findFirst();
         final String message = unknownOption
-                .map(name -> "Unknown option '" + name + "'." + suggestion(name, longOptionNames(command)))
+                .map(name -> "Unknown option '" + name + "'."
+                        + (name.equals("-p")
+                                ? " JMH options go after '--'."
+                                : suggestion(name, longOptionNames(command))))
                 .orElseGet(() -> String.valueOf(e.getMessage()).replaceFirst("(?<![.?])\\z", "."));
         print(command, message + " See '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return ExitStatus.BAD_INPUT;

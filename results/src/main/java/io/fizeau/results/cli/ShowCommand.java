@@ -157,7 +157,7 @@ public final class ShowCommand implements Callable<Integer> {
             if (chart.isEmpty()) {
                 throw new ResultsException("--svg draws a comparison, and " + loadedRun.location() + " has none");
             }
-            reportOptions.write(chart, "comparison.svg", List.of(loadedRun.location()));
+            reportOptions.write(chart, "summary.svg", List.of(loadedRun.location()));
             return ExitStatus.OK;
         }
         final List<String> errors = reportOptions.writeRun(evaluation);

@@ -2,6 +2,7 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.ClusterMetrics;
 
 /** The secondary results that describe host stalls and the stall-corrected latencies of a fork. Stateless. */
 public final class StallMetrics {
@@ -62,7 +63,8 @@ public final class StallMetrics {
     public static boolean hasLegacyCorrection(final ForkResult fork) {
         return fork.secondary(WarmUpMetrics.JIT).isEmpty()
                 && (fork.secondary("balancing:mean").isPresent()
-                        || fork.secondary("failover:gap").isPresent()
+                        || (fork.secondary(ClusterMetrics.UNAVAILABILITY.id()).isPresent()
+                                && fork.secondary(ClusterMetrics.FAULTS.id()).isEmpty())
                         || (fork.secondary("affected.estimated:max").isPresent()
                                 && fork.secondary(LEGACY_FRACTION).isPresent()));
     }

@@ -3,14 +3,16 @@ package io.fizeau.results.report;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.ManifestDifference;
 import io.fizeau.results.compare.RunComparison;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,12 +31,13 @@ public final class ComparisonReport {
         final PageBuilder page = new PageBuilder();
         final Document document = comparison.document(false);
         page.section("verdicts", "Verdicts");
-        document.header().stream()
-                .filter(line -> line.label().equals(Document.SUMMARY_LABEL))
-                .forEach(line -> page.paragraph(line.text()));
+        page.summary(document);
         page.document(document);
+        final List<RunEvaluation> evaluations =
+                sessions(comparison).stream().map(RunEvaluation::of).toList();
+        final Palette palette = new Palette(evaluations);
         final CurveCharts curves = new CurveCharts();
-        final List<Chart> charts = overlayCharts(comparison, curves).stream()
+        final List<Chart> charts = overlayCharts(comparison, evaluations, curves, palette).stream()
                 .filter(Chart::isDrawable)
                 .toList();
         if (!charts.isEmpty()) {
@@ -45,9 +48,9 @@ public final class ComparisonReport {
         writeDifferences(page, comparison);
         sessions(comparison).forEach(run -> ManifestSection.write(page, run));
         page.section("order", "Round order");
-        sessions(comparison).forEach(run -> {
-            page.subtitle(run.name());
-            OrderSection.write(page, run);
+        evaluations.forEach(evaluation -> {
+            page.subtitle(evaluation.run().name());
+            OrderSection.write(page, evaluation, palette);
         });
         final List<String> problems = new ArrayList<>(comparison.errors());
         problems.addAll(curves.problems());
@@ -79,38 +82,44 @@ public final class ComparisonReport {
         }
     }
 
-    /** Returns one chart per row group. Base and candidate share the row's colour and differ in dash pattern. */
-    private static List<Chart> overlayCharts(final RunComparison comparison, final CurveCharts curves) {
-        final Map<RowKey, Row> rows = new LinkedHashMap<>();
-        comparison.candidate().sessions().forEach(run -> run.rows().forEach(row -> rows.putIfAbsent(row.key(), row)));
-        comparison.base().sessions().forEach(run -> run.rows().forEach(row -> rows.putIfAbsent(row.key(), row)));
+    /** Returns one chart per scenario. Base and candidate share the row's colour and differ in dash pattern. */
+    private static List<Chart> overlayCharts(
+            final RunComparison comparison,
+            final List<RunEvaluation> evaluations,
+            final CurveCharts curves,
+            final Palette palette) {
+        final Map<String, Map<RowKey, String>> namesByTitle = new LinkedHashMap<>();
+        final Set<RowKey> seenRows = new HashSet<>();
+        evaluations.stream()
+                .flatMap(evaluation -> evaluation.scenarios().stream())
+                .forEach(scenario -> scenario.members().stream()
+                        .filter(member -> seenRows.add(member.key()))
+                        .forEach(member -> namesByTitle
+                                .computeIfAbsent(scenario.fullTitle(), title -> new LinkedHashMap<>())
+                                .put(member.key(), member.name())));
         final List<Chart> charts = new ArrayList<>();
-        final Run firstCandidateRun = comparison.candidate().sessions().get(0);
-        for (final RowGroup group : RowGroup.of(firstCandidateRun, List.copyOf(rows.values()))) {
+        namesByTitle.forEach((title, names) -> {
             final List<ChartSeries> series = new ArrayList<>();
-            for (final Row row : group.rows()) {
-                rowSeries(comparison.candidate(), group.legendLabel(row) + ", candidate", group, row, curves)
+            names.forEach((row, name) -> {
+                rowSeries(comparison.candidate(), row, name + ", candidate", palette.colour(name), curves)
                         .forEach(series::add);
-                rowSeries(comparison.base(), group.legendLabel(row) + ", base", group, row, curves)
+                rowSeries(comparison.base(), row, name + ", base", palette.colour(name), curves)
                         .forEach(series::add);
-            }
-            charts.add(CurveCharts.chart(group.title(), series));
-        }
+            });
+            charts.add(CurveCharts.chart(title, series));
+        });
         return charts;
     }
 
     private static Stream<ChartSeries> rowSeries(
             final ComparisonSide side,
+            final RowKey row,
             final String name,
-            final RowGroup group,
-            final Row row,
+            final String colour,
             final CurveCharts curves) {
         return side.sessions().stream()
-                .flatMap(run -> run.row(row.key()).stream()
+                .flatMap(run -> run.row(row).stream()
                         .flatMap(sideRow -> curves.series(
-                                run,
-                                sideRow,
-                                name + (side.sessions().size() > 1 ? " " + run.name() : ""),
-                                group.colour(row))));
+                                run, sideRow, name + (side.sessions().size() > 1 ? " " + run.name() : ""), colour)));
     }
 }

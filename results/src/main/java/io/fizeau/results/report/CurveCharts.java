@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
@@ -34,13 +35,15 @@ final class CurveCharts {
         return List.copyOf(problems);
     }
 
-    /** Returns one chart per row group. */
-    List<Chart> charts(final Run run, final List<Row> rows) {
-        return RowGroup.of(run, rows).stream()
-                .map(group -> chart(
-                        group.title(),
-                        group.rows().stream()
-                                .flatMap(row -> series(run, row, group.legendLabel(row), group.colour(row)))
+    /** Returns one chart per scenario, with those of its rows that are given. */
+    List<Chart> charts(final RunEvaluation evaluation, final List<Row> rows, final Palette palette) {
+        return evaluation.scenarios().stream()
+                .map(scenario -> chart(
+                        scenario.fullTitle(),
+                        scenario.members().stream()
+                                .filter(member -> rows.contains(member.row()))
+                                .flatMap(member -> series(
+                                        evaluation.run(), member.row(), member.name(), palette.colour(member.name())))
                                 .toList()))
                 .toList();
     }
@@ -56,7 +59,7 @@ final class CurveCharts {
 
     static Chart chart(final String title, final List<ChartSeries> series) {
         return new Chart(
-                title + ": percentiles.",
+                title.isEmpty() ? "Percentiles." : title + ": percentiles.",
                 DESCRIPTION,
                 new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),
                 new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),

@@ -1,5 +1,8 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.history.ChangePoint;
 import io.fizeau.results.history.Histories;
 import io.fizeau.results.history.History;
@@ -25,7 +28,12 @@ final class HistorySection {
     private record RowHistory(String name, String colour, History history) {}
 
     /** Writes the section. Unreadable runs are skipped silently; {@code fizeau history} reports them. */
-    static void write(final PageBuilder page, final Run run, final List<Path> earlierRuns) {
+    static void write(
+            final PageBuilder page,
+            final RunEvaluation evaluation,
+            final List<Path> earlierRuns,
+            final Palette palette) {
+        final Run run = evaluation.run();
         if (earlierRuns.size() + 1 < MIN_RUNS) {
             return;
         }
@@ -36,22 +44,24 @@ final class HistorySection {
                         .filter(history -> history.points().size() >= MIN_RUNS)
                         .toList();
         boolean isFirst = true;
-        for (final RowGroup group : RowGroup.of(run, run.rows())) {
-            final List<RowHistory> rowHistories = rowHistories(run, group, histories);
+        for (final Scenario scenario : evaluation.scenarios()) {
+            final List<RowHistory> rowHistories = rowHistories(run, scenario, histories, palette);
             if (!rowHistories.isEmpty()) {
                 if (isFirst) {
                     page.section("history", "History");
                     isFirst = false;
                 }
-                page.chart(chart(group.title(), rowHistories));
+                page.chart(chart(scenario.fullTitle(), rowHistories));
                 page.list(changes(rowHistories));
             }
         }
     }
 
-    private static List<RowHistory> rowHistories(final Run run, final RowGroup group, final List<History> histories) {
+    private static List<RowHistory> rowHistories(
+            final Run run, final Scenario scenario, final List<History> histories, final Palette palette) {
         final List<RowHistory> rowHistories = new ArrayList<>();
-        for (final Row row : group.rows()) {
+        for (final ScenarioMember member : scenario.members()) {
+            final Row row = member.row();
             histories.stream()
                     .filter(history -> history.scenario().equals(HistoryScenario.of(run, row.key())))
                     .filter(history -> RowMetrics.firstPrimary(row)
@@ -61,7 +71,7 @@ final class HistorySection {
                                                     .equals(history.rowMetric().unit()))
                             .isPresent())
                     .forEach(history ->
-                            rowHistories.add(new RowHistory(group.legendLabel(row), group.colour(row), history)));
+                            rowHistories.add(new RowHistory(member.name(), palette.colour(member.name()), history)));
         }
         return rowHistories;
     }

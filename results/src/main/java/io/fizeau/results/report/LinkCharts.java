@@ -1,5 +1,9 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
@@ -15,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Charts for impaired links: goodput versus loss and loss recovery delay, with model predictions. Stateless. */
 final class LinkCharts {
@@ -26,48 +32,67 @@ final class LinkCharts {
     /** Matches impairments that lose packets (see docs/reference/impairment.md). Other links have no loss-affected messages. */
     private static final Pattern LOSSY_LINK = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
 
+    private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
+
     private LinkCharts() {}
 
-    static List<Chart> goodputCharts(final Run run) {
-        final Map<String, List<Row>> groups = new LinkedHashMap<>();
-        for (final Row row : run.rows()) {
-            if (RowGroup.lossPercent(row) > 0 && RowMetrics.find(row, "goodput").isPresent()) {
-                final String otherImpairments = row.key().param(IMPAIR).replaceFirst("(^|:)loss=[0-9.]+%", "");
-                groups.computeIfAbsent(
-                                row.key().param("messageBytes") + " B, " + otherImpairments.replaceFirst("^:", ""),
-                                title -> new ArrayList<>())
-                        .add(row);
-            }
+    /** Returns the random packet loss of a link in percent: 0 if it loses nothing, and NaN for other kinds of loss. */
+    static double lossPercent(final RowKey key) {
+        final Matcher loss = RANDOM_LOSS.matcher(key.param(IMPAIR));
+        if (loss.find()) {
+            return new RowKey("", Map.of("loss", loss.group(1))).number("loss");
+        }
+        return LOSSY_LINK.matcher(key.param(IMPAIR)).find() ? Double.NaN : 0;
+    }
+
+    /** Returns the title of a scenario without its random packet loss. */
+    static String titleWithoutLoss(final Scenario scenario) {
+        final String link = RANDOM_LOSS
+                .matcher(scenario.key().param(IMPAIR))
+                .replaceFirst("")
+                .replaceFirst("^(:|none$)", "");
+        return Document.joinNonEmpty(", ", scenario.titleWithout(IMPAIR), link.isEmpty() ? "" : "link " + link);
+    }
+
+    static List<Chart> goodputCharts(final RunEvaluation evaluation, final Palette palette) {
+        final Map<String, List<ScenarioMember>> groups = new LinkedHashMap<>();
+        for (final Scenario scenario : evaluation.scenarios()) {
+            scenario.members().stream()
+                    .filter(member -> lossPercent(member.key()) > 0
+                            && RowMetrics.find(member.row(), "goodput").isPresent())
+                    .forEach(member -> groups.computeIfAbsent(titleWithoutLoss(scenario), title -> new ArrayList<>())
+                            .add(member));
         }
         final List<Chart> charts = new ArrayList<>();
-        groups.forEach((title, rows) -> charts.add(new Chart(
-                "Goodput vs. loss, " + title.replaceFirst(", $", "") + '.',
+        groups.forEach((title, members) -> charts.add(new Chart(
+                "Goodput vs. loss, " + title + '.',
                 "Payload rate at the receiver. Line: median over forks; band: min to max. Dotted: predictions of the"
                         + " Mathis, PFTK and CUBIC models for TCP's parameters on that link.",
                 new ChartAxis("loss", AxisUnit.PERCENT, AxisScale.LOG),
                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
                 List.of(),
-                goodputSeries(run, rows))));
+                goodputSeries(evaluation.run(), members, palette))));
         return charts;
     }
 
-    private static List<ChartSeries> goodputSeries(final Run run, final List<Row> rows) {
-        final RowGroup group =
-                new RowGroup("", rows.stream().map(LinkCharts::withoutLoss).toList());
-        final Map<String, List<Row>> byName = new LinkedHashMap<>();
-        rows.forEach(row -> byName.computeIfAbsent(group.legendLabel(withoutLoss(row)), name -> new ArrayList<>())
-                .add(row));
+    private static List<ChartSeries> goodputSeries(
+            final Run run, final List<ScenarioMember> members, final Palette palette) {
+        final Map<String, List<Row>> byName = members.stream()
+                .collect(Collectors.groupingBy(
+                        ScenarioMember::name,
+                        LinkedHashMap::new,
+                        Collectors.mapping(ScenarioMember::row, Collectors.toList())));
         final List<ChartSeries> series = new ArrayList<>();
         byName.forEach((name, seriesRows) -> series.add(new ChartSeries(
                 name,
-                group.colour(seriesRows.get(0)),
+                palette.colour(name),
                 SeriesKind.MEASURED,
                 seriesRows.stream()
-                        .sorted(Comparator.comparingDouble(RowGroup::lossPercent))
+                        .sorted(Comparator.comparingDouble(row -> lossPercent(row.key())))
                         .map(row -> new ChartPoint(
-                                RowGroup.lossPercent(row), summarize(row, "goodput"), isValid(run, row), ""))
+                                lossPercent(row.key()), summarize(row, "goodput"), isValid(run, row), ""))
                         .toList())));
-        series.addAll(modelSeries(rows));
+        series.addAll(modelSeries(members.stream().map(ScenarioMember::row).toList()));
         return series;
     }
 
@@ -78,7 +103,7 @@ final class LinkCharts {
             for (final RowMetric rowMetric : RowMetrics.of(row)) {
                 if (rowMetric.id().startsWith(MODEL_PREFIX)) {
                     models.computeIfAbsent(rowMetric.id(), name -> new TreeMap<>())
-                            .computeIfAbsent(RowGroup.lossPercent(row), loss -> new ArrayList<>())
+                            .computeIfAbsent(lossPercent(row.key()), loss -> new ArrayList<>())
                             .add(ForkMetrics.summarize(row, rowMetric.forkMetric())
                                     .median());
                 }
@@ -95,38 +120,36 @@ final class LinkCharts {
                     true,
                     "")));
             series.add(new ChartSeries(
-                    "model: " + name.substring(MODEL_PREFIX.length()),
-                    TransportColours.MODEL,
-                    SeriesKind.MODEL,
-                    points));
+                    "model: " + name.substring(MODEL_PREFIX.length()), Palette.NEUTRAL, SeriesKind.MODEL, points));
         });
         return series;
     }
 
     /** Returns charts of the extra delay of loss-affected messages, with the model predictions for a single loss. */
-    static List<Chart> recoveryCharts(final Run run, final CurveCharts curves) {
-        final List<Row> rows = run.rows().stream()
-                .filter(row -> run.suite(row.key())
-                        .filter(suite -> suite.metrics().contains(Metrics.MODEL_DELAY))
-                        .isPresent())
-                .filter(row -> LOSSY_LINK.matcher(row.key().param(IMPAIR)).find())
+    static List<Chart> recoveryCharts(final RunEvaluation evaluation, final CurveCharts curves, final Palette palette) {
+        final Run run = evaluation.run();
+        final List<Scenario> scenarios = evaluation.scenarios().stream()
+                .filter(scenario -> scenario.suite().metrics().contains(Metrics.MODEL_DELAY))
+                .filter(scenario ->
+                        LOSSY_LINK.matcher(scenario.key().param(IMPAIR)).find())
                 .toList();
         final List<Chart> charts = new ArrayList<>();
-        for (final RowGroup group : RowGroup.of(run, rows)) {
+        for (final Scenario scenario : scenarios) {
             final List<ChartSeries> series = new ArrayList<>();
-            for (final Row row : group.rows()) {
+            for (final ScenarioMember member : scenario.members()) {
+                final Row row = member.row();
                 final List<ChartPoint> points =
                         curves.points(run, row, "affected.estimated", isValid(run, row)).stream()
                                 .filter(point -> point.x() > 0)
                                 .toList();
                 if (!points.isEmpty()) {
-                    final String colour = group.colour(row);
-                    series.add(new ChartSeries(group.legendLabel(row), colour, SeriesKind.MEASURED, points));
+                    final String colour = palette.colour(member.name());
+                    series.add(new ChartSeries(member.name(), colour, SeriesKind.MEASURED, points));
                     series.addAll(delayModelSeries(row, colour, points));
                 }
             }
             charts.add(new Chart(
-                    group.title() + ": extra delay of loss-affected messages.",
+                    scenario.fullTitle() + ": extra delay of loss-affected messages.",
                     "A message is estimated to be loss-affected if it exceeds the median by half an RTT. Dotted: a single loss"
                             + " recovered by SACK or NAK (sack, nak), the retransmission timeout (rto) or the tail loss timer (tail).",
                     new ChartAxis("percentile of loss-affected messages", AxisUnit.PERCENT, AxisScale.PERCENTILE),
@@ -155,12 +178,6 @@ final class LinkCharts {
             }
         }
         return series;
-    }
-
-    private static Row withoutLoss(final Row row) {
-        final Map<String, String> params = new TreeMap<>(row.key().params());
-        params.remove(IMPAIR);
-        return new Row(new RowKey(row.key().benchmark(), params), row.forks(), row.suite());
     }
 
     private static Summary summarize(final Row row, final String metricId) {

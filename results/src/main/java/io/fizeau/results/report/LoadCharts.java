@@ -20,6 +20,8 @@ import java.util.function.Function;
 
 /** Charts of latency and throughput versus offered rate, from a sweep or an open loop at several rates. Stateless. */
 final class LoadCharts {
+    static final String P99_TITLE = ": p99 vs. load.";
+
     private static final String DESCRIPTION =
             "Latency is measured from the intended send time. Line: median over forks; band: min to"
                     + " max. Rates that were not sustained have no latency.";
@@ -37,17 +39,17 @@ final class LoadCharts {
             String note) {}
 
     /** Returns the charts of each scenario that was measured at two or more rates. */
-    static List<Chart> of(final RunEvaluation evaluation) {
+    static List<Chart> of(final RunEvaluation evaluation, final Palette palette) {
         final Run run = evaluation.run();
         final Map<String, Map<String, List<LoadPoint>>> groups =
                 run.manifest().sweep().isPresent() ? ofSweep(run) : ofOpenLoop(evaluation);
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, pointsBySeries) -> {
             if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
-                charts.add(latencyChart(title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns));
-                charts.add(latencyChart(title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns));
-                charts.add(latencyChart(title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns));
-                charts.add(throughputChart(title, pointsBySeries));
+                charts.add(latencyChart(title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
+                charts.add(latencyChart(title + P99_TITLE, pointsBySeries, LoadPoint::p99Ns, palette));
+                charts.add(latencyChart(title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
+                charts.add(throughputChart(title, pointsBySeries, palette));
             }
         });
         return charts;
@@ -105,18 +107,20 @@ final class LoadCharts {
     private static Chart latencyChart(
             final String title,
             final Map<String, List<LoadPoint>> loadPoints,
-            final Function<LoadPoint, Summary> metric) {
+            final Function<LoadPoint, Summary> metric,
+            final Palette palette) {
         return new Chart(
                 title,
                 DESCRIPTION,
                 offeredAxis(),
                 new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                toSeries(loadPoints, metric));
+                toSeries(loadPoints, metric, palette));
     }
 
-    private static Chart throughputChart(final String title, final Map<String, List<LoadPoint>> loadPoints) {
-        final List<ChartSeries> series = new ArrayList<>(toSeries(loadPoints, LoadPoint::sentPerSecond));
+    private static Chart throughputChart(
+            final String title, final Map<String, List<LoadPoint>> loadPoints, final Palette palette) {
+        final List<ChartSeries> series = new ArrayList<>(toSeries(loadPoints, LoadPoint::sentPerSecond, palette));
         final List<ChartPoint> idealPoints = loadPoints.values().stream()
                 .flatMap(List::stream)
                 .map(LoadPoint::offeredPerSecond)
@@ -124,7 +128,7 @@ final class LoadCharts {
                 .sorted()
                 .map(rate -> new ChartPoint(rate, Summary.of(rate), true, ""))
                 .toList();
-        series.add(new ChartSeries("offered rate", TransportColours.MODEL, SeriesKind.MODEL, idealPoints));
+        series.add(new ChartSeries("offered rate", Palette.NEUTRAL, SeriesKind.MODEL, idealPoints));
         return new Chart(
                 title + ": achieved vs. offered rate.",
                 "Points on the dotted line sustained the offered rate.",
@@ -148,11 +152,13 @@ final class LoadCharts {
     }
 
     private static List<ChartSeries> toSeries(
-            final Map<String, List<LoadPoint>> loadPoints, final Function<LoadPoint, Summary> metric) {
+            final Map<String, List<LoadPoint>> loadPoints,
+            final Function<LoadPoint, Summary> metric,
+            final Palette palette) {
         return loadPoints.entrySet().stream()
                 .map(line -> new ChartSeries(
                         line.getKey(),
-                        TransportColours.of(line.getKey()),
+                        palette.colour(line.getKey()),
                         SeriesKind.MEASURED,
                         line.getValue().stream()
                                 .map(load -> chartPoint(load, metric.apply(load)))

@@ -2,14 +2,14 @@ package io.fizeau.results.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 final class OrderSection {
     private OrderSection() {}
 
-    static void write(final PageBuilder page, final Run run) {
+    static void write(final PageBuilder page, final RunEvaluation evaluation, final Palette palette) {
+        final Run run = evaluation.run();
         final List<ForkEntry> forks = run.rows().stream()
                 .flatMap(row -> row.forks().stream())
                 .map(ForkResult::entry)
@@ -33,10 +34,10 @@ final class OrderSection {
         page.paragraph(forks.size() + " forks in " + NumberFormats.pluralize(rounds.size(), "round")
                 + ", in execution order from left to right; "
                 + (failedCount == 0 ? "none failed." : failedCount + " failed (x)."));
-        final Map<String, Integer> rowIndexes = new LinkedHashMap<>();
-        forks.forEach(fork -> rowIndexes.putIfAbsent(label(fork), rowIndexes.size()));
+        final Map<RowKey, Integer> rowIndexes = new LinkedHashMap<>();
+        forks.forEach(fork -> rowIndexes.putIfAbsent(fork.key(), rowIndexes.size()));
         page.rawHtml("<div class=\"rounds\" data-rows=\""
-                + HtmlText.escape(rowStyles(forks, rowIndexes).toString()) + "\">\n");
+                + HtmlText.escape(rowStyles(evaluation, rowIndexes, palette).toString()) + "\">\n");
         // A sweep has no rounds: each rate depends on the previous result.
         if (run.manifest().sweep().isPresent() || rounds.size() == forks.size()) {
             writeRound(page, "all", forks, rowIndexes);
@@ -44,23 +45,27 @@ final class OrderSection {
             rounds.forEach((round, entries) -> writeRound(page, "round " + (round + 1), entries, rowIndexes));
         }
         page.rawHtml("</div>\n");
-        writeLegend(page, forks);
+        writeLegend(page, evaluation, palette);
         if (failedCount > 0) {
             page.table(
                     List.of("order", "round", "row", "failure reason"),
                     forks.stream()
                             .filter(fork -> !fork.ok())
-                            .map(OrderSection::cells)
+                            .map(fork -> cells(evaluation, fork))
                             .toList());
         }
     }
 
     /** Returns the label and colour of each row's squares. */
-    private static ArrayNode rowStyles(final List<ForkEntry> forks, final Map<String, Integer> rowIndexes) {
-        final Map<String, String> colours = new HashMap<>();
-        forks.forEach(fork -> colours.putIfAbsent(label(fork), TransportColours.of(colourName(fork))));
+    private static ArrayNode rowStyles(
+            final RunEvaluation evaluation, final Map<RowKey, Integer> rowIndexes, final Palette palette) {
         final ArrayNode rowStyles = JsonNodeFactory.instance.arrayNode();
-        rowIndexes.keySet().forEach(label -> rowStyles.addArray().add(label).add(colours.get(label)));
+        rowIndexes
+                .keySet()
+                .forEach(row -> rowStyles
+                        .addArray()
+                        .add(evaluation.fullName(row))
+                        .add(palette.colour(evaluation.scenario(row).member(row).name())));
         return rowStyles;
     }
 
@@ -72,49 +77,30 @@ final class OrderSection {
             final PageBuilder page,
             final String name,
             final List<ForkEntry> forks,
-            final Map<String, Integer> rowIndexes) {
+            final Map<RowKey, Integer> rowIndexes) {
         page.rawHtml("<div data-forks=\""
                 + forks.stream()
-                        .map(fork -> fork.index() + ":" + rowIndexes.get(label(fork)) + (fork.ok() ? "" : "x"))
+                        .map(fork -> fork.index() + ":" + rowIndexes.get(fork.key()) + (fork.ok() ? "" : "x"))
                         .collect(Collectors.joining(" "))
                 + "\"><span>" + name + "</span></div>\n");
     }
 
-    private static void writeLegend(final PageBuilder page, final List<ForkEntry> forks) {
+    private static void writeLegend(final PageBuilder page, final RunEvaluation evaluation, final Palette palette) {
         final Map<String, String> colours = new LinkedHashMap<>();
-        forks.forEach(fork -> colours.putIfAbsent(colourName(fork), TransportColours.of(colourName(fork))));
+        evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .forEach(member -> colours.put(member.name(), palette.colour(member.name())));
         page.rawHtml("<p class=\"keys\">");
         colours.forEach((name, colour) ->
                 page.rawHtml("<span><i style=\"background:" + colour + "\"></i>" + HtmlText.escape(name) + "</span> "));
         page.rawHtml("</p>\n");
     }
 
-    /** Returns the colour key: the transport name without options, or the benchmark if there is no transport. */
-    private static String colourName(final ForkEntry fork) {
-        final String spec = fork.key().transport();
-        return spec.isEmpty() ? fork.key().simpleName() : spec.replaceFirst("[?+].*", "");
-    }
-
-    private static List<String> cells(final ForkEntry fork) {
+    private static List<String> cells(final RunEvaluation evaluation, final ForkEntry fork) {
         return List.of(
                 "" + fork.index(),
                 "" + (fork.round() + 1),
-                label(fork),
+                evaluation.fullName(fork.key()),
                 fork.reason().isEmpty() ? "no reason given" : fork.reason());
-    }
-
-    /** Returns the benchmark and the parameters that usually distinguish rows. */
-    private static String label(final ForkEntry fork) {
-        final StringBuilder label = new StringBuilder(fork.key().simpleName());
-        for (final String name :
-                List.of("transport", "rate", "sends", "impair", "congestion", "subscribers", "slowSubscriber")) {
-            final String value = fork.key().param(name);
-            if (!value.isEmpty() && !value.equals("none") && !value.equals("host")) {
-                label.append(' ').append(name.equals("transport") ? value : name + '=' + value);
-            }
-        }
-        final boolean hasSize = !fork.key().param("messageBytes").isEmpty();
-        return Document.joinNonEmpty(
-                ", ", label.toString(), hasSize ? fork.key().workloadLabel() : "");
     }
 }

@@ -8,8 +8,8 @@ import io.fizeau.results.document.LabeledText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Builds the HTML body of a report, escaping all text. Not thread-safe. */
 final class PageBuilder {
@@ -61,9 +61,15 @@ final class PageBuilder {
         }
     }
 
-    /** Adds a document, without its title. */
+    /** Adds the summary of a document. */
+    void summary(final Document document) {
+        document.header().stream()
+                .filter(line -> line.label().equals(Document.SUMMARY_LABEL))
+                .forEach(line -> paragraph(line.text()));
+    }
+
+    /** Adds a document, without its title and summary. */
     void document(final Document document) {
-        // The summary is already at the top of the page.
         definitions(document.header().stream()
                 .filter(line -> !line.label().equals(Document.SUMMARY_LABEL))
                 .toList());
@@ -75,14 +81,10 @@ final class PageBuilder {
             table.footer().forEach(line -> paragraph(line.label() + ": " + line.text()));
         }
         notes(document.footnotes());
-        document.footer().stream()
+        definitions(document.footer().stream()
                 // The report is stored in the run folder, so its path is omitted.
-                .filter(line -> !line.label().equals("run"))
-                .collect(Collectors.groupingBy(LabeledText::label, LinkedHashMap::new, Collectors.toList()))
-                .forEach((name, labeledLines) -> {
-                    subtitle(name);
-                    list(labeledLines.stream().map(LabeledText::text).toList());
-                });
+                .filter(line -> !line.label().equals("run") && !line.label().equals("more"))
+                .toList());
     }
 
     /** Adds a definition list. */
@@ -118,7 +120,9 @@ final class PageBuilder {
     }
 
     private static boolean isInvalid(final List<String> cells) {
-        return cells.stream().anyMatch(cell -> cell.startsWith("NO [") || cell.startsWith("INVALID"));
+        return cells.stream()
+                .anyMatch(cell ->
+                        cell.startsWith("NO [") || cell.toLowerCase(Locale.ROOT).startsWith("invalid"));
     }
 
     private void cell(
@@ -139,8 +143,8 @@ final class PageBuilder {
 
     private static String verdictCssClass(final String cell) {
         return switch (cell) {
-            case "FASTER", "IMPROVED" -> " good";
-            case "SLOWER", "REGRESSED" -> " bad";
+            case "better" -> " good";
+            case "worse" -> " bad";
             default -> "";
         };
     }

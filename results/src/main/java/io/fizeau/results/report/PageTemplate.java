@@ -90,7 +90,7 @@ final class PageTemplate {
 
     /**
      * Serializes charts for the page's script. A point is {@code [x, median, min, max, valid, note]} with an optional
-     * note, or {@code [x]} for a gap in the line. Characters that could end the script element are escaped.
+     * note, {@code [x, y]} for a single valid value, or {@code [x]} for a gap in the line. Characters that could end the script element are escaped.
      */
     private static String json(final List<Chart> charts) {
         final ArrayNode array = JsonNodeFactory.instance.arrayNode();
@@ -116,7 +116,7 @@ final class PageTemplate {
                     .put("colour", series.colour())
                     // Series of the same colour get different dash patterns; models are dotted.
                     .put("style", seriesCountByColour.merge(series.colour() + series.kind(), 1, Integer::sum) - 1)
-                    .put("model", series.kind() == SeriesKind.MODEL)
+                    .put("kind", series.kind().name().toLowerCase(Locale.ROOT))
                     .putArray("marks");
             series.points().forEach(point -> addPoint(pointsNode, point));
         }
@@ -136,10 +136,11 @@ final class PageTemplate {
         if (!point.y().isPresent()) {
             return;
         }
-        node.add(rounded(point.y().median()))
-                .add(rounded(point.y().min()))
-                .add(rounded(point.y().max()))
-                .add(point.valid() ? 1 : 0);
+        node.add(rounded(point.y().median()));
+        if (point.y().min() == point.y().max() && point.valid() && point.note().isEmpty()) {
+            return;
+        }
+        node.add(rounded(point.y().min())).add(rounded(point.y().max())).add(point.valid() ? 1 : 0);
         if (!point.note().isEmpty()) {
             node.add(point.note());
         }

@@ -1,20 +1,25 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.aa.AaFindings;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepTable;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
- * The HTML report of one run: tables, percentile curves, latency versus load, impairment charts, execution order and
- * manifest. Sections without data are omitted. Stateless.
+ * The HTML report of one run. It opens with the conclusion and a chart for each suite. Sections without data are omitted.
+ * Stateless.
  */
 public final class RunReport {
     private RunReport() {}
@@ -28,51 +33,88 @@ public final class RunReport {
     public static HtmlReport of(final RunEvaluation evaluation, final List<Path> earlierRuns, final String generator) {
         final Run run = evaluation.run();
         final PageBuilder page = new PageBuilder();
-        final CommandOutput result = run.manifest().sweep().isPresent() ? SweepTable.of(run) : new RunTable(evaluation);
-        final Document document = result.document(false);
-        final String plot = result instanceof RunTable table ? ForkDotPlot.svg(table, "") : "";
-        final List<String> summary = document.header().stream()
-                .filter(line -> line.label().equals(Document.SUMMARY_LABEL))
-                .map(LabeledText::text)
-                .toList();
-        page.section(summary.isEmpty() ? "results" : "summary", summary.isEmpty() ? "Results" : "Summary");
+        final Palette palette = new Palette(List.of(evaluation));
+        final boolean isSweep = run.manifest().sweep().isPresent();
+        final CommandOutput result = isSweep ? SweepTable.of(run) : new RunTable(evaluation);
+        final Document document = result.document(true);
+        final List<Chart> loadCharts = LoadCharts.of(evaluation, palette);
+
+        page.section(run.hasManifest() ? "summary" : "results", run.hasManifest() ? "Summary" : "Results");
         if (!run.manifest().complete()) {
             page.warning("INCOMPLETE: "
                     + (run.manifest().incompleteReason().isEmpty()
                             ? "the run was stopped"
                             : run.manifest().incompleteReason()));
         }
-        if (!summary.isEmpty()) {
-            summary.forEach(page::paragraph);
-            if (!plot.isEmpty()) {
-                page.rawHtml("<div class=\"wide\" tabindex=\"0\">" + plot + "</div>\n");
-            }
+        if (isSweep) {
+            page.summary(document);
+            loadCharts.stream()
+                    .filter(chart -> chart.title().endsWith(LoadCharts.P99_TITLE))
+                    .forEach(page::chart);
+        } else if (run.hasManifest()) {
+            writeSummary(page, new RunTable(evaluation), palette);
+        }
+        if (run.hasManifest()) {
             page.section("results", "Results");
         }
         page.document(document);
+        if (run.hasManifest() && !isSweep) {
+            page.details("All columns, and the warnings of each row", () -> page.document(result.document(false)));
+        }
+
         final CurveCharts curves = new CurveCharts();
-        section(page, "percentiles", "Percentiles", curves.charts(run, plottedRows(run)));
-        section(page, "load", "Load", LoadCharts.of(evaluation));
-        section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(run));
-        section(page, "recovery", "Loss recovery", LinkCharts.recoveryCharts(run, curves));
+        final List<Row> plottedRows = plottedRows(run);
+        section(page, "load", "Load", loadCharts);
+        section(page, "percentiles", "Percentiles", curves.charts(evaluation, plottedRows, palette));
+        final List<String> problems = new ArrayList<>(TimelineSection.write(page, evaluation, plottedRows, palette));
+        section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(evaluation, palette));
+        section(page, "recovery", "Loss recovery", LinkCharts.recoveryCharts(evaluation, curves, palette));
         FlameGraphSection.write(page, evaluation);
-        HistorySection.write(page, run, earlierRuns);
+        HistorySection.write(page, evaluation, earlierRuns, palette);
+
         page.section("order", "Round order");
-        OrderSection.write(page, run);
+        OrderSection.write(page, evaluation, palette);
         page.section("manifest", "Manifest");
         ManifestSection.write(page, run);
-        if (!curves.problems().isEmpty()) {
+        problems.addAll(curves.problems());
+        if (!problems.isEmpty()) {
             page.section("unread", "Unreadable files");
-            page.list(curves.problems());
+            page.list(problems);
         }
-        return new HtmlReport(PageTemplate.page(document.title(), generator, page), curves.problems());
+        return new HtmlReport(PageTemplate.page(document.title(), generator, page), problems);
+    }
+
+    /** Writes each suite's conclusion, the charts that fit its scenarios, and its ratios. */
+    private static void writeSummary(final PageBuilder page, final RunTable table, final Palette palette) {
+        final RunEvaluation evaluation = table.evaluation();
+        AaFindings.of(evaluation).ifPresent(findings -> findings.sentences().forEach(page::paragraph));
+        evaluation.scenarios().stream()
+                .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
+                .forEach((suite, scenarios) -> {
+                    if (!suite.title().isEmpty()) {
+                        page.subtitle(suite.title());
+                    }
+                    table.summary(suite).forEach(page::paragraph);
+                    TrendCharts.of(evaluation, scenarios, palette).forEach(page::chart);
+                    if (suite.metrics().contains(ClusterMetrics.AVAILABILITY)) {
+                        AvailabilityCharts.of(evaluation, scenarios, palette).forEach(page::chart);
+                    }
+                    final String plot = RatioPlot.svg(table, scenarios, palette, "");
+                    if (!plot.isEmpty()) {
+                        page.rawHtml("<div class=\"wide ratios\" tabindex=\"0\">" + plot + "</div>\n");
+                    }
+                });
     }
 
     /** Returns the summary plot as a standalone SVG document, or an empty string if the run compares nothing. */
     public static String summarySvg(final RunEvaluation evaluation) {
         return evaluation.run().manifest().sweep().isPresent()
                 ? ""
-                : ForkDotPlot.svg(new RunTable(evaluation), "color=\"#1b1f24\" style=\"background:#ffffff\"");
+                : RatioPlot.svg(
+                        new RunTable(evaluation),
+                        evaluation.scenarios(),
+                        new Palette(List.of(evaluation)),
+                        "color=\"#1b1f24\" style=\"background:#ffffff\"");
     }
 
     private static void section(final PageBuilder page, final String id, final String title, final List<Chart> charts) {

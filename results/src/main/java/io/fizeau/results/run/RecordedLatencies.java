@@ -1,8 +1,14 @@
 package io.fizeau.results.run;
 
 import io.fizeau.results.suite.SizeClass;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
@@ -12,19 +18,28 @@ import org.HdrHistogram.Histogram;
  */
 public final class RecordedLatencies {
     /** The instance for a fork without logs. */
-    static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), "", 0);
+    static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), Optional.empty(), "", 0);
 
     private static final Pattern JMH_FILE = Pattern.compile("jmh/([^/]+)\\.json$");
     private static final String SUFFIX = ".hlog";
     /** The estimated heap size of a {@link RunFile}, excluding its names. */
     private static final long HANDLE_BYTES = 128;
 
+    private static final long TIMELINE_HEAP_PER_BYTE = 12;
+    private static final int MAX_TIMELINE_LINES = 1 << 18;
+
     private final Map<String, RunFile> logs;
+    private final Optional<RunFile> timelineFile;
     private final String benchmark;
     private final int intervalCount;
     private final Map<String, Samples> cache = new ConcurrentHashMap<>();
 
-    private RecordedLatencies(final Map<String, RunFile> logs, final String benchmark, final int intervalCount) {
+    private RecordedLatencies(
+            final Map<String, RunFile> logs,
+            final Optional<RunFile> timelineFile,
+            final String benchmark,
+            final int intervalCount) {
+        this.timelineFile = timelineFile;
         this.logs = logs;
         this.benchmark = benchmark;
         this.intervalCount = intervalCount;
@@ -47,7 +62,13 @@ public final class RecordedLatencies {
                 logs.put(hasLegacyNames ? LegacyNames.metric(label) : label, log);
             }
         }
-        return new RecordedLatencies(Map.copyOf(logs), fork.key().benchmark(), intervalCount);
+        return new RecordedLatencies(
+                Map.copyOf(logs),
+                Optional.of(prefix + TimelineBin.FILE_SUFFIX)
+                        .filter(files::contains)
+                        .map(files::file),
+                fork.key().benchmark(),
+                intervalCount);
     }
 
     /** Returns the histogram logs by latency name, such as {@code service}. The map is immutable and unordered. */
@@ -76,6 +97,39 @@ public final class RecordedLatencies {
         // An iteration without loss-affected messages, or without messages of a size class, has no interval.
         final boolean isSparse = latencyName.startsWith("affected.") || latencyName.startsWith(SizeClass.ID_PREFIX);
         return HistogramLog.read(log, benchmark, isSparse ? 0 : intervalCount);
+    }
+
+    /** Returns whether the fork recorded its latency over time. */
+    public boolean hasTimeline() {
+        return timelineFile.isPresent();
+    }
+
+    /**
+     * Reads the fork's latency over time, in chronological order.
+     *
+     * @throws CorruptLogException if the file is missing or unusable.
+     */
+    public List<TimelineBin> timeline() throws CorruptLogException {
+        final RunFile file = timelineFile.orElseThrow(() -> new CorruptLogException("does not exist"));
+        try {
+            final byte[] bytes = file.readAllBytes();
+            file.budget().reserve(TIMELINE_HEAP_PER_BYTE * bytes.length);
+            final List<String> lines = new String(bytes, StandardCharsets.US_ASCII)
+                    .lines()
+                    .limit(MAX_TIMELINE_LINES)
+                    .toList();
+            if (lines.isEmpty() || !lines.get(0).equals(TimelineBin.CSV_HEADER)) {
+                throw new CorruptLogException("has an unknown header");
+            }
+            final List<TimelineBin> bins = new ArrayList<>();
+            for (final String line : lines.subList(1, lines.size())) {
+                bins.add(TimelineBin.parse(line));
+            }
+            bins.sort(Comparator.comparingLong(TimelineBin::startEpochUs));
+            return bins;
+        } catch (final IOException e) {
+            throw new CorruptLogException("cannot be read", e);
+        }
     }
 
     private Samples read(final String latencyName) {

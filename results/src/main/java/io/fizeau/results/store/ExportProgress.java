@@ -30,7 +30,7 @@ public final class ExportProgress {
         final long nowNs = nanoTime.getAsLong();
         if (nowNs - nextReportNs >= 0 && completedCount < totalCount) {
             nextReportNs = nowNs + INTERVAL_NS;
-            output.accept(completedCount + " of " + totalCount + " runs");
+            output.accept("read " + completedCount + " of " + totalCount + " runs");
         }
     }
 }

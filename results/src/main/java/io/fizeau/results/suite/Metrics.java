@@ -123,9 +123,6 @@ public final class Metrics {
     /** The mean time to decompress a message. */
     public static final Metric DECOMPRESS_TIME = lowerIsBetter("compression:out", "decompression time", NS);
 
-    /** The longest time without a response around a node failure; the median over the failures of a fork. */
-    public static final Metric FAILOVER_GAP = lowerIsBetter("failover:gap", "response gap", NS);
-
     /** The mean time from the intended send time of a request to its response. */
     public static final Metric MEAN_RESPONSE_TIME = lowerIsBetter("balancing:mean", "mean response time", NS);
 

@@ -56,7 +56,12 @@ public record SuitePlan(
     static final SuitePlan FAN_OUT =
             OWN_DEFAULTS.withMinDurations(0, 5).withBudgetMinutes(20).with(SuiteTrait.NEEDS_DUPLEX);
 
-    static final SuitePlan CONSENSUS = OWN_DEFAULTS.withBudgetMinutes(15).withLayers("raft", "multi-paxos");
+    private static final SuitePlan CLUSTER = OWN_DEFAULTS
+            .with(SuiteTrait.CLUSTER)
+            .with(SuiteTrait.PLACES_SERVERS)
+            .withLayers("raft", "multi-paxos");
+
+    static final SuitePlan CONSENSUS = CLUSTER.withMinDurations(0, 2);
     static final SuitePlan BALANCING =
             OWN_DEFAULTS.withMinDurations(0, 5).withBudgetMinutes(20).with(SuiteTrait.PLACES_SERVERS);
     static final SuitePlan CODECS = OWN_DEFAULTS.withBudgetMinutes(12);
@@ -69,11 +74,8 @@ public record SuitePlan(
             .with(SuiteTrait.CONTROLS_LINK)
             .withLayers("lz4", "zstd");
 
-    /** The plan for failover. Forks measure for at least 5 s, because an iteration needs several faults. */
-    static final SuitePlan FAILOVER = OWN_DEFAULTS
-            .withMinDurations(0, 5)
-            .withBudgetMinutes(15)
-            .withLayers("raft?electionTimeout=100ms", "multi-paxos?electionTimeout=100ms");
+    /** The plan for failover. Forks measure for at least 4 s, which covers two faults with the default timeout. */
+    static final SuitePlan FAILOVER = CLUSTER.withMinDurations(0, 4);
 
     /**
      * The plan for security. Forks warm up for at least 4 s, because most of the JDK's TLS code is not yet compiled

@@ -24,5 +24,10 @@ public enum SuiteTrait {
     /** The suite replaces the impairment during the measurement, so {@code --impair} would have no effect. */
     REPLACES_IMPAIRMENT,
     /** The suite starts its own servers on other hosts, although the benchmark has no {@code server} parameter. */
-    PLACES_SERVERS
+    PLACES_SERVERS,
+    /**
+     * The suite measures consensus protocols on a cluster of processes, which no other suite can. The cluster's traffic crosses
+     * the emulated link. Its forks are slow, so the quick profile runs only the rounds that a verdict needs.
+     */
+    CLUSTER
 }

@@ -86,10 +86,7 @@ public final class Suites {
     private static final String SECURITY_LEGEND =
             "Security: each row is compared with the same transport without security; overhead: added time per message.";
 
-    private static final String CONSENSUS_LEGEND =
-            "Commit: from a client's command to the response, which is sent when a quorum has the command. The baseline is the"
-                    + " same transport without a cluster. +copies: the same messages without a protocol; +microraft: the"
-                    + " MicroRaft library, which has one message in flight to each node.";
+    private static final String[] CLUSTER_SETTINGS = {"nodes", "fsync", "idle"};
 
     private static final List<Suite> BUILT_IN = List.of(
             ROUND_TRIP,
@@ -210,27 +207,45 @@ public final class Suites {
                             SuiteColumn.of("model (latency)", descriptive("compression:latencyBreakEven", "Mbit/s")))
                     .build(),
             Suite.builder("consensus", "ConsensusBenchmark.commit", "Commit", SuitePlan.CONSENSUS)
-                    .baseline(WITHOUT_LAYERS)
-                    .primary(LATENCY)
-                    .table(CONSENSUS_LEGEND, ALLOCATION)
+                    .scenario(CLUSTER_SETTINGS)
+                    .primary(P50, ClusterMetrics.MEAN_COMMIT_TIME, P99)
+                    .table(
+                            "Commit: one write in flight, from the client's send to the leader's response, after a quorum has logged"
+                                    + " it; retries: the client's retransmissions per command.",
+                            MEDIAN,
+                            SuiteColumn.of("mean", ClusterMetrics.MEAN_COMMIT_TIME),
+                            SuiteColumn.of(P99),
+                            SuiteColumn.of("retries", ClusterMetrics.RETRIES))
                     .build(),
             Suite.builder("consensus", "ConsensusBenchmark.commits", "Pipelined commits", SuitePlan.CONSENSUS)
-                    .baseline(WITHOUT_LAYERS)
+                    .scenario(CLUSTER_SETTINGS)
                     .primary(THROUGHPUT)
-                    .table(CONSENSUS_LEGEND, BATCH, ALLOCATION)
+                    .table(
+                            "Pipelined commits: 128 writes in flight, or 32 over an emulated link; max: the slowest commit, which"
+                                    + " includes log compaction.",
+                            SuiteColumn.of("p50", Metrics.percentile("service:p50")),
+                            SuiteColumn.of("max", Metrics.percentile("service:max"))
+                                    .asEssential(),
+                            SuiteColumn.of("retries", ClusterMetrics.RETRIES))
                     .build(),
             Suite.builder("failover", "FailoverBenchmark", "Failover", SuitePlan.FAILOVER)
-                    .scenario("fault")
-                    .primary(Metrics.FAILOVER_GAP)
+                    .scenario("fault", "nodes", "electionTimeout", "fsync")
+                    .primary(ClusterMetrics.UNAVAILABILITY, ClusterMetrics.CATCH_UP)
                     .table(
-                            "Failover: response gap: the longest time without a response; detection: from a node's failure until"
-                                    + " another node starts an election; election: until that node is the leader; commit: until it has"
-                                    + " committed a command.",
-                            SuiteColumn.of(
-                                    "max gap", duration("failover:maxGap").withAggregation(Aggregation.MAX)),
-                            SuiteColumn.of("detection", duration("failover:detection")),
-                            SuiteColumn.of("election", duration("failover:election")),
-                            SuiteColumn.of("commit", duration("failover:commit")))
+                            "Failover: unavailability: the longest interval without a response during a fault and its recovery; max: of"
+                                    + " all faults; availability: the fraction of the commands scheduled during the fault that took at most"
+                                    + " half an election timeout; timeouts: commands without a response after five election timeouts;"
+                                    + " catch-up: from the end of the fault until every node has applied a new command; restart: the part"
+                                    + " of it in which a JVM starts; linearizable: the commands whose history passed the check.",
+                            SuiteColumn.of(ClusterMetrics.UNAVAILABILITY),
+                            SuiteColumn.of("max", ClusterMetrics.MAX_UNAVAILABILITY),
+                            SuiteColumn.of("availability", ClusterMetrics.AVAILABILITY)
+                                    .asEssential(),
+                            SuiteColumn.of("timeouts", ClusterMetrics.TIMEOUTS).asEssential(),
+                            SuiteColumn.of("catch-up", ClusterMetrics.CATCH_UP),
+                            SuiteColumn.of("restart", ClusterMetrics.RESTART),
+                            SuiteColumn.of("faults", ClusterMetrics.FAULTS),
+                            SuiteColumn.of("linearizable", ClusterMetrics.CHECKED_COMMANDS))
                     .build(),
             Suite.builder("balancing", "BalancingBenchmark", "Balancing", SuitePlan.BALANCING)
                     .compares("policy")

@@ -13,14 +13,19 @@ import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,7 +76,10 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     public Document document(final boolean isAbridged) {
         final List<DocumentTable> tables = new ArrayList<>();
         for (final Row row : rows) {
-            final Grid grid = hasLatencies(row) ? latencyGrid(row) : throughputGrid(row);
+            final Grid grid = row.suite()
+                    .filter(RowDetails::hasOwnMetrics)
+                    .map(suite -> suiteGrid(row, suite))
+                    .orElseGet(() -> hasLatencies(row) ? latencyGrid(row) : throughputGrid(row));
             final Validity validity = Validity.of(run, row);
             final List<LabeledText> footer = Stream.of(
                             TransportSettings.details(row),
@@ -93,6 +101,33 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                         "stalled: fraction of run time in host stalls; max stall: the longest stall; excluded: messages that the"
                                 + " correction excludes; background CPU: used by other threads of the client or server; JIT: CPU use of the"
                                 + " compilers during measurement; warm-up: duration of the adaptive warm-up.")));
+    }
+
+    /** Returns whether no primary metric is a message latency, a time per operation or a throughput. */
+    private static boolean hasOwnMetrics(final Suite suite) {
+        return Collections.disjoint(
+                suite.primaryMetrics(), List.of(Metrics.P50, Metrics.P99, Metrics.TIME, Metrics.THROUGHPUT));
+    }
+
+    /** Returns each fork's values of the suite's primary and essential metrics. */
+    private static Grid suiteGrid(final Row row, final Suite suite) {
+        final List<SuiteColumn> columns = Stream.concat(
+                        suite.primaryMetrics().stream().map(SuiteColumn::of),
+                        suite.columns().stream().filter(SuiteColumn::essential))
+                .toList();
+        final List<GridColumn> headings = new ArrayList<>(List.of(GridColumn.right("round")));
+        columns.forEach(column -> headings.add(GridColumn.right(column.heading())));
+        headings.add(GridColumn.left(""));
+        final Grid grid = new Grid(headings.toArray(GridColumn[]::new));
+        for (final ForkResult fork : row.forks()) {
+            final Row forkRow = new Row(row.key(), List.of(fork), row.suite());
+            final List<String> cells = new ArrayList<>(List.of(round(fork)));
+            columns.forEach(column ->
+                    cells.add(RowMetrics.value(forkRow, column.metrics().get(0)).text()));
+            cells.add(fork.entry().reason());
+            grid.add(cells);
+        }
+        return grid;
     }
 
     private static boolean hasLatencies(final Row row) {

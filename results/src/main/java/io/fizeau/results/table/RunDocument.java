@@ -13,10 +13,13 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Basis;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.validity.Finding;
@@ -95,6 +98,7 @@ final class RunDocument {
         final ProfileTables profileTables = new ProfileTables(evaluation, isFull);
         final List<LabeledText> footerLines = new ArrayList<>();
         LabeledText.of("replay", replayCoverage()).forEach(footerLines::add);
+        LabeledText.of("history", checkedHistories()).forEach(footerLines::add);
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
         if (isFull) {
             headerLines.addAll(header.lines());
@@ -159,6 +163,21 @@ final class RunDocument {
                 })
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the result of the linearizability checks, unless there were none or one has invalidated a row. */
+    private List<String> checkedHistories() {
+        final List<ForkResult> forks =
+                run.rows().stream().flatMap(row -> row.forks().stream()).toList();
+        final double commandCount = forks.stream()
+                .mapToDouble(fork -> ForkMetrics.count(fork, ClusterMetrics.CHECKED_COMMANDS.id()))
+                .sum();
+        return commandCount > 0
+                        && forks.stream()
+                                .allMatch(fork ->
+                                        fork.note(ClusterMetrics.VIOLATION_NOTE).isEmpty())
+                ? List.of("Linearizable: " + NumberFormats.count(commandCount) + " commands checked.")
+                : List.of();
     }
 
     private Optional<DocumentTable> testedComparisons() {

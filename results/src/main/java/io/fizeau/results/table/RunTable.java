@@ -20,6 +20,7 @@ import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
+import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +46,12 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
 
     /** Returns the conclusions as sentences, at least one for each suite. */
     public List<String> summary() {
-        return new RunSummary(evaluation).sentences();
+        return new RunSummary(evaluation).sentences(suite -> true);
+    }
+
+    /** Returns the sentences of {@link #summary()} that are about one suite. */
+    public List<String> summary(final Suite suite) {
+        return new RunSummary(evaluation).sentences(suite::equals);
     }
 
     /** Returns the verdict of a row as the table shows it. */

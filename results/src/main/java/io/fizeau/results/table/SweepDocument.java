@@ -38,7 +38,7 @@ final class SweepDocument {
         return new Document(
                 Document.NARROW_WIDTH,
                 title(),
-                new RunHeader(run).lines(),
+                Stream.concat(summary(), new RunHeader(run).lines().stream()).toList(),
                 Stream.concat(
                                 curves.stream()
                                         .map(curve -> new DocumentTable(
@@ -50,6 +50,26 @@ final class SweepDocument {
                         .toList(),
                 notes(),
                 footer);
+    }
+
+    private Stream<LabeledText> summary() {
+        return curves.stream()
+                .map(curve -> new LabeledText(
+                        Document.SUMMARY_LABEL,
+                        Document.joinNonEmpty(", ", curve.name(), curve.scenario()) + ": max rate "
+                                + (curve.maxSustainedPerSecond() > 0
+                                        ? (isLimitFound(curve) ? "" : "at least ")
+                                                + formatRate(curve.maxSustainedPerSecond()) + "/s"
+                                        : "not found")
+                                + (curve.setupValidity().isValid() ? "." : " (INVALID).")));
+    }
+
+    private static boolean isLimitFound(final SweepCurve curve) {
+        final SweepBracket bracket = curve.bracket();
+        return bracket.state().equals("FOUND")
+                && bracket.sustainedPerSecond() == curve.maxSustainedPerSecond()
+                && !bracket.isGeneratorLimited()
+                && !curve.partsDisagree();
     }
 
     /** Returns the latency per size class at each curve's max sustained rate. */

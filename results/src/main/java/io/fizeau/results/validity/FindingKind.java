@@ -50,6 +50,19 @@ public enum FindingKind {
             "not steady",
             "not steady: in {affected} of {forks:fork} the second half differs from the first by more than {limit:%}"),
 
+    /** A cluster lost or duplicated a write, or returned a stale value. */
+    NOT_LINEARIZABLE(FindingCategory.INVARIANT, "not linearizable", "not linearizable: {violation}"),
+    /** A cluster served nothing until the fault ended, although it still had a quorum. */
+    NO_FAILOVER(
+            FindingCategory.WORKLOAD,
+            "no failover",
+            "no failover: the outage outlasted {affected} of {faults:fault}, so the unavailability depends on the fault's duration;"
+                    + " raise -p faultTime"),
+    /** A fault left no quorum. */
+    OUTAGE_OUTLASTS_FAULT(
+            FindingCategory.WORKLOAD,
+            "no quorum",
+            "the unavailability is the duration of the fault plus the restart, which is mostly JVM start-up"),
     /** A percentile has a larger value than a higher percentile. */
     PERCENTILES_OUT_OF_ORDER(
             FindingCategory.INVARIANT,
@@ -155,6 +168,14 @@ public enum FindingKind {
             "CPU contention",
             "client or server was preempted for {fraction:%} of the time, so throughput measures the scheduler and a verdict may"
                     + " be wrong; stop other processes"),
+    /** Stalls raised the median of most time slices, from which the p50 is fitted. */
+    SLICES_STALLED(
+            FindingCategory.CPU,
+            "stalled slices",
+            "the p50 of the time slices is {factor:#} times the p50 of all messages, so it measures the scheduler and a verdict may"
+                    + " be wrong; stop other processes"),
+    /** The operating system did not set the CPU affinity of the client's thread. */
+    NOT_PINNED(FindingCategory.CPU, "not pinned", "the measuring thread had no CPU affinity: {reason}"),
     /** The threads of an external media driver are unknown. */
     EXTERNAL_DRIVER(
             FindingCategory.CPU,

@@ -34,8 +34,12 @@ final class HostRules {
     /** The tolerated stalled fraction of a throughput benchmark. One busy process per CPU causes about 0.75. */
     private static final double MAX_STALLED_FRACTION = 0.4;
 
+    /** Changes of core-to-core latency alone have caused a factor of 1.7. */
+    private static final double MAX_SLICED_MEDIAN_FACTOR = 2.5;
+
     private static final double NS_PER_MS = 1e6;
     private static final Pattern CPU_LIST = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
+    private static final String UNAVAILABLE = "unavailable: ";
     private static final String SPIN = "spin";
 
     private HostRules() {}
@@ -125,6 +129,17 @@ final class HostRules {
                 : Stream.empty();
     }
 
+    /** Warns if the p50 that is fitted to the slices is far above the histogram's, which weights each message equally. */
+    static Stream<Finding> stalledSlices(final Run run, final Row row) {
+        final String histogramMedian = OpenLoopMetrics.isOpenLoop(row) ? "response:p50" : "service:p50";
+        final double factor = ForkMetrics.summarize(
+                        row, fork -> fork.slicedMedianNs() / ForkMetrics.secondary(fork, histogramMedian))
+                .median();
+        return factor > MAX_SLICED_MEDIAN_FACTOR
+                ? Stream.of(Finding.warning(FindingKind.SLICES_STALLED, factor))
+                : Stream.empty();
+    }
+
     /**
      * Reports spinning threads that share a CPU. Such threads wait milliseconds for a scheduler time slice, so the row
      * measures the scheduler.
@@ -173,6 +188,11 @@ final class HostRules {
                         ? Stream.of(Finding.warning(FindingKind.EXTERNAL_DRIVER))
                         : Stream.empty();
         final String clientCpu = notes.getOrDefault("clientCpu", "");
+        if (clientCpu.startsWith(UNAVAILABLE)) {
+            return Stream.concat(
+                    Stream.of(Finding.warning(FindingKind.NOT_PINNED, clientCpu.substring(UNAVAILABLE.length()))),
+                    externalDriverWarning);
+        }
         final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get("serverCpu"));
         return isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))
                 ? Stream.of(Finding.invalid(FindingKind.CPU_SHARED, clientCpu))

@@ -5,6 +5,9 @@
   const DASHES = [[], [7, 4], [2, 3], [10, 3, 2, 3], [14, 5], [4, 2]];
   const LIGHT = {'--background': '#fff', '--panel': '#fff', '--text': '#000', '--muted': '#444', '--border': '#ccc'};
   const charts = JSON.parse(document.getElementById('data').textContent);
+  // [x, y] abbreviates a single valid value.
+  charts.forEach(chart => chart.lines.forEach(line => line.marks.forEach(mark => mark.length === 2 && mark.push(mark[1], mark[1], 1))));
+  const dashOf = line => ({measured: DASHES[line.style % DASHES.length], model: [3, 4]})[line.kind] || [];
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const plots = [];
   let printing = false;
@@ -50,12 +53,13 @@
       const step = Math.max(1, Math.ceil(names.length / Math.max(1, maxTicks)));
       return names.map((_, i) => i).filter(i => i % step === 0);
     }
+    if (axis === 0 && (scale === 'log' || positions.length <= 12)) {
+      // One tick per measured value, except where labels would overlap.
+      const minDistance = (max - min) * 58 * devicePixelRatio / u.bbox.width;
+      return positions.reduce((kept, v) => kept.length && v - kept[kept.length - 1] < minDistance ? kept : [...kept, v], []);
+    }
     if (scale === 'log') {
-      if (axis === 0) {
-        // One tick per measured rate, except where labels would overlap.
-        const minDistance = (max - min) * 58 * devicePixelRatio / u.bbox.width;
-        return positions.reduce((kept, v) => kept.length && v - kept[kept.length - 1] < minDistance ? kept : [...kept, v], []);
-      }
+      if (max - min < 0.5) return linearTicks(10 ** min, 10 ** max, maxTicks).map(Math.log10);
       const mantissas = max - min < 1 ? [1, 1.5, 2, 3, 4, 5, 7] : max - min < 3 ? [1, 2, 5] : [1];
       const step = mantissas.length > 1 ? 1 : Math.max(1, Math.ceil((max - min) / maxTicks));
       const ticks = [];
@@ -64,6 +68,9 @@
       }
       return ticks.filter(v => v >= min && v <= max);
     }
+    return linearTicks(min, max, maxTicks);
+  };
+  const linearTicks = (min, max, maxTicks) => {
     const rawStep = (max - min) / Math.max(2, maxTicks);
     const power = 10 ** Math.floor(Math.log10(rawStep));
     const step = power * [1, 2, 5, 10].find(factor => power * factor >= rawStep);
@@ -72,7 +79,7 @@
     return ticks;
   };
 
-  // Each transport has a fixed colour, which is lightened or darkened if its contrast with the background is too low.
+  // Each row has a fixed colour, which is lightened or darkened if its contrast with the background is too low.
   const cssVariable = name =>
     printing ? LIGHT[name] : getComputedStyle(document.documentElement).getPropertyValue(name).trim();
   const rgb = hex => [1, 3, 5].map(i => parseInt(hex.slice(i, i + 2), 16));
@@ -149,17 +156,21 @@
     const seriesRanges = [];
     chart.lines.forEach((line, n) => {
       const first = series.length;
-      const dash = line.model ? [3, 4] : DASHES[line.style % DASHES.length];
+      const dash = dashOf(line);
       const indices = valid => marksByLine[n].map((mark, i) => mark && mark[4] === valid ? i : -1).filter(i => i >= 0);
       const stroke = () => contrastColour(line.colour);
-      const hasPoints = chart.x.scale !== 'percentile' && !line.model;
+      const isMeasured = line.kind === 'measured';
+      const isDense = line.marks.length > 30;
+      const hasPoints = chart.x.scale !== 'percentile' && isMeasured;
       data.push(column(marksByLine[n], 1), column(marksByLine[n], 3), column(marksByLine[n], 2));
-      series.push({
-        stroke, dash, width: line.model ? 1.5 : 2,
-        points: {show: hasPoints, size: 6, fill: stroke, filter: () => hasPoints ? indices(1) : null},
+      series.push(line.kind === 'events' ? {
+        stroke, paths: () => null, points: {show: true, size: 9, width: 1.5, fill: 'transparent'},
+      } : {
+        stroke, dash, width: isMeasured && !isDense ? 2 : 1.5,
+        points: {show: hasPoints, size: isDense ? 3 : 6, fill: stroke, filter: () => hasPoints ? indices(1) : null},
       });
       for (let i = 0; i < 2; i++) series.push({stroke: 'transparent', width: 0, points: {show: false}});
-      if (!line.model) bands.push({series: [first + 1, first + 2], fill: () => contrastColour(line.colour, 0.16)});
+      if (isMeasured) bands.push({series: [first + 1, first + 2], fill: () => contrastColour(line.colour, 0.16)});
       if (indices(0).length > 0) {
         data.push(column(marksByLine[n], 1));
         series.push({
@@ -196,6 +207,16 @@
       cursorLabel.textContent = !hasCursor ? '' : (chart.names ? '' : chart.x.label + ' ') + formatX(i);
       values.forEach((output, n) => { output.textContent = hasCursor ? formatMark(marksByLine[n][i]) : ''; });
     };
+    const shadeIntervals = u => chart.lines.forEach((line, n) => {
+      if (line.kind !== 'intervals' || !u.series[seriesRanges[n][0]].show) return;
+      u.ctx.save();
+      u.ctx.fillStyle = contrastColour(line.colour, 0.2);
+      for (let i = 0; i + 1 < line.marks.length; i += 2) {
+        const [left, right] = [i, i + 1].map(j => u.valToPos(x.to(line.marks[j][0]), 'x', true));
+        u.ctx.fillRect(left, u.bbox.top, right - left, u.bbox.height);
+      }
+      u.ctx.restore();
+    });
     const u = new uPlot({
       ...plotSize(),
       legend: {show: false},
@@ -217,7 +238,7 @@
         }),
       ],
       series, bands,
-      hooks: {setCursor: [updateLegend]},
+      hooks: {setCursor: [updateLegend], drawAxes: [shadeIntervals]},
     }, data, plot);
 
     legend.append(cursorLabel);
@@ -230,9 +251,11 @@
       swatch.setAttribute('height', 10);
       swatch.setAttribute('aria-hidden', 'true');
       const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
-      path.setAttribute('d', 'M0 5H30');
-      path.setAttribute('stroke-width', line.model ? 1.5 : 2.5);
-      path.setAttribute('stroke-dasharray', (line.model ? [3, 4] : DASHES[line.style % DASHES.length]).join(' '));
+      path.setAttribute('d', line.kind === 'events' ? 'M11 5a4 4 0 1 0 8 0a4 4 0 1 0-8 0' : 'M0 5H30');
+      path.setAttribute('fill', 'none');
+      path.setAttribute('stroke-width', {measured: 2.5, intervals: 10}[line.kind] || 1.5);
+      path.setAttribute('stroke-opacity', line.kind === 'intervals' ? 0.3 : 1);
+      path.setAttribute('stroke-dasharray', dashOf(line).join(' '));
       swatch.append(path);
       const name = document.createElement('span');
       name.textContent = line.name;

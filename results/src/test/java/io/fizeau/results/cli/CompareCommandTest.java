@@ -39,7 +39,7 @@ class CompareCommandTest {
 
     @Test
     void shouldNotGateOnTheSearchStepsOfASweep() {
-        List<Path> runs = List.of(Path.of("reference/sweep.zip"), Path.of("reference/quick.zip"));
+        List<Path> runs = List.of(Path.of("src/test/runs/sweep.zip"), Path.of("src/test/runs/quick.zip"));
 
         assertThat(execute("compare", runs, "--fail-on-regression", "--allow-undecided"))
                 .isEqualTo(2);

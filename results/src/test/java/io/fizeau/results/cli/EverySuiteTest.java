@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.StoredRuns;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
 import io.fizeau.results.compare.GateOutcome;
@@ -24,7 +25,6 @@ import io.fizeau.results.suite.SuitePlan;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.results.table.RunTable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,12 +189,11 @@ class EverySuiteTest {
 
     @Test
     void shouldPrintRatiosThatAreTheQuotientsOfThePrintedValuesInTheReferenceRuns() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("reference"))) {
-            assertThat(files.filter(file -> file.toString().endsWith(".zip") && !file.endsWith("sweep.zip"))
-                            .mapToInt(EverySuiteTest::checkRatios)
-                            .sum())
-                    .isGreaterThan(200);
-        }
+        assertThat(StoredRuns.all().stream()
+                        .filter(file -> !file.endsWith("sweep.zip"))
+                        .mapToInt(EverySuiteTest::checkRatios)
+                        .sum())
+                .isGreaterThan(200);
     }
 
     /** Checks the printed ratios in the summary and the full tables, and returns their number. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compares a few outputs for the reference runs with {@code src/test/resources/golden}. The files are small, so that a
+ * Compares a few outputs for stored runs with {@code src/test/resources/golden}. The files are small, so that a
  * reviewer can read every change. {@code ./mvnw -pl results -Dtest=GoldenOutputTest -Dgolden.update=true test} rewrites them.
  */
 class GoldenOutputTest {
@@ -19,18 +19,19 @@ class GoldenOutputTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            first-screen | show reference/quick
-            full         | show reference/quick --full
-            baseline     | show reference/kinds --baseline uds --fail-on-regression
-            layers       | show reference/consensus --full
-            parameter    | show reference/caching --format markdown
-            link         | show reference/after --full
-            csv          | show reference/by-hand-aeron-ipc --format csv
-            why          | show reference/kinds --why shm
-            sweep        | show reference/sweep
-            compare      | compare reference/before reference/after --fail-on-regression
-            history      | history reference/before reference/after
-            choose       | choose reference/quick reference/kinds reference/sweep --rate=10k --size=32 --slo=p99=5ms --needs=ordered
+            first-screen | show src/test/runs/quick
+            full         | show src/test/runs/quick --full
+            baseline     | show src/test/runs/kinds --baseline uds --fail-on-regression
+            layers       | show src/test/runs/security
+            failover     | show src/test/runs/failover
+            parameter    | show src/test/runs/caching --format markdown
+            link         | show src/test/runs/after --full
+            csv          | show src/test/runs/by-hand-aeron-ipc --format csv
+            why          | show src/test/runs/kinds --why shm
+            sweep        | show src/test/runs/sweep
+            compare      | compare src/test/runs/before src/test/runs/after --fail-on-regression
+            history      | history src/test/runs/before src/test/runs/after
+            choose       | choose src/test/runs/quick src/test/runs/kinds src/test/runs/sweep --rate=10k --size=32 --slo=p99=5ms --needs=ordered
             """)
     void shouldPrintTheReviewedOutput(final String name, final String command) throws IOException {
         final CliOutcome outcome = RunCommands.execute((Object[]) command.split(" ", -1));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.StoredRuns;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,9 +82,8 @@ class MutatedRunsIT {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void shouldNeverCrashOrDropTheGoodRun(int seed) throws IOException {
-        List<Path> references = RunResolver.listAll(Path.of("reference"));
-        String reference =
-                references.get(seed % references.size()).getFileName().toString();
+        List<Path> references = StoredRuns.all();
+        Path reference = references.get(seed % references.size());
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         long rowSeed = random.nextLong();
         Path good = RunContent.sample(reference, rowSeed, "base").folder(temp.resolve("good"));

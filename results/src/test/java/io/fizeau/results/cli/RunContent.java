@@ -38,9 +38,9 @@ record RunContent(Map<String, byte[]> files) {
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
     static final String MANIFEST = "manifest.json";
 
-    /** Loads up to three forks of each of two random rows of a reference run, as one side of an interleaved run. */
-    static RunContent sample(String reference, long seed, String side) throws IOException {
-        RunFiles source = RunFiles.open(Path.of("reference", reference));
+    /** Loads up to three forks of each of two random rows of a stored run, as one side of an interleaved run. */
+    static RunContent sample(Path run, long seed, String side) throws IOException {
+        RunFiles source = RunFiles.open(run);
         ObjectNode manifest = (ObjectNode) RunReader.manifestJson(source);
         List<List<JsonNode>> rows = new ArrayList<>(manifest.path("forks")
                 .valueStream()

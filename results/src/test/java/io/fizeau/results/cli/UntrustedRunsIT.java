@@ -50,8 +50,10 @@ class UntrustedRunsIT {
 
     @BeforeEach
     void writeGoodRun() throws IOException {
-        content = RunContent.sample("kinds", 1, "candidate");
-        good = RunContent.sample("kinds", 1, "base").submitted().folder(temp.resolve("good"));
+        content = RunContent.sample(Path.of("src/test/runs/kinds"), 1, "candidate");
+        good = RunContent.sample(Path.of("src/test/runs/kinds"), 1, "base")
+                .submitted()
+                .folder(temp.resolve("good"));
         victim = Files.writeString(temp.resolve("victim.txt"), PRIVATE);
     }
 

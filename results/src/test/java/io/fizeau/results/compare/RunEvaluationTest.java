@@ -83,13 +83,13 @@ class RunEvaluationTest {
 
     @Test
     void shouldCompareALayerWithItsOwnTransport() {
-        for (String spec : List.of("a", "a+raft", "b", "b+raft", "c+raft")) {
-            run.row(suite("ConsensusBenchmark.commits"), Map.of("transport", spec), 1);
+        for (String spec : List.of("a", "a+aead", "b", "b+aead", "c+aead")) {
+            run.row(suite("SecurityBenchmark.oneWay"), Map.of("transport", spec), 1);
             run.folder().bare(spec, spec.contains("+") ? spec.substring(0, 1) : "");
         }
 
-        assertThat(pairs("")).containsExactly("a+raft/a", "b+raft/b");
-        assertThat(pairs("a+raft")).hasSize(4).allMatch(pair -> pair.endsWith("/a+raft"));
+        assertThat(pairs("")).containsExactly("a+aead/a", "b+aead/b");
+        assertThat(pairs("a+aead")).hasSize(4).allMatch(pair -> pair.endsWith("/a+aead"));
     }
 
     @Test
@@ -126,14 +126,14 @@ class RunEvaluationTest {
         for (String spec : List.of("tcp-nio", "aeron-udp?mtu=8192")) {
             String variant = spec.substring(0, 3);
             run.variant(variant).put("transport", spec);
-            run.row(suite("ConsensusBenchmark.commits"), Map.of("variant", variant, "transport", spec), 1);
-            run.row(suite("ConsensusBenchmark.commits"), Map.of("variant", variant, "transport", spec + "+raft"), 1);
+            run.row(suite("SecurityBenchmark.oneWay"), Map.of("variant", variant, "transport", spec), 1);
+            run.row(suite("SecurityBenchmark.oneWay"), Map.of("variant", variant, "transport", spec + "+aead"), 1);
         }
 
         assertThat(pairs("")).containsExactly("aer/tcp", "aer/tcp");
         assertThat(evaluate("").scenarios())
                 .extracting(Scenario::title)
-                .containsExactlyInAnyOrder("32 B", "32 B, +raft");
+                .containsExactlyInAnyOrder("32 B", "32 B, +aead");
     }
 
     @Test

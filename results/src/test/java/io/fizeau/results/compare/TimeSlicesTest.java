@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -95,6 +98,29 @@ class TimeSlicesTest {
                 RunReader.read(run.write()).rows().get(0).successfulForks().get(0));
 
         assertThat(rate).isCloseTo(800 / 1.58, withinPercentage(0.01));
+    }
+
+    @Test
+    void shouldWarnIfMostSlicesWereFarSlowerThanMostMessages() {
+        RunFolderBuilder run =
+                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
+        Map.of("tcp-nio", 15_000, "aeron-udp", 100_000)
+                .forEach((transport, sliceMedianNs) -> run.fork(
+                                0,
+                                RunFolderBuilder.CLOSED,
+                                Map.of("transport", transport, "messageBytes", "32"),
+                                "sample",
+                                result("ns/op", cycle -> 10_000),
+                                "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6) + ", \"" + Slices.MEDIAN
+                                        + "\": " + result("ns", cycle -> sliceMedianNs) + ", \"service:p50\": "
+                                        + scalar(10_000) + '}')
+                        .note(Slices.GROUP_NOTE, "0"));
+        Run stored = RunReader.read(run.write());
+
+        assertThat(stored.rows())
+                .filteredOn(row -> Validity.of(stored, row).has(FindingKind.SLICES_STALLED))
+                .map(row -> row.key().transport())
+                .containsExactly("aeron-udp");
     }
 
     private RunFolderBuilder roundTrips(double lowLatencyRatio, double highLatencyRatio) {

@@ -316,11 +316,11 @@ class HistoriesTest {
     @ParameterizedTest
     @CsvSource({
         "clients, balancing:mean p99",
-        "failover, failover:gap",
+        "failover, failover:gap failover:catchUp",
         "codecs, codec:roundTrip codec:encode codec:decode"
     })
     void shouldFollowThePrimaryMetricsOfTheSuite(final String name, final String metrics) {
-        final Run run = RunReader.read(Path.of("reference", name + ".zip"));
+        final Run run = RunReader.read(Path.of("src/test/runs", name + ".zip"));
         assertThat(histories(List.of(run), HistoryOptions.of("")).rows().stream()
                         .map(history -> history.rowMetric().id())
                         .distinct())

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CurveChartsTest {
     @Test
     void shouldAgreeWithTheTable() {
-        final Run run = RunReader.read(Path.of("reference/quick"));
+        final Run run = RunReader.read(Path.of("src/test/runs/quick"));
         assertThat(run.rows())
                 .filteredOn(OpenLoopMetrics::isOpenLoop)
                 .isNotEmpty()

@@ -26,12 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reports in a real browser. Skipped if Chromium is not installed. */
 @Timeout(300)
 class ReportInChromiumIT {
-    private static final String FIRST_PLOT = "fizeau.plots[0]";
+    private static final String FIRST_PLOT = "fizeau.plots.find(plot => plot.chart.x.scale === 'percentile')";
 
     @TempDir
     private static Path temp = Path.of("");
@@ -105,6 +106,35 @@ class ReportInChromiumIT {
         assertThat(chromium.eval("document.title").asText()).isNotEqualTo("broken");
     }
 
+    /** Also writes the top of each page to target/screenshots, for a look after a change of the report. */
+    @ParameterizedTest
+    @MethodSource("io.fizeau.results.StoredRuns#all")
+    void shouldShowAChartOnTheFirstScreenOfEveryReferenceRun(final Path run) throws Exception {
+        final String name = run.getParent().getFileName() + "-"
+                + run.getFileName().toString().replace(".zip", "");
+        chromium.open(Files.writeString(
+                temp.resolve(name + ".html"),
+                RunReport.of(RunEvaluation.of(RunReader.read(run)), List.of(), "test")
+                        .html()));
+
+        assertThat(chromium.eval("document.querySelector('canvas, .ratios svg').getBoundingClientRect().top")
+                        .asDouble())
+                .isBetween(1.0, 800.0);
+        assertThat(
+                        chromium.eval(
+                                "[...document.querySelectorAll('.ratios text')].filter(text => text.getBoundingClientRect().right"
+                                        + " > text.closest('svg').getBoundingClientRect().right).map(text => text.textContent)"))
+                .as("clipped labels")
+                .isEmpty();
+        assertThat(chromium.events("Runtime.exceptionThrown")).isEmpty();
+        Files.write(
+                Files.createDirectories(Path.of("target/screenshots")).resolve(name + ".png"),
+                Base64.getDecoder()
+                        .decode(chromium.call("Page.captureScreenshot", Map.of())
+                                .path("data")
+                                .asText()));
+    }
+
     @Test
     void shouldShowASquareForEachFork() throws Exception {
         final JsonNode squares = chromium.eval("[...document.querySelectorAll('.rounds i')].map(square =>"
@@ -124,9 +154,9 @@ class ReportInChromiumIT {
 
     @Test
     void shouldToggleSeriesAndBandOnLegendClick() throws Exception {
-        final String shown = FIRST_PLOT + ".u.series.slice(...fizeau.plots[0].own[1]).map(s => s.show)";
+        final String shown = FIRST_PLOT + ".u.series.slice(..." + FIRST_PLOT + ".own[1]).map(s => s.show)";
         final JsonNode button = chromium.eval(
-                "(() => { const b = document.querySelectorAll('figure')[0]"
+                "(() => { const b = document.querySelector('#percentiles figure')"
                         + ".querySelectorAll('.legend button')[1]; b.scrollIntoView({block: 'center'});"
                         + " const r = b.getBoundingClientRect(); return [r.x + r.width / 2, r.y + r.height / 2, b.textContent]; })()");
         assertThat(button.get(2).asText()).startsWith("aeron-udp");
@@ -134,7 +164,7 @@ class ReportInChromiumIT {
 
         click(button.get(0).asDouble(), button.get(1).asDouble());
         assertThat(chromium.eval(shown)).isNotEmpty().noneMatch(JsonNode::asBoolean);
-        assertThat(chromium.eval(FIRST_PLOT + ".u.series.slice(...fizeau.plots[0].own[0]).map(s => s.show)"))
+        assertThat(chromium.eval(FIRST_PLOT + ".u.series.slice(..." + FIRST_PLOT + ".own[0]).map(s => s.show)"))
                 .isNotEmpty()
                 .allMatch(JsonNode::asBoolean);
 
@@ -144,29 +174,29 @@ class ReportInChromiumIT {
 
     @Test
     void shouldShowValuesOnHoverAndArrowKeys() throws Exception {
-        final JsonNode spot = chromium.eval("(() => { const p = document.querySelector('.plot');"
+        final JsonNode spot = chromium.eval("(() => { const p = document.querySelector('#percentiles .plot');"
                 + " p.scrollIntoView({block: 'center'}); const r = p.querySelector('.u-over').getBoundingClientRect();"
                 + " return [r.x + " + FIRST_PLOT + ".u.valToPos(2, 'x'), r.y + r.height / 2]; })()");
         mouse("mouseMoved", spot.get(0).asDouble(), spot.get(1).asDouble());
 
-        chromium.await("document.querySelector('.legend .at').textContent === 'percentile 99 %'");
-        assertThat(chromium.eval("document.querySelector('.legend output').textContent")
+        chromium.await("document.querySelector('#percentiles .legend .at').textContent === 'percentile 99 %'");
+        assertThat(chromium.eval("document.querySelector('#percentiles .legend output').textContent")
                         .asText())
                 .matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 200 beyond");
 
-        chromium.eval("document.querySelector('.plot').focus()");
+        chromium.eval("document.querySelector('#percentiles .plot').focus()");
         chromium.call(
                 "Input.dispatchKeyEvent",
                 Map.of("type", "rawKeyDown", "key", "ArrowRight", "code", "ArrowRight", "windowsVirtualKeyCode", 39));
-        chromium.await("document.querySelector('.legend .at').textContent === 'percentile 99.5 %'");
+        chromium.await("document.querySelector('#percentiles .legend .at').textContent === 'percentile 99.5 %'");
     }
 
     @Test
     void shouldShowChartDataAsTable() throws Exception {
-        chromium.eval("document.querySelector('figure details').open = true");
-        chromium.await("document.querySelector('figure details table')");
+        chromium.eval("document.querySelector('#percentiles figure details').open = true");
+        chromium.await("document.querySelector('#percentiles figure details table')");
 
-        final JsonNode rows = chromium.eval("[...document.querySelector('figure details table').rows]"
+        final JsonNode rows = chromium.eval("[...document.querySelector('#percentiles figure details table').rows]"
                 + ".map(row => [...row.cells].map(cell => cell.textContent))");
         assertThat(rows.get(0)).extracting(JsonNode::asText).containsExactly("percentile", "tcp-nio", "aeron-udp");
         assertThat(rows).anySatisfy(row -> {

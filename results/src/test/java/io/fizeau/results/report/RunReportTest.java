@@ -50,7 +50,7 @@ class RunReportTest {
 
         assertThat(titles(html))
                 .containsExactly(
-                        "Summary", "Results", "Percentiles", "Load", "Goodput and loss", "Round order", "Manifest");
+                        "Summary", "Results", "Load", "Percentiles", "Goodput and loss", "Round order", "Manifest");
         assertThat(html)
                 .contains("Round trip, 32 B: percentiles.")
                 .contains("model: mathis")
@@ -73,8 +73,7 @@ class RunReportTest {
 
     @Test
     void shouldPlotMedianRangeAndTailCount() throws IOException {
-        final JsonNode lines = charts(html(ReportFixture.fullRun(temp.resolve("run"), 1)))
-                .get(0)
+        final JsonNode lines = percentileChart(html(ReportFixture.fullRun(temp.resolve("run"), 1)))
                 .path("lines");
 
         assertThat(lines.size()).isEqualTo(2);
@@ -101,7 +100,7 @@ class RunReportTest {
         final String html = html(RunReader.read(temp.resolve("run")));
 
         assertThat(html).contains("<tr class=\"invalid\"><td class=\"l\">tcp-nio</td>");
-        final JsonNode line = charts(html).get(0).path("lines").get(0);
+        final JsonNode line = percentileChart(html).path("lines").get(0);
         assertThat(line.path("name").asText()).isEqualTo("tcp-nio (INVALID)");
         assertThat(line.path("marks").get(0).get(4).asInt()).isZero();
     }
@@ -121,7 +120,7 @@ class RunReportTest {
         assertThat(html).doesNotContain("<img").contains("x&lt;/script&gt;&lt;img");
         assertThat(count(html, "<script")).isEqualTo(3);
         assertThat(count(html, "</script")).isEqualTo(3);
-        assertThat(charts(html).get(0).path("lines").get(1).path("name").asText())
+        assertThat(percentileChart(html).path("lines").get(1).path("name").asText())
                 .startsWith(ReportFixture.XSS_PAYLOAD + "@script@");
     }
 
@@ -165,7 +164,7 @@ class RunReportTest {
                 .html();
 
         assertThat(titles(html)).containsExactly("Verdicts", "Percentiles", "Manifests", "Round order");
-        final JsonNode lines = charts(html).get(0).path("lines");
+        final JsonNode lines = percentileChart(html).path("lines");
         assertThat(lines.get(0).path("name").asText()).isEqualTo("tcp-nio, candidate");
         assertThat(lines.get(1).path("name").asText()).isEqualTo("tcp-nio, base");
         assertThat(lines.get(1).path("colour")).isEqualTo(lines.get(0).path("colour"));
@@ -208,11 +207,19 @@ class RunReportTest {
         return titles;
     }
 
-    private static JsonNode charts(final String html) throws IOException {
+    static JsonNode charts(final String html) throws IOException {
         final Matcher data =
                 Pattern.compile("id=\"data\">(.*?)</script>", Pattern.DOTALL).matcher(html);
         assertThat(data.find()).isTrue();
         return new ObjectMapper().readTree(data.group(1));
+    }
+
+    private static JsonNode percentileChart(final String html) throws IOException {
+        return charts(html)
+                .valueStream()
+                .filter(chart -> chart.path("x").path("scale").asText().equals("percentile"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static int count(final String text, final String part) {

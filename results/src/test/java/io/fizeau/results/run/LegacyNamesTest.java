@@ -35,7 +35,7 @@ class LegacyNamesTest {
 
     @Test
     void shouldReadAnOldRunWithCurrentNames() {
-        Run run = RunReader.read(Path.of("reference/connections.zip"));
+        Run run = RunReader.read(Path.of("src/test/runs/connections.zip"));
         List<String> paramNames = run.rows().stream()
                 .flatMap(row -> row.key().params().keySet().stream())
                 .toList();

@@ -18,6 +18,6 @@ class ExportProgressTest {
             clockNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
             progress.update(second, 8);
         }
-        assertThat(lines).containsExactly("2 of 8 runs", "7 of 8 runs");
+        assertThat(lines).containsExactly("read 2 of 8 runs", "read 7 of 8 runs");
     }
 }

@@ -10,10 +10,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.table.RunTable;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,8 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class InvariantsTest {
-    /** This reference run was measured by a build that subtracted host stalls from the failover gap. */
-    private static final String FAULTY_FAILOVER_COMMIT = "28a9c975c9";
 
     @TempDir
     private Path temp;
@@ -91,25 +86,15 @@ class InvariantsTest {
         assertThat(Validity.of(run, run.rows().get(0)).isValid()).isEqualTo(isValid);
     }
 
-    static List<Path> referenceRuns() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("reference"))) {
-            return files.filter(file -> file.toString().endsWith(".zip"))
-                    .sorted()
-                    .toList();
-        }
-    }
-
     @ParameterizedTest
-    @MethodSource("referenceRuns")
+    @MethodSource("io.fizeau.results.StoredRuns#all")
     void shouldHoldInEveryReferenceRun(final Path file) {
         final Run run = RunReader.read(file);
-        final boolean isKnownFaulty = file.endsWith("failover.zip")
-                && run.manifest().build().getOrDefault("gitCommit", "").startsWith(FAULTY_FAILOVER_COMMIT);
         assertThat(run.rows().stream()
                         .flatMap(row -> Invariants.findings(run, row))
                         .map(finding -> finding.values().getOrDefault("metric", finding.kind()))
                         .distinct())
-                .isEqualTo(isKnownFaulty ? List.of("failover:detection") : List.of());
+                .isEmpty();
         for (final Row row : run.rows()) {
             assertThat(Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
                             .map(metric -> RowMetrics.value(row, metric).value())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.ClusterMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,6 +201,16 @@ class ValidityRulesTest {
         builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "peer closed");
         assertThat(firstRowValidity().findings())
                 .containsExactly(Finding.warning(FindingKind.FORKS_FAILED, 1, 5, "peer closed"));
+    }
+
+    @Test
+    void shouldInvalidateARowWithOneSafetyViolationAmongManyForks() {
+        for (int round = 0; round < 4; round++) {
+            builder.closed(round, "tcp-nio", 8000);
+        }
+        builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "failed")
+                .note(ClusterMetrics.VIOLATION_NOTE, "lost write");
+        assertThat(firstRowValidity().reasons()).containsExactly("not linearizable: lost write");
     }
 
     @Test

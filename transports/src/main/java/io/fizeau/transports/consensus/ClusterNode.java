@@ -1,5 +1,7 @@
 package io.fizeau.transports.consensus;
 
+import io.fizeau.core.cluster.StateMachine;
+
 /**
  * The identity and collaborators of one cluster node.
  *

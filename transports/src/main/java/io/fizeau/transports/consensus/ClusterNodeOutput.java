@@ -13,6 +13,9 @@ public interface ClusterNodeOutput {
      */
     boolean send(int nodeId, DirectBuffer message, int length);
 
+    /** Transmits the batched messages and responses. A replica calls it before it blocks. The default does nothing. */
+    default void flush() {}
+
     /**
      * Sends the leader's response to a client. The default does nothing.
      *
@@ -23,7 +26,7 @@ public interface ClusterNodeOutput {
             final long clientId, final long sequence, final DirectBuffer response, final int length) {}
 
     /**
-     * Reports that the leader rejected a forwarded or already appended command; see {@link ProposalStatus#SESSION_EXPIRED}.
+     * Reports that the leader rejected an already appended command; see {@link ProposalStatus#SESSION_EXPIRED}.
      *
      * @param clientId the ID of the expired session.
      */

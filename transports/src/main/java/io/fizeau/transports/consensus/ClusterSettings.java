@@ -88,6 +88,10 @@ public record ClusterSettings(
 
     /** Returns the maximum length of a command that fits in one message. */
     public int maxCommandBytes() {
+        return maxCommandBytes(maxMessageBytes);
+    }
+
+    static int maxCommandBytes(final int maxMessageBytes) {
         return maxMessageBytes
                 - ConsensusPacket.HEADER_BYTES
                 - ConsensusPacket.ENTRY_HEADER_BYTES

@@ -55,12 +55,6 @@ final class ConsensusPacket {
      */
     static final byte SNAPSHOT_ACK = 6;
 
-    /**
-     * A client command that node 0 forwards to the leader. The field {@code first} is the client ID, and {@code last}
-     * is the sequence number. The body is the command.
-     */
-    static final byte FORWARD = 7;
-
     /** Flag: a pre-vote, which does not bind the voter. */
     static final int PRE_VOTE = 1;
     /** Flag: the vote is granted. */

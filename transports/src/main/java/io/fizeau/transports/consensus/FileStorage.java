@@ -2,10 +2,10 @@ package io.fizeau.transports.consensus;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.fizeau.core.cluster.FsyncPolicy;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,10 +31,11 @@ public final class FileStorage implements LogStorage {
     private static final int ENTRY = 2;
     private static final int SNAPSHOT = 3;
     private static final int COMMITTED = 4;
-    private static final long COMPACTION_BYTES = 64L << 20;
+    private static final long COMPACTION_BYTES = 16L << 20;
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
-    private final @Nullable Path file; // null for a temporary log
+    private final Path file;
+    private final FsyncPolicy policy;
     private final long clusterId;
     private final int nodeId;
     private LogFile log;
@@ -45,7 +46,9 @@ public final class FileStorage implements LogStorage {
     private int votedFor = ReplicatedLog.NONE;
     private @Nullable TransportException failure;
 
-    private FileStorage(final @Nullable Path file, final long clusterId, final int nodeId, final boolean isNew) {
+    private FileStorage(
+            final Path file, final long clusterId, final int nodeId, final FsyncPolicy policy, final boolean isNew) {
+        this.policy = policy;
         this.file = file;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
@@ -62,9 +65,7 @@ public final class FileStorage implements LogStorage {
                 log.readHeader();
                 log.repair();
             }
-            if (file != null) {
-                fsyncParent(file); // also after a restart: the process may have been killed right after a rename
-            }
+            fsyncDirectory(); // also after a restart: the process may have been killed right after a rename
         } catch (final IOException e) {
             CloseHelper.quietClose(log);
             throw fail(e);
@@ -77,11 +78,12 @@ public final class FileStorage implements LogStorage {
      * @param file a path that does not exist yet.
      * @param clusterId a random number that identifies this instance of the cluster.
      * @param nodeId the node's ID.
+     * @param fsync what makes a write durable.
      * @return the storage, which the caller closes.
      * @throws TransportException if the file exists or cannot be written.
      */
-    public static FileStorage create(final Path file, final long clusterId, final int nodeId) {
-        return new FileStorage(file, clusterId, nodeId, true);
+    public static FileStorage create(final Path file, final long clusterId, final int nodeId, final FsyncPolicy fsync) {
+        return new FileStorage(file, clusterId, nodeId, fsync, true);
     }
 
     /**
@@ -90,55 +92,35 @@ public final class FileStorage implements LogStorage {
      * @param file as passed to {@link #create}.
      * @param clusterId as passed to {@link #create}.
      * @param nodeId as passed to {@link #create}.
+     * @param fsync what makes a write durable.
      * @return the storage, which the caller closes.
      * @throws TransportException if the log is missing, corrupt, a symlink or another node's. The file then stays unchanged.
      */
-    public static FileStorage open(final Path file, final long clusterId, final int nodeId) {
-        return new FileStorage(file, clusterId, nodeId, false);
+    public static FileStorage open(final Path file, final long clusterId, final int nodeId, final FsyncPolicy fsync) {
+        return new FileStorage(file, clusterId, nodeId, fsync, false);
     }
 
-    /** Creates a log in an unlinked file, which disappears even if the process is killed. */
-    static FileStorage temporary(final long clusterId, final int nodeId) {
-        return new FileStorage(null, clusterId, nodeId, true);
-    }
-
-    /**
-     * Deletes a closed log and any temporary file from an interrupted compaction. The log file is kept if its header
-     * does not identify it as this node's log.
-     */
-    static void delete(final Path file, final long clusterId, final int nodeId) throws IOException {
-        Files.deleteIfExists(compactionFile(file, clusterId));
-        try {
-            verifyOwner(file, clusterId, nodeId);
-        } catch (final IOException e) {
-            return;
-        }
-        Files.delete(file);
-    }
-
-    /** Makes the directory entry of a path durable. */
-    static void fsyncParent(final Path path) throws IOException {
-        try (FileChannel directory = FileChannel.open(path.toAbsolutePath().getParent(), READ)) {
-            directory.force(true);
+    /** Makes the log's directory entry durable. */
+    private void fsyncDirectory() throws IOException {
+        try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent(), READ)) {
+            LogFile.force(directory, policy, true);
         }
     }
 
-    private static void verifyOwner(final Path file, final long clusterId, final int nodeId) throws IOException {
-        try (LogFile logFile = new LogFile(FileChannel.open(file, READ, NOFOLLOW_LINKS), clusterId, nodeId)) {
+    private void verifyOwner() throws IOException {
+        try (LogFile logFile = new LogFile(FileChannel.open(file, READ, NOFOLLOW_LINKS), clusterId, nodeId, policy)) {
             logFile.readHeader();
         }
     }
 
     /** Returns a path that only this log uses, because it contains the random cluster ID. */
-    private static Path compactionFile(final Path file, final long clusterId) {
+    private Path compactionFile() {
         return file.resolveSibling(file.getFileName() + "." + Long.toHexString(clusterId) + ".compaction");
     }
 
-    private LogFile openFile(final @Nullable Path path, final boolean isNew) throws IOException {
-        final FileChannel channel = path == null
-                ? FileChannel.open(Files.createTempFile("fizeau-log-", ".log"), READ, WRITE, DELETE_ON_CLOSE)
-                : FileChannel.open(path, READ, WRITE, isNew ? CREATE_NEW : NOFOLLOW_LINKS);
-        return new LogFile(channel, clusterId, nodeId);
+    private LogFile openFile(final Path path, final boolean isNew) throws IOException {
+        return new LogFile(
+                FileChannel.open(path, READ, WRITE, isNew ? CREATE_NEW : NOFOLLOW_LINKS), clusterId, nodeId, policy);
     }
 
     @Override
@@ -166,27 +148,22 @@ public final class FileStorage implements LogStorage {
             final long lastIndex,
             final DirectBuffer state,
             final int length) {
-        fsync();
-        final Path compactionPath = file == null ? null : compactionFile(file, clusterId);
+        throwIfFailed();
         try (LogFile oldLog = log) {
-            if (compactionPath != null) {
-                Files.deleteIfExists(compactionPath);
-            }
-            log = openFile(compactionPath, true);
+            Files.deleteIfExists(compactionFile());
+            log = openFile(compactionFile(), true);
             log.append(SNAPSHOT, index, entryBallot, state, length);
             log.append(PROMISE, votedFor, ballot, EMPTY, 0);
-            oldLog.forEach((type, recordIndex, recordBallot, content) -> {
-                if (type == ENTRY && recordIndex > index && recordIndex <= lastIndex) {
+            oldLog.forEachAbove(index, (type, recordIndex, recordBallot, content) -> {
+                if (type == ENTRY && recordIndex <= lastIndex) {
                     log.append(ENTRY, recordIndex, recordBallot, content, content.capacity());
                 }
             });
-            log.fsync();
-            if (file != null) {
-                log.fsync(); // the header must be durable before the rename
-                verifyOwner(file, clusterId, nodeId);
-                Files.move(compactionPath, file, StandardCopyOption.ATOMIC_MOVE);
-                fsyncParent(file);
-            }
+            log.fsyncUnpublished();
+            verifyOwner();
+            Files.move(compactionFile(), file, StandardCopyOption.ATOMIC_MOVE);
+            fsyncDirectory();
+            durablePosition = writePosition;
             bytesSinceSnapshot = 0;
         } catch (final IOException e) {
             throw fail(e);
@@ -268,7 +245,8 @@ public final class FileStorage implements LogStorage {
      * Throws the earlier failure, if there was one. A retry is unsafe, because after a failed fsync the next fsync can
      * succeed although the data is lost.
      */
-    private void throwIfFailed() {
+    @Override
+    public void throwIfFailed() {
         if (failure != null) {
             throw failure;
         }
@@ -276,9 +254,9 @@ public final class FileStorage implements LogStorage {
 
     private TransportException fail(final IOException cause) {
         failure = TransportException.badRequest(
-                "node " + nodeId + " cannot use its log " + (file == null ? "in java.io.tmpdir" : file) + ": "
+                "node " + nodeId + " cannot use its log " + file + ": "
                         + describe(cause)
-                        + ". The node must not vote. Check the disk and start a new cluster; do not restore an older copy",
+                        + ". The node must not vote. Check the disk under java.io.tmpdir; do not restore an older copy",
                 cause);
         return failure;
     }

@@ -3,7 +3,6 @@ package io.fizeau.transports.consensus;
 import java.util.Arrays;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -202,16 +201,6 @@ final class LogEntryRing {
 
     boolean isAckedBy(final long index, final int nodeId) {
         return contains(index) && (ackMasks[slot(index)] & 1 << nodeId) != 0;
-    }
-
-    /** Applies content written by {@link #putCommand} to the state machine. */
-    static void execute(
-            final StateMachine stateMachine,
-            final DirectBuffer content,
-            final int length,
-            final MutableDirectBuffer response) {
-        final long sequence = content.getLong(Long.BYTES);
-        stateMachine.execute(content.getLong(0), sequence, content, COMMAND_OFFSET, length - COMMAND_OFFSET, response);
     }
 
     private int slot(final long index) {

@@ -1,13 +1,16 @@
 package io.fizeau.transports.consensus;
 
+import io.fizeau.core.cluster.FsyncPolicy;
 import io.fizeau.core.random.SplitMix64;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -41,6 +44,11 @@ final class LogFile implements Closeable {
     private final FileChannel channel;
     private final long clusterId;
     private final int nodeId;
+    private final FsyncPolicy policy;
+    /** Record offsets at intervals, and the highest index before each, so that compaction reads only the tail of the file. */
+    private final LongArrayList checkpointOffsets = new LongArrayList();
+
+    private final LongArrayList checkpointIndexes = new LongArrayList();
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer fileHeader = ByteBuffer.allocateDirect(FILE_HEADER_BYTES);
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
@@ -48,6 +56,8 @@ final class LogFile implements Closeable {
     private long salt = ThreadLocalRandom.current().nextLong();
     private long writtenBytes = FILE_HEADER_BYTES;
     private long durableBytes = FILE_HEADER_BYTES;
+    private long lastCheckpointOffset;
+    private long highestIndex;
 
     /** A consumer of valid records. */
     interface RecordHandler {
@@ -55,7 +65,8 @@ final class LogFile implements Closeable {
     }
 
     /** Takes ownership of the channel. Call {@link #writeHeader} for a new file, or {@link #readHeader} for an existing one. */
-    LogFile(final FileChannel channel, final long clusterId, final int nodeId) {
+    LogFile(final FileChannel channel, final long clusterId, final int nodeId, final FsyncPolicy policy) {
+        this.policy = policy;
         this.channel = channel;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
@@ -103,6 +114,7 @@ final class LogFile implements Closeable {
             }
         }
         final int startOffset = buffer.position();
+        onRecordAt(writtenBytes + startOffset, index);
         view.putBytes(startOffset + RECORD_HEADER_BYTES, content, 0, length);
         view.putInt(startOffset, length);
         view.putInt(startOffset + CONTENT_CRC_OFFSET, checksum(buffer, startOffset + RECORD_HEADER_BYTES, length));
@@ -116,15 +128,61 @@ final class LogFile implements Closeable {
     /** Blocks until all records are durable. The header is written afterwards, so that it never covers a torn record. */
     void fsync() throws IOException {
         writeBuffer();
-        channel.force(false);
+        force(channel, policy, false);
         durableBytes = writtenBytes;
         writeHeader();
     }
 
+    /** Makes the records and the header of a file durable with one fsync. Safe only until the file gets the log's name. */
+    void fsyncUnpublished() throws IOException {
+        writeBuffer();
+        durableBytes = writtenBytes;
+        writeHeader();
+        force(channel, policy, false);
+    }
+
+    /** Fsyncs a file or a directory, or blocks for the policy's injected delay. */
+    static void force(final FileChannel file, final FsyncPolicy policy, final boolean withMetadata) throws IOException {
+        if (policy.isReal()) {
+            file.force(withMetadata);
+        }
+        final long endNs = System.nanoTime() + policy.injectedDelay().toNanos();
+        for (long leftNs = policy.injectedDelay().toNanos(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+
+    /** Reads the records whose index exceeds the given one, including those that are not durable yet. */
+    void forEachAbove(final long index, final RecordHandler handler) throws IOException {
+        writeBuffer();
+        long offset = FILE_HEADER_BYTES;
+        for (int i = 0; i < checkpointOffsets.size() && checkpointIndexes.getLong(i) <= index; i++) {
+            offset = checkpointOffsets.getLong(i);
+        }
+        scan(offset, writtenBytes, (type, recordIndex, ballot, content) -> {
+            if (recordIndex > index) {
+                handler.onRecord(type, recordIndex, ballot, content);
+            }
+        });
+    }
+
+    private void onRecordAt(final long offset, final long index) {
+        if (offset - lastCheckpointOffset >= BUFFER_BYTES) {
+            lastCheckpointOffset = offset;
+            checkpointOffsets.addLong(offset);
+            checkpointIndexes.addLong(highestIndex);
+        }
+        highestIndex = Math.max(highestIndex, index);
+    }
+
     /** Reads all records and returns the offset after the last one. Throws if a durable record is invalid or missing. */
     long forEach(final RecordHandler handler) throws IOException {
+        return scan(FILE_HEADER_BYTES, durableBytes, handler);
+    }
+
+    private long scan(final long startOffset, final long validBytes, final RecordHandler handler) throws IOException {
         final long fileBytes = channel.size();
-        long offset = FILE_HEADER_BYTES;
+        long offset = startOffset;
         while (offset + RECORD_HEADER_BYTES <= fileBytes) {
             final ByteBuffer header = read(offset, RECORD_HEADER_BYTES);
             final UnsafeBuffer headerFields = new UnsafeBuffer(header);
@@ -139,6 +197,7 @@ final class LogFile implements Closeable {
             if (headerFields.getInt(CONTENT_CRC_OFFSET) != checksum(content, 0, length)) {
                 break;
             }
+            onRecordAt(offset, headerFields.getLong(INDEX_OFFSET));
             handler.onRecord(
                     headerFields.getInt(TYPE_OFFSET),
                     headerFields.getLong(INDEX_OFFSET),
@@ -146,9 +205,9 @@ final class LogFile implements Closeable {
                     new UnsafeBuffer(content));
             offset = endOffset;
         }
-        if (offset < durableBytes) {
+        if (offset < validBytes) {
             throw new IOException(
-                    "it is corrupt or truncated at byte " + offset + " of " + durableBytes + " fsynced bytes");
+                    "it is corrupt or truncated at byte " + offset + " of " + validBytes + " written bytes");
         }
         return offset;
     }

@@ -8,12 +8,6 @@ import org.agrona.DirectBuffer;
  */
 public interface LogStorage extends AutoCloseable {
     /**
-     * Persists nothing, so that a benchmark measures only the transport. A node that stops must not rejoin its cluster,
-     * because it has lost its votes.
-     */
-    LogStorage MEMORY = new LogStorage() {};
-
-    /**
      * Writes the current ballot and vote.
      *
      * @param ballot the ballot below which the node accepts nothing.
@@ -51,6 +45,9 @@ public interface LogStorage extends AutoCloseable {
 
     /** Starts making all writes durable. May block until they are durable. */
     default void fsync() {}
+
+    /** Throws the exception of an earlier failed operation, if there was one. */
+    default void throwIfFailed() {}
 
     /** Returns the write position, which increases with each record. */
     default long writePosition() {

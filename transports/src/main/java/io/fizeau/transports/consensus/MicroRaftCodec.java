@@ -5,24 +5,34 @@ import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Codec for MicroRaft messages: type, sender, term, up to five numeric fields, and entries with term, length and
  * content. Entry indices follow from the previous log index. Not thread-safe.
  */
 final class MicroRaftCodec {
+    static final String GROUP_ID = "fizeau";
+
     private static final int APPEND = 1;
     private static final int APPEND_SUCCESS = 2;
     private static final int APPEND_FAILURE = 3;
@@ -30,6 +40,8 @@ final class MicroRaftCodec {
     private static final int PRE_VOTE_RESPONSE = 5;
     private static final int VOTE = 6;
     private static final int VOTE_RESPONSE = 7;
+    private static final int SNAPSHOT = 8;
+    private static final int SNAPSHOT_RESPONSE = 9;
 
     private static final int SENDER_OFFSET = 4;
     private static final int TERM_OFFSET = 8;
@@ -39,16 +51,81 @@ final class MicroRaftCodec {
     private static final int FIELD_4_OFFSET = 40;
     private static final int FIELD_5_OFFSET = 48;
     private static final int ENTRIES_OFFSET = 56;
+    // A snapshot request has four more fields instead of entries.
+    private static final int IS_LEADER_OFFSET = ENTRIES_OFFSET;
+    private static final int SNAPSHOTTED_MASK_OFFSET = 60;
+    private static final int CHUNK_INDEX_OFFSET = 64;
+    private static final int CHUNK_OFFSET = 68;
+    private static final int NO_CHUNK = -1;
     private static final int ENTRY_LENGTH_OFFSET = 4;
     private static final int ENTRY_HEADER_BYTES = 8;
 
     private final RaftModelFactory factory = new DefaultRaftModelFactory();
-    private final String groupId;
-    private final List<? extends RaftEndpoint> endpoints;
+    private final ClusterSettings settings;
+    private final List<RaftEndpoint> endpoints;
+    private final RaftGroupMembersView members;
 
-    MicroRaftCodec(final String groupId, final List<? extends RaftEndpoint> endpoints) {
-        this.groupId = groupId;
-        this.endpoints = endpoints;
+    MicroRaftCodec(final ClusterSettings settings) {
+        this.settings = settings;
+        this.endpoints = IntStream.range(0, settings.nodeCount())
+                .<RaftEndpoint>mapToObj(MicroRaftEndpoint::new)
+                .toList();
+        this.members = factory.createRaftGroupMembersViewBuilder()
+                .setLogIndex(0)
+                .setMembers(endpoints)
+                .setVotingMembers(endpoints)
+                .build();
+    }
+
+    RaftModelFactory factory() {
+        return factory;
+    }
+
+    /** Returns the membership, which never changes. */
+    RaftGroupMembersView members() {
+        return members;
+    }
+
+    LogEntry entry(final long index, final int term, final byte[] content) {
+        return factory.createLogEntryBuilder()
+                .setIndex(index)
+                .setTerm(term)
+                .setOperation(content)
+                .build();
+    }
+
+    SnapshotChunk chunk(
+            final long index, final int term, final int chunkIndex, final int chunkCount, final byte[] content) {
+        return factory.createSnapshotChunkBuilder()
+                .setIndex(index)
+                .setTerm(term)
+                .setSnapshotChunkIndex(chunkIndex)
+                .setSnapshotChunkCount(chunkCount)
+                .setOperation(content)
+                .setGroupMembersView(members)
+                .build();
+    }
+
+    /** Splits a snapshot into chunks that each fit into a message. */
+    List<byte[]> split(final DirectBuffer state, final int length) {
+        final int chunkBytes = settings.maxMessageBytes() - CHUNK_OFFSET;
+        final List<byte[]> chunks = new ArrayList<>();
+        for (int offset = 0; offset < length; offset += chunkBytes) {
+            chunks.add(copy(state, offset, Math.min(chunkBytes, length - offset)));
+        }
+        return chunks;
+    }
+
+    static DirectBuffer join(final Collection<byte[]> chunks) {
+        final ByteArrayOutputStream state = new ByteArrayOutputStream();
+        chunks.forEach(state::writeBytes);
+        return new UnsafeBuffer(state.toByteArray());
+    }
+
+    static byte[] copy(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
     }
 
     /**
@@ -65,7 +142,19 @@ final class MicroRaftCodec {
             buffer.putLong(FIELD_5_OFFSET, append.getFlowControlSequenceNumber());
             return writeEntries(append.getLogEntries(), buffer);
         }
-        if (message instanceof AppendEntriesSuccessResponse success) {
+        if (message instanceof InstallSnapshotRequest request) {
+            return writeSnapshotRequest(request, buffer);
+        }
+        if (message instanceof InstallSnapshotResponse response) {
+            putHeader(
+                    buffer,
+                    SNAPSHOT_RESPONSE,
+                    response.getSnapshotIndex(),
+                    response.getRequestedSnapshotChunkIndex(),
+                    0);
+            buffer.putLong(FIELD_4_OFFSET, response.getQuerySequenceNumber());
+            buffer.putLong(FIELD_5_OFFSET, response.getFlowControlSequenceNumber());
+        } else if (message instanceof AppendEntriesSuccessResponse success) {
             putHeader(
                     buffer,
                     APPEND_SUCCESS,
@@ -91,6 +180,57 @@ final class MicroRaftCodec {
             throw unsupported(message.getClass().getSimpleName());
         }
         return ENTRIES_OFFSET;
+    }
+
+    private int writeSnapshotRequest(final InstallSnapshotRequest request, final MutableDirectBuffer buffer) {
+        putHeader(
+                buffer,
+                SNAPSHOT,
+                request.getSnapshotIndex(),
+                request.getSnapshotTerm(),
+                request.getTotalSnapshotChunkCount());
+        buffer.putLong(FIELD_4_OFFSET, request.getQuerySequenceNumber());
+        buffer.putLong(FIELD_5_OFFSET, request.getFlowControlSequenceNumber());
+        buffer.putInt(IS_LEADER_OFFSET, request.isSenderLeader() ? 1 : 0);
+        buffer.putInt(
+                SNAPSHOTTED_MASK_OFFSET,
+                request.getSnapshottedMembers().stream()
+                        .mapToInt(member -> 1 << endpoints.indexOf(member))
+                        .sum());
+        final SnapshotChunk chunk = request.getSnapshotChunk();
+        final byte[] content = chunk == null ? new byte[0] : (byte[]) chunk.getOperation();
+        buffer.putInt(CHUNK_INDEX_OFFSET, chunk == null ? NO_CHUNK : chunk.getSnapshotChunkIndex());
+        buffer.putBytes(CHUNK_OFFSET, content);
+        return CHUNK_OFFSET + content.length;
+    }
+
+    private InstallSnapshotRequest.InstallSnapshotRequestBuilder readSnapshotRequest(
+            final DirectBuffer buffer, final int offset, final int length) {
+        final long index = buffer.getLong(offset + FIELD_1_OFFSET);
+        final int term = (int) buffer.getLong(offset + FIELD_2_OFFSET);
+        final int chunkCount = (int) buffer.getLong(offset + FIELD_3_OFFSET);
+        final int chunkIndex = buffer.getInt(offset + CHUNK_INDEX_OFFSET);
+        final int snapshottedMask = buffer.getInt(offset + SNAPSHOTTED_MASK_OFFSET);
+        return factory.createInstallSnapshotRequestBuilder()
+                .setSnapshotIndex(index)
+                .setSnapshotTerm(term)
+                .setTotalSnapshotChunkCount(chunkCount)
+                .setQuerySequenceNumber(buffer.getLong(offset + FIELD_4_OFFSET))
+                .setFlowControlSequenceNumber(buffer.getLong(offset + FIELD_5_OFFSET))
+                .setSenderLeader(buffer.getInt(offset + IS_LEADER_OFFSET) != 0)
+                .setGroupMembersView(members)
+                .setSnapshottedMembers(endpoints.stream()
+                        .filter(member -> (snapshottedMask & 1 << endpoints.indexOf(member)) != 0)
+                        .toList())
+                .setSnapshotChunk(
+                        chunkIndex == NO_CHUNK
+                                ? null
+                                : chunk(
+                                        index,
+                                        term,
+                                        chunkIndex,
+                                        chunkCount,
+                                        copy(buffer, offset + CHUNK_OFFSET, length - CHUNK_OFFSET)));
     }
 
     private static void putHeader(
@@ -134,7 +274,7 @@ final class MicroRaftCodec {
         return switch (type) {
             case APPEND ->
                 factory.createAppendEntriesRequestBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setPreviousLogTerm((int) field1)
@@ -146,7 +286,7 @@ final class MicroRaftCodec {
                         .build();
             case APPEND_SUCCESS ->
                 factory.createAppendEntriesSuccessResponseBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setLastLogIndex(field1)
@@ -155,7 +295,7 @@ final class MicroRaftCodec {
                         .build();
             case APPEND_FAILURE ->
                 factory.createAppendEntriesFailureResponseBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setExpectedNextIndex(field1)
@@ -164,7 +304,7 @@ final class MicroRaftCodec {
                         .build();
             case PRE_VOTE ->
                 factory.createPreVoteRequestBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setLastLogTerm((int) field1)
@@ -172,14 +312,14 @@ final class MicroRaftCodec {
                         .build();
             case PRE_VOTE_RESPONSE ->
                 factory.createPreVoteResponseBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setGranted(field1 != 0)
                         .build();
             case VOTE ->
                 factory.createVoteRequestBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setLastLogTerm((int) field1)
@@ -188,10 +328,26 @@ final class MicroRaftCodec {
                         .build();
             case VOTE_RESPONSE ->
                 factory.createVoteResponseBuilder()
-                        .setGroupId(groupId)
+                        .setGroupId(GROUP_ID)
                         .setSender(sender)
                         .setTerm(term)
                         .setGranted(field1 != 0)
+                        .build();
+            case SNAPSHOT ->
+                readSnapshotRequest(buffer, offset, length)
+                        .setGroupId(GROUP_ID)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .build();
+            case SNAPSHOT_RESPONSE ->
+                factory.createInstallSnapshotResponseBuilder()
+                        .setGroupId(GROUP_ID)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setSnapshotIndex(field1)
+                        .setRequestedSnapshotChunkIndex((int) field2)
+                        .setQuerySequenceNumber(buffer.getLong(offset + FIELD_4_OFFSET))
+                        .setFlowControlSequenceNumber(buffer.getLong(offset + FIELD_5_OFFSET))
                         .build();
             default -> throw unsupported("type " + type);
         };
@@ -201,13 +357,9 @@ final class MicroRaftCodec {
             final DirectBuffer buffer, final int offset, final int endOffset, final long firstIndex) {
         final List<LogEntry> entries = new ArrayList<>();
         for (int position = offset; position < endOffset; ) {
-            final byte[] content = new byte[buffer.getInt(position + ENTRY_LENGTH_OFFSET)];
-            buffer.getBytes(position + ENTRY_HEADER_BYTES, content);
-            entries.add(factory.createLogEntryBuilder()
-                    .setIndex(firstIndex + entries.size())
-                    .setTerm(buffer.getInt(position))
-                    .setOperation(content)
-                    .build());
+            final byte[] content =
+                    copy(buffer, position + ENTRY_HEADER_BYTES, buffer.getInt(position + ENTRY_LENGTH_OFFSET));
+            entries.add(entry(firstIndex + entries.size(), buffer.getInt(position), content));
             position += ENTRY_HEADER_BYTES + content.length;
         }
         return entries;

@@ -1,12 +1,12 @@
 package io.fizeau.transports.consensus;
 
+import io.fizeau.core.cluster.ClientSessions;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftRole;
-import io.microraft.exception.CannotReplicateException;
-import io.microraft.exception.NotLeaderException;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftNodeReport;
 import io.microraft.statemachine.StateMachine;
@@ -18,75 +18,64 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica backed by the MicroRaft library, for comparison with {@link Raft}. It uses the same thread and transport.
+ * A replica backed by the MicroRaft library, with the same event loop, log file and client sessions as {@link Raft}.
  *
  * <p>MicroRaft keeps only one AppendEntries request in flight per follower and allocates for each command. Its clock is
  * scaled, because it configures heartbeats in whole seconds. Not thread-safe.
  */
 final class MicroRaftReplica implements Replica {
-    /** The leader heartbeat timeout, on the scaled clock. The next two constants also use the scaled clock. */
+    /** The leader heartbeat timeout, which is the election timeout on the scaled clock. The next two also use that clock. */
     private static final int HEARTBEAT_TIMEOUT_SECONDS = 10;
 
     private static final int HEARTBEAT_PERIOD_SECONDS = 2;
-    private static final int ELECTION_TIMEOUT_MS = 1_000;
-    static final int COMMITS_BEFORE_SNAPSHOT = 50_000;
-    private static final String GROUP_ID = "fizeau";
+    /** The duration of a voting round, which must cover two fsyncs. */
+    private static final int VOTING_ROUND_MS = 2_500;
+    /** The entries since the last snapshot are on the heap, so this many of the longest commands must fit. */
+    private static final int COMMITS_BEFORE_SNAPSHOT = 10_000;
 
-    private final ClusterNode clusterNode;
+    private final ClusterNode node;
     private final double clockSpeed; // scaled time per real time
-    private final List<MicroRaftEndpoint> endpoints;
     private final MicroRaftCodec codec;
+    private final ClientSessions sessions;
     private final UnsafeBuffer sendBuffer;
     private final TaskExecutor executor = new TaskExecutor();
     private final RaftNode raftNode;
-    private final ExpandableArrayBuffer discardedResponse = new ExpandableArrayBuffer();
     private final long startNs;
+
     private long nowNs;
-    private long clockOffsetNs;
     private long leaderBallot = -1;
-    private int inFlightCount;
+    private int leaderId = ReplicatedLog.NONE;
 
-    /** The endpoint of a cluster node. */
-    record MicroRaftEndpoint(int nodeId) implements RaftEndpoint {
-        @Override
-        public Object getId() {
-            return nodeId;
-        }
-    }
-
-    MicroRaftReplica(final ClusterNode clusterNode, final long nowNs) {
-        this.clusterNode = clusterNode;
+    MicroRaftReplica(final ClusterNode node, final long nowNs) {
+        final ClusterSettings settings = node.settings();
+        this.node = node;
         this.startNs = nowNs;
         this.nowNs = nowNs;
-        final ClusterSettings settings = clusterNode.settings();
         this.clockSpeed = (double) TimeUnit.SECONDS.toNanos(HEARTBEAT_TIMEOUT_SECONDS) / settings.electionTimeoutNs();
-        this.endpoints = IntStream.range(0, settings.nodeCount())
-                .mapToObj(MicroRaftEndpoint::new)
-                .toList();
-        this.codec = new MicroRaftCodec(GROUP_ID, endpoints);
+        this.codec = new MicroRaftCodec(settings);
+        this.sessions = new ClientSessions(node.stateMachine());
         this.sendBuffer = new UnsafeBuffer(new byte[settings.maxMessageBytes()]);
+        final MicroRaftStore store = new MicroRaftStore(node, codec);
         this.raftNode = RaftNode.newBuilder()
-                .setGroupId(GROUP_ID)
-                .setLocalEndpoint(endpoints.get(clusterNode.nodeId()))
-                .setInitialGroupMembers(List.copyOf(endpoints))
+                .setGroupId(MicroRaftCodec.GROUP_ID)
+                .setRestoredState(store.restore())
+                .setStore(store)
                 .setConfig(RaftConfig.newBuilder()
                         .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
                         .setLeaderHeartbeatPeriodSecs(HEARTBEAT_PERIOD_SECONDS)
-                        .setLeaderElectionTimeoutMillis(ELECTION_TIMEOUT_MS)
+                        .setLeaderElectionTimeoutMillis(VOTING_ROUND_MS)
                         .setMaxPendingLogEntryCount(settings.window())
                         .setAppendEntriesRequestBatchSize(settings.window())
                         .setCommitCountToTakeSnapshot(COMMITS_BEFORE_SNAPSHOT)
@@ -95,7 +84,7 @@ final class MicroRaftReplica implements Replica {
                 .setTransport(new TransportAdapter())
                 .setStateMachine(new StateMachineAdapter())
                 .setRaftNodeReportListener(this::onReport)
-                .setRandom(new Random(clusterNode.seed() + clusterNode.nodeId()))
+                .setRandom(new VotingJitter(node.seed() + node.nodeId()))
                 .setClock(new ScaledClock())
                 .build();
         final CompletableFuture<?> startFuture = raftNode.start();
@@ -107,60 +96,54 @@ final class MicroRaftReplica implements Replica {
 
     @Override
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        final RaftMessage message = codec.read(buffer, offset, length);
-        raftNode.handle(message);
-        executor.run();
+        raftNode.handle(codec.read(buffer, offset, length));
     }
 
+    /** Queues a command for the next tick, so that one fsync covers all commands of a duty cycle. */
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the state machine responds, and the client retries a failed command
     public ProposalStatus propose(
             final long clientId, final long sequence, final DirectBuffer command, final int offset, final int length) {
         if (leaderBallot < 0) {
             return ProposalStatus.NOT_LEADER;
         }
-        if (inFlightCount >= clusterNode.settings().window()) {
-            return ProposalStatus.BUSY;
+        if (length > node.settings().maxCommandBytes()) {
+            return ProposalStatus.TOO_LONG;
         }
-        final byte[] entry = new byte[LogEntryRing.COMMAND_OFFSET + length];
-        final UnsafeBuffer content = new UnsafeBuffer(entry);
-        content.putLong(0, clientId);
-        content.putLong(Long.BYTES, sequence);
-        command.getBytes(offset, entry, LogEntryRing.COMMAND_OFFSET, length);
-        final CompletableFuture<?> replicationFuture = raftNode.replicate(entry);
-        executor.run();
-        if (replicationFuture.isCompletedExceptionally()) {
-            return replicationFuture
-                    .handle((result, thrown) -> isCausedBy(thrown, CannotReplicateException.class)
-                            ? ProposalStatus.BUSY
-                            : ProposalStatus.NOT_LEADER)
-                    .join();
+        if (sessions.isExecuted(clientId, sequence)) {
+            sendResponse(clientId, sequence);
+            return ProposalStatus.ACCEPTED;
         }
-        inFlightCount++;
-        // Free the window slot on commit or failure. A failed command is proposed again to the new leader.
-        final CompletableFuture<?> completionFuture = replicationFuture.whenComplete((result, thrown) -> {
-            inFlightCount--;
-            if (isCausedBy(thrown, NotLeaderException.class)) {
-                leaderBallot = -1;
-            }
-        });
-        assert completionFuture != replicationFuture;
+        if (sessions.isExpired(clientId)) {
+            return ProposalStatus.SESSION_EXPIRED;
+        }
+        final UnsafeBuffer entry = new UnsafeBuffer(new byte[LogEntryRing.COMMAND_OFFSET + length]);
+        entry.putLong(0, clientId);
+        entry.putLong(Long.BYTES, sequence);
+        entry.putBytes(LogEntryRing.COMMAND_OFFSET, command, offset, length);
+        raftNode.replicate(entry.byteArray());
         return ProposalStatus.ACCEPTED;
-    }
-
-    private static boolean isCausedBy(final @Nullable Throwable thrown, final Class<?> exceptionType) {
-        return exceptionType.isInstance(thrown) || (thrown != null && exceptionType.isInstance(thrown.getCause()));
     }
 
     @Override
     public void onTick(final long timeNs) {
-        nowNs = Math.max(nowNs, timeNs + clockOffsetNs);
+        nowNs = Math.max(nowNs, timeNs);
         executor.run();
+        endObsoletePreVote();
     }
 
-    /** Advances the clock beyond the election timeout. */
-    @Override
-    public void startElectionNow() {
-        clockOffsetNs = 2 * clusterNode.settings().electionTimeoutNs();
+    /**
+     * Works around a liveness bug of MicroRaft 0.7. A follower that starts a pre-vote and then finds a leader in its own term
+     * stays a pre-candidate, and never suspects that leader. If it has the longest log, no node can be elected. A restart
+     * always leads to this state, and the scaled clock makes it likely after an election.
+     */
+    private void endObsoletePreVote() {
+        final RaftNodeImpl internals = (RaftNodeImpl) raftNode;
+        final RaftEndpoint leader = internals.state().leader();
+        if (leader != null && internals.state().preCandidateState() != null) {
+            internals.toFollower(internals.state().term());
+            internals.leader(leader);
+        }
     }
 
     @Override
@@ -168,8 +151,25 @@ final class MicroRaftReplica implements Replica {
         return leaderBallot;
     }
 
+    @Override
+    public int leader() {
+        return leaderId;
+    }
+
     private void onReport(final RaftNodeReport report) {
         leaderBallot = report.getRole() == RaftRole.LEADER ? report.getTerm().getTerm() : -1;
+        leaderId = report.getTerm().getLeaderEndpoint() instanceof MicroRaftEndpoint leader
+                ? leader.nodeId()
+                : ReplicatedLog.NONE;
+    }
+
+    private void sendResponse(final long clientId, final long sequence) {
+        node.output()
+                .sendResponse(
+                        clientId,
+                        sequence,
+                        sessions.response(clientId, sequence),
+                        sessions.responseBytes(clientId, sequence));
     }
 
     /** Runs MicroRaft's tasks on the node's thread. */
@@ -177,7 +177,6 @@ final class MicroRaftReplica implements Replica {
         private final Queue<Runnable> readyTasks = new ArrayDeque<>();
         private final PriorityQueue<ScheduledTask> scheduledTasks =
                 new PriorityQueue<>(Comparator.comparingLong(ScheduledTask::timeNs));
-        private boolean isRunning;
 
         /** A task with its deadline. */
         private record ScheduledTask(long timeNs, Runnable task) {}
@@ -198,30 +197,21 @@ final class MicroRaftReplica implements Replica {
         }
 
         void run() {
-            if (isRunning) {
-                return; // re-entered by a task that sent to this node
-            }
-            isRunning = true;
             while (!scheduledTasks.isEmpty() && scheduledTasks.peek().timeNs <= nowNs) {
                 readyTasks.add(scheduledTasks.remove().task);
             }
             for (Runnable task = readyTasks.poll(); task != null; task = readyTasks.poll()) {
                 task.run();
+                node.storage().throwIfFailed(); // MicroRaft only logs the exceptions of its store
             }
-            isRunning = false;
         }
     }
 
     private final class TransportAdapter implements Transport {
-        /** Sends a message, retrying on back pressure. MicroRaft retransmits the entries that do not fit. */
+        /** Sends a message, or drops it on back pressure. MicroRaft retransmits, also the entries that do not fit. */
         @Override
         public void send(final RaftEndpoint target, final RaftMessage message) {
-            final int length = codec.write(message, sendBuffer);
-            final boolean isAccepted =
-                    clusterNode.output().send(((MicroRaftEndpoint) target).nodeId(), sendBuffer, length);
-            if (!isAccepted) {
-                executor.schedule(() -> send(target, message), 1, TimeUnit.MILLISECONDS);
-            }
+            node.output().send(((MicroRaftEndpoint) target).nodeId(), sendBuffer, codec.write(message, sendBuffer));
         }
 
         @Override
@@ -233,27 +223,52 @@ final class MicroRaftReplica implements Replica {
     private final class StateMachineAdapter implements StateMachine {
         @Override
         public Object runOperation(final long commitIndex, final @Nullable Object operation) {
-            if (operation instanceof byte[] entry && entry.length >= LogEntryRing.COMMAND_OFFSET) {
-                LogEntryRing.execute(
-                        clusterNode.stateMachine(), new UnsafeBuffer(entry), entry.length, discardedResponse);
+            if (operation instanceof byte[] bytes && bytes.length >= LogEntryRing.COMMAND_OFFSET) {
+                final DirectBuffer entry = new UnsafeBuffer(bytes);
+                final long clientId = entry.getLong(0);
+                final long sequence = entry.getLong(Long.BYTES);
+                final int length = bytes.length - LogEntryRing.COMMAND_OFFSET;
+                if (sessions.execute(clientId, sequence, entry, LogEntryRing.COMMAND_OFFSET, length)
+                        && leaderBallot >= 0) {
+                    sendResponse(clientId, sequence);
+                }
             }
-            return GROUP_ID;
+            return MicroRaftCodec.GROUP_ID;
         }
 
-        /** Takes an empty snapshot, because the state machine has no state. */
         @Override
         public void takeSnapshot(final long commitIndex, final Consumer<Object> chunks) {
-            chunks.accept(new byte[0]);
+            final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
+            codec.split(state, sessions.takeSnapshot(state)).forEach(chunks);
         }
 
         @Override
         public void installSnapshot(final long commitIndex, final List<Object> chunks) {
-            // There is no state.
+            final DirectBuffer state =
+                    MicroRaftCodec.join(chunks.stream().map(byte[].class::cast).toList());
+            sessions.loadSnapshot(state, state.capacity());
         }
 
         @Override
         public Object getNewTermOperation() {
             return new byte[0];
+        }
+    }
+
+    /**
+     * Widens the random part of a voting round. MicroRaft adds up to 100 ms, which the scaled clock would shrink to less than
+     * an fsync, so that two candidates would split the vote again and again.
+     */
+    private static final class VotingJitter extends Random {
+        private static final long serialVersionUID = 1;
+
+        VotingJitter(final long seed) {
+            super(seed);
+        }
+
+        @Override
+        public int nextInt(final int boundMs) {
+            return super.nextInt(Math.max(boundMs, VOTING_ROUND_MS));
         }
     }
 
@@ -268,19 +283,16 @@ final class MicroRaftReplica implements Replica {
             return this;
         }
 
+        /** Starts after one heartbeat timeout, as a wall clock does: MicroRaft's initial heartbeat has the time 0. */
         @Override
         public long millis() {
-            return (long) ((nowNs - startNs) * clockSpeed / TimeUnit.MILLISECONDS.toNanos(1));
+            return TimeUnit.SECONDS.toMillis(HEARTBEAT_TIMEOUT_SECONDS)
+                    + (long) ((nowNs - startNs) * clockSpeed / TimeUnit.MILLISECONDS.toNanos(1));
         }
 
         @Override
         public Instant instant() {
             return Instant.ofEpochMilli(millis());
         }
-    }
-
-    @Override
-    public String toString() {
-        return Objects.toString(raftNode.getLocalEndpoint());
     }
 }

@@ -17,6 +17,10 @@ public final class Raft extends ReplicatedLog {
      */
     public Raft(final ClusterNode node, final long nowNs) {
         super(node, nowNs);
+        requireMajorityElection(settings);
+    }
+
+    static void requireMajorityElection(final ClusterSettings settings) {
         if (2 * settings.electionQuorum() <= settings.nodeCount()) {
             throw TransportException.badRequest(
                     "an election quorum of " + settings.electionQuorum() + " of " + settings.nodeCount()

@@ -33,19 +33,9 @@ public interface Replica {
      */
     void onTick(long timeNs);
 
-    /** Skips the election timeout. Call it on one node of a new cluster, once it is connected to the others. */
-    default void startElectionNow() {}
-
     /** Returns the ballot in which this node is the leader, or -1 if it is not. */
     long leaderBallot();
 
     /** Returns the ID of the leader as known to this node, or -1. */
-    default int leader() {
-        return -1;
-    }
-
-    /** Returns whether this node is a candidate or pre-candidate. */
-    default boolean isCandidate() {
-        return false;
-    }
+    int leader();
 }

@@ -1,5 +1,6 @@
 package io.fizeau.transports.consensus;
 
+import io.fizeau.core.cluster.ClientSessions;
 import io.fizeau.core.random.SplitMix64;
 import org.agrona.DirectBuffer;
 
@@ -148,7 +149,6 @@ public abstract class ReplicatedLog implements Replica {
             case ConsensusPacket.ACK -> onAck(senderId);
             case ConsensusPacket.SNAPSHOT -> onSnapshot(senderId);
             case ConsensusPacket.SNAPSHOT_ACK -> onSnapshotAck(senderId);
-            case ConsensusPacket.FORWARD -> onForwarded();
             default -> invalidMessageCount++;
         }
     }
@@ -182,22 +182,6 @@ public abstract class ReplicatedLog implements Replica {
         return ProposalStatus.ACCEPTED;
     }
 
-    /**
-     * Proposes a command that node 0 forwarded on behalf of a client. Node 0 retries commands that are not accepted.
-     */
-    private void onForwarded() {
-        final ProposalStatus status = propose(
-                received.first(),
-                received.last(),
-                received.buffer,
-                ConsensusPacket.HEADER_BYTES,
-                received.length - ConsensusPacket.HEADER_BYTES);
-        assert status != ProposalStatus.TOO_LONG;
-        if (status == ProposalStatus.SESSION_EXPIRED) {
-            output.onSessionExpired(received.first());
-        }
-    }
-
     @Override
     public final void onTick(final long timeNs) {
         final long elapsedNs = Math.max(0, timeNs - nowNs);
@@ -211,7 +195,6 @@ public abstract class ReplicatedLog implements Replica {
             isAckPending = false;
             sendAck(leader, 1, 0, 0);
         }
-        storage.fsync();
         outbox.release(storage, outboxSink);
         if (role == ReplicaRole.LEADER) {
             replicator.doWork();
@@ -220,9 +203,13 @@ public abstract class ReplicatedLog implements Replica {
         } else if (role != ReplicaRole.FOLLOWER) {
             requestMissingVotes();
         }
-        storage.fsync();
+        if (storage.durablePosition() < storage.writePosition()) {
+            output.flush(); // the followers fsync in parallel with the leader (Ongaro's dissertation, section 10.2.1)
+            storage.fsync();
+        }
         outbox.release(storage, outboxSink);
         if (storage.needsCompaction() && commitIndex > 0) {
+            output.flush();
             takeSnapshot(snapshot);
             storage.writeSnapshot(snapshot.index, snapshot.ballot, lastIndex, snapshot.state, snapshot.length);
             persistedCommitIndex = snapshot.index;
@@ -593,18 +580,8 @@ public abstract class ReplicatedLog implements Replica {
     // Accessors
 
     @Override
-    public final void startElectionNow() {
-        electionDeadlineNs = nowNs;
-    }
-
-    @Override
     public final long leaderBallot() {
         return role == ReplicaRole.LEADER ? ballot : -1;
-    }
-
-    @Override
-    public final boolean isCandidate() {
-        return role == ReplicaRole.PRE_CANDIDATE || role == ReplicaRole.CANDIDATE;
     }
 
     /** Returns the node's current role. */

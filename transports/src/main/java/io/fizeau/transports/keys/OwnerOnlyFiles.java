@@ -1,6 +1,7 @@
 package io.fizeau.transports.keys;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,6 @@ import java.util.Set;
 final class OwnerOnlyFiles {
     private static final Set<PosixFilePermission> FILE_PERMISSIONS = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS = PosixFilePermissions.fromString("rwx------");
-
-    private static final Path PROC_SELF = Path.of("/proc/self");
 
     private OwnerOnlyFiles() {}
 
@@ -39,7 +38,7 @@ final class OwnerOnlyFiles {
     static void requireOwnerOnly(final Path path) {
         final Set<PosixFilePermission> excessPermissions;
         try {
-            if (!Files.getOwner(path).equals(Files.getOwner(PROC_SELF))) {
+            if (!Files.getOwner(path).equals(HostPlatform.current().currentUser())) {
                 throw TransportException.badRequest(path + " is not used: it belongs to "
                         + Files.getOwner(path).getName()
                         + ", who could read or change it; select another directory with keys=DIR");

@@ -7,8 +7,15 @@ public enum LaunchRole {
     /** Load-balanced servers. Parameters: message size in bytes, then the slowdown factor of each server. */
     SIMULATED_SERVERS,
     /**
-     * A consensus node. Parameters: node ID, a UUID that identifies its log across restarts ({@code -} for an in-memory
-     * log), its address, then the remaining arguments of {@code ClusterNodeProcess}.
+     * A cluster node. Parameters: the cluster's UUID, the node ID, its port or 0, the node count, the election timeout, the
+     * fsync policy and the idle strategy.
      */
-    CLUSTER_NODE
+    CLUSTER_NODE,
+    /** The script of a fault of a cluster node. Parameters: the cluster's UUID, the node ID, the action, and its milliseconds. */
+    NODE_FAULT;
+
+    /** Returns the index of a cluster node's host. Nodes are placed round-robin on the hosts after the client's. */
+    public static int hostOfNode(final int nodeId, final int hostCount) {
+        return 1 + nodeId % (hostCount - 1);
+    }
 }

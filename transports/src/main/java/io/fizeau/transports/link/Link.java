@@ -57,14 +57,21 @@ public interface Link extends AutoCloseable {
     Address routeTo(Address serverAddress);
 
     /**
-     * Gives each cluster node its own address, so that traffic between nodes also crosses the link.
+     * Gives each cluster node and the cluster's client their own addresses, so that all their traffic crosses the link.
      *
-     * @param count the number of nodes.
-     * @return a matrix in which element (i, j) is the address at which node i reaches node j, and (i, i) is the address
-     *     of node i itself. Empty if the link carries only client-server traffic.
+     * @param nodeCount the number of nodes. The client has the index after the last node.
+     * @return a matrix in which element (i, j) is the IP address at which process i reaches process j, and (i, i) is the
+     *     address that process i binds.
      */
-    default List<List<String>> nodeAddresses(final int count) {
-        return List.of();
+    default List<List<String>> clusterAddresses(final int nodeCount) {
+        throw TransportException.badRequest("this link cannot connect the nodes of a cluster: use --link tun");
+    }
+
+    /**
+     * Drops all packets on some paths between cluster nodes for a time, as {@link #blackout} does between client and server.
+     */
+    default Blackout partition(final List<NodePath> paths, final Duration duration) {
+        throw TransportException.badRequest("this link cannot partition a cluster: use --link tun");
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A client for the link that another process of the run owns; see {@link LinkControlServer}. Each call opens its own
@@ -61,11 +62,21 @@ public record LinkClient(Path socketPath) {
         return current().filter(link -> !link.hosts().isEmpty());
     }
 
-    /** Calls {@link Link#nodeAddresses}. */
-    public List<List<String>> nodeAddresses(final int count) {
+    /** Calls {@link Link#clusterAddresses}. */
+    public List<List<String>> clusterAddresses(final int count) {
         return call(LinkControlServer.NODES + ' ' + count).stream()
                 .map(hosts -> List.of(hosts.split(" ", -1)))
                 .toList();
+    }
+
+    /** Calls {@link Link#partition}, with millisecond resolution. The returned timestamps are valid in this process. */
+    public Blackout partition(final List<NodePath> paths, final Duration duration) {
+        final List<String> lines = call(LinkControlServer.PARTITION
+                + ' '
+                + duration.toMillis()
+                + ' '
+                + paths.stream().map(NodePath::text).collect(Collectors.joining(" ")));
+        return new Blackout(Long.parseLong(line(lines, 0)), Long.parseLong(line(lines, 1)));
     }
 
     /** Calls {@link Link#hosts()}. */

@@ -34,6 +34,7 @@ public final class LinkControlServer implements AutoCloseable {
     static final String REACH = "reach";
     static final String APPLY = "apply";
     static final String BLACKOUT = "blackout";
+    static final String PARTITION = "partition";
     static final String REPORT = "report";
     static final String NODES = "nodes";
     static final String HOSTS = "hosts";
@@ -144,6 +145,11 @@ public final class LinkControlServer implements AutoCloseable {
         }
     }
 
+    private static void addTimes(final List<String> lines, final Blackout blackout) {
+        lines.add(Long.toString(blackout.startNs()));
+        lines.add(Long.toString(blackout.endNs()));
+    }
+
     private List<String> handle(final String request) {
         final List<String> lines = new ArrayList<>(List.of(OK));
         try {
@@ -152,13 +158,17 @@ public final class LinkControlServer implements AutoCloseable {
                 case BIND -> lines.add(link.serverBindAddress());
                 case REACH -> lines.add(link.routeTo(Address.parse(fields[1])).text());
                 case APPLY -> link.apply(Impairment.parse(fields[1]));
-                case BLACKOUT -> {
-                    final Blackout blackout = link.blackout(Duration.ofMillis(Long.parseLong(fields[1])));
-                    lines.add(Long.toString(blackout.startNs()));
-                    lines.add(Long.toString(blackout.endNs()));
+                case BLACKOUT -> addTimes(lines, link.blackout(Duration.ofMillis(Long.parseLong(fields[1]))));
+                case PARTITION -> {
+                    final List<String> words = List.of(fields[1].split(" ", -1));
+                    addTimes(
+                            lines,
+                            link.partition(
+                                    words.stream().skip(1).map(NodePath::parse).toList(),
+                                    Duration.ofMillis(Long.parseLong(words.get(0)))));
                 }
                 case NODES ->
-                    link.nodeAddresses(Integer.parseInt(fields[1]))
+                    link.clusterAddresses(Integer.parseInt(fields[1]))
                             .forEach(hosts -> lines.add(String.join(" ", hosts)));
                 case HOSTS -> lines.addAll(link.hosts());
                 case REPORT -> link.report().notes().forEach((name, text) -> lines.add(name + '=' + text));

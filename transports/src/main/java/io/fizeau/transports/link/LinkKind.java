@@ -44,6 +44,11 @@ public interface LinkKind {
         return false;
     }
 
+    /** Returns whether the link supports {@link Link#clusterAddresses} and {@link Link#partition}. The default is false. */
+    default boolean connectsClusters() {
+        return false;
+    }
+
     /**
      * Opens a link, which the caller must close.
      *

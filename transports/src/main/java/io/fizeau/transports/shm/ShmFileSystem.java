@@ -1,5 +1,6 @@
 package io.fizeau.transports.shm;
 
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -20,6 +21,9 @@ final class ShmFileSystem {
 
     /** Checks that /dev/shm, /proc and memfd_create are available. */
     static Availability availability() {
+        if (!HostPlatform.isLinux()) {
+            return Availability.unavailable("it needs Linux");
+        }
         if (!Files.isWritable(DEV_SHM)) {
             return Availability.unavailable(DEV_SHM + " is missing or not writable: mount a tmpfs there");
         }

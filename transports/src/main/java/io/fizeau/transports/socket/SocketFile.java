@@ -1,6 +1,7 @@
 package io.fizeau.transports.socket;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -37,7 +38,6 @@ public final class SocketFile implements Closeable {
 
     private static final int S_IFMT = 0xf000;
     private static final int S_IFSOCK = 0xc000;
-    private static final Path PROC_SELF = Path.of("/proc/self");
     private static final int NAME_RADIX = 36;
     private static final int NAME_COUNT = NAME_RADIX * NAME_RADIX * NAME_RADIX * NAME_RADIX * NAME_RADIX;
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
@@ -127,7 +127,8 @@ public final class SocketFile implements Closeable {
         if (!isSocket(file)) {
             throw pathOccupied(file, "the existing file is not a socket");
         }
-        if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(PROC_SELF))) {
+        if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
+                .equals(HostPlatform.current().currentUser())) {
             throw pathOccupied(
                     file,
                     "the socket there belongs to "

@@ -3,6 +3,7 @@ package io.fizeau.transports.uds;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.transports.nio.BoundSocket;
 import io.fizeau.transports.nio.SocketFamily;
 import io.fizeau.transports.socket.PeerRejectedException;
@@ -14,8 +15,6 @@ import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import jdk.net.ExtendedSocketOptions;
 
@@ -26,7 +25,6 @@ import jdk.net.ExtendedSocketOptions;
  * @param backlog the listen backlog.
  */
 record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
-    private static final Path PROC_SELF = Path.of("/proc/self");
 
     @Override
     public SocketAddress resolve(final Address address) {
@@ -83,7 +81,8 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
     static void requireTrustedPeerUser(final SocketChannel socket) throws IOException {
         final UserPrincipal peerUser =
                 socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
-        if (!peerUser.equals(Files.getOwner(PROC_SELF)) && !peerUser.getName().equals("root")) {
+        if (!peerUser.equals(HostPlatform.current().currentUser())
+                && !peerUser.getName().equals("root")) {
             throw new PeerRejectedException("the listening process belongs to user " + peerUser.getName());
         }
     }

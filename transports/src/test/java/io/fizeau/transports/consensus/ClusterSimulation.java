@@ -1,5 +1,6 @@
 package io.fizeau.transports.consensus;
 
+import io.fizeau.core.cluster.StateMachine;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.transports.consensus.LinearizabilityChecker.RegisterOperation;
 import io.fizeau.transports.consensus.LinearizabilityChecker.RegisterOperationKind;

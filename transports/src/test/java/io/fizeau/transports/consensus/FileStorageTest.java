@@ -3,11 +3,15 @@ package io.fizeau.transports.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.core.cluster.FsyncPolicy;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileStorageTest {
     @TempDir
@@ -28,7 +34,7 @@ class FileStorageTest {
     @BeforeEach
     void write() {
         file = directory.resolve("member.log");
-        try (FileStorage storage = FileStorage.create(file, 7, 1)) {
+        try (FileStorage storage = FileStorage.create(file, 7, 1, FsyncPolicy.ON)) {
             storage.writePromise(3, 2);
             storage.writeEntry(1, 3, text("one"), 3);
             storage.writeEntry(2, 3, text("two"), 3);
@@ -42,7 +48,7 @@ class FileStorageTest {
 
     private List<String> recovered() {
         List<String> records = new ArrayList<>();
-        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+        try (FileStorage storage = FileStorage.open(file, 7, 1, FsyncPolicy.ON)) {
             storage.recover(new LogStorage() {
                 @Override
                 public void writePromise(long ballot, int vote) {
@@ -121,8 +127,8 @@ class FileStorageTest {
     }
 
     private void append(String... contents) {
-        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
-            storage.recover(LogStorage.MEMORY);
+        try (FileStorage storage = FileStorage.open(file, 7, 1, FsyncPolicy.ON)) {
+            storage.recover(new LogStorage() {});
             for (int i = 0; i < contents.length; i++) {
                 storage.writeEntry(3L + i, 3, text(contents[i]), contents[i].length());
             }
@@ -132,8 +138,8 @@ class FileStorageTest {
 
     @Test
     void shouldCompactEntriesCoveredBySnapshot() {
-        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
-            storage.recover(LogStorage.MEMORY);
+        try (FileStorage storage = FileStorage.open(file, 7, 1, FsyncPolicy.ON)) {
+            storage.recover(new LogStorage() {});
             storage.writeEntry(3, 3, text("replaced"), 8);
             storage.writeSnapshot(1, 3, 2, text("state"), 5);
             storage.writeEntry(3, 4, text("three"), 5);
@@ -182,8 +188,10 @@ class FileStorageTest {
 
     @Test
     void shouldRejectAForeignOrMissingLog() throws IOException {
-        assertThatThrownBy(() -> FileStorage.open(file, 7, 2)).hasMessageContaining("belongs to node 1 of cluster 7");
-        assertThatThrownBy(() -> FileStorage.open(file, 8, 1)).hasMessageContaining("belongs to node 1 of cluster 7");
+        assertThatThrownBy(() -> FileStorage.open(file, 7, 2, FsyncPolicy.ON))
+                .hasMessageContaining("belongs to node 1 of cluster 7");
+        assertThatThrownBy(() -> FileStorage.open(file, 8, 1, FsyncPolicy.ON))
+                .hasMessageContaining("belongs to node 1 of cluster 7");
 
         Files.delete(file);
         assertThatThrownBy(this::recovered).hasMessageContaining("missing");
@@ -192,21 +200,19 @@ class FileStorageTest {
 
     @Test
     void shouldNotCompactALogThatWasCorruptedWhileOpen() throws IOException {
-        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+        try (FileStorage storage = FileStorage.open(file, 7, 1, FsyncPolicy.ON)) {
             Files.write(file, Arrays.copyOf(Files.readAllBytes(file), LogFile.FILE_HEADER_BYTES));
 
             assertThatThrownBy(() -> storage.writeSnapshot(1, 3, 2, text("state"), 5))
                     .hasMessageContaining("corrupt");
             assertThatThrownBy(() -> storage.writePromise(4, 0)).hasMessageContaining("corrupt");
         }
-        FileStorage.delete(file, 7, 1);
-        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void shouldNeitherOverwriteNorDeleteForeignFiles() throws IOException {
+    void shouldNotOverwriteForeignFiles() throws IOException {
         Path sibling = Files.writeString(directory.resolve("member.log.new"), "user data");
-        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+        try (FileStorage storage = FileStorage.open(file, 7, 1, FsyncPolicy.ON)) {
             storage.writeSnapshot(1, 3, 2, text("state"), 5);
             Files.delete(file);
             Files.writeString(file, "user data");
@@ -214,29 +220,35 @@ class FileStorageTest {
             assertThatThrownBy(() -> storage.writeSnapshot(2, 3, 2, text("state"), 5))
                     .hasMessageContaining("not a log");
         }
-        assertThatThrownBy(() -> FileStorage.create(file, 7, 1)).hasMessageContaining("already exists");
-        FileStorage.delete(file, 7, 1);
+        assertThatThrownBy(() -> FileStorage.create(file, 7, 1, FsyncPolicy.ON)).hasMessageContaining("already exists");
 
         assertThat(file).hasContent("user data");
         assertThat(sibling).hasContent("user data");
     }
 
-    @Test
-    void shouldCompactATemporaryLog() {
-        List<Long> indexes = new ArrayList<>();
-        try (FileStorage storage = FileStorage.temporary(7, 1)) {
-            storage.writeEntry(1, 3, text("one"), 3);
-            storage.writeEntry(2, 3, text("two"), 3);
-            storage.writeSnapshot(1, 3, 2, text("x".repeat(100_000)), 100_000);
-            storage.recover(new LogStorage() {
-                @Override
-                public void writeEntry(long index, long ballot, DirectBuffer content, int length) {
-                    indexes.add(index);
-                }
-            });
+    /** Only the tail is read, so damage far before it does not matter. Replaced entries keep their order. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCompactALongLogWithoutReadingItsHead(boolean isReopened) throws IOException {
+        FileStorage storage = FileStorage.open(file, 7, 1, FsyncPolicy.OFF);
+        for (int index = 3; index <= 10_000; index++) {
+            storage.writeEntry(index, 3, text("x".repeat(100)), index > 9_998 ? 1 : 100);
+        }
+        storage.fsync();
+        if (isReopened) {
+            storage.close();
+            storage = FileStorage.open(file, 7, 1, FsyncPolicy.OFF);
+        }
+        try (FileStorage open = storage;
+                FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.allocate(1_000), 1_000);
+            open.writePromise(4, 0);
+            open.writeEntry(10_000, 4, text("y"), 1);
+            open.writeSnapshot(9_998, 3, 10_000, text("state"), 5);
         }
 
-        assertThat(indexes).containsExactly(2L);
+        assertThat(recovered())
+                .containsExactly("snapshot 9998 3 state", "promise 4 0", "9999 3 x", "10000 3 x", "10000 4 y");
     }
 
     @Test
@@ -246,7 +258,7 @@ class FileStorageTest {
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
-            FileStorage.create(created, 7, 1).close();
+            FileStorage.create(created, 7, 1, FsyncPolicy.ON).close();
             recording.stop();
             recording.dump(dump);
         }

@@ -2,6 +2,7 @@ package io.fizeau.transports.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.core.cluster.StateMachine;
 import io.fizeau.transports.consensus.ClusterSimulation.ConsensusProtocol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +42,10 @@ final class ScriptedCluster {
         for (int node = 0; node < NODES; node++) {
             restart(node);
         }
-        nodes[0].startElectionNow();
+        // Only node 0 runs until its election timeout has expired.
+        for (; nowNs < 2 * TIMEOUT_NS; nowNs += ONE_WAY_NS) {
+            nodes[0].onTick(nowNs);
+        }
         run(TIMEOUT_NS / 2);
         assertThat(nodes[0].role()).isEqualTo(ReplicatedLog.ReplicaRole.LEADER);
     }

@@ -4,6 +4,8 @@ import static io.fizeau.transports.consensus.ScriptedCluster.ONE_WAY_NS;
 import static io.fizeau.transports.consensus.ScriptedCluster.TIMEOUT_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.core.cluster.ClientSessions;
+import io.fizeau.core.cluster.StateMachine;
 import io.fizeau.transports.consensus.ClusterSimulation.ConsensusProtocol;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;

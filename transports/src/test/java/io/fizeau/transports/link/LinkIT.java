@@ -57,17 +57,6 @@ class LinkIT {
         assertThat(number(results, "link.toClient.delayed")).isGreaterThanOrEqualTo(50);
     }
 
-    /** Expects 2 ms each way to the leader, node 0, plus 4 ms each way to the nearest follower. */
-    @Test
-    void shouldImpairTrafficBetweenClusterNodes() throws Exception {
-        LinkTestProcess.assumeAvailable("tun");
-        final Map<String, String> results =
-                LinkTestProcess.run("tcp-nio+raft", "tun", "delay=2ms:pairs=0-1/4ms;0-2/60ms", "50");
-        assertThat(number(results, "leastNs")).isBetween(12_000_000L, 60_000_000L);
-        assertThat(number(results, "link.betweenNodes.seen")).isGreaterThan(100);
-        assertThat(results).containsEntry("serverErrors", "[]");
-    }
-
     @ParameterizedTest
     @CsvSource({"nft, up.loss=1%:seed=42", "tun, up.loss=1%:seed=42"})
     void shouldMakeTcpRetransmitWhatWasLost(final String kind, final String impairment) throws Exception {

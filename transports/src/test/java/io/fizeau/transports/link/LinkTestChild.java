@@ -80,7 +80,7 @@ public final class LinkTestChild {
                 case "round-trips" -> roundTrips(link, amount);
                 case "datagram-trips" -> datagramRoundTrips(link, amount);
                 case "bulk" -> bulk(link, amount);
-                case "tcp-nio", "aeron-udp", "tcp-nio+raft" -> transport(link, args[0], amount);
+                case "tcp-nio", "aeron-udp" -> transport(link, args[0], amount);
                 case "blackout" -> blackout(link, amount);
                 case "speed" -> speed(link, amount);
                 case "wait" -> {

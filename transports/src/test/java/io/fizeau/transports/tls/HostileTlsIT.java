@@ -195,9 +195,10 @@ class HostileTlsIT {
                 EchoClient client = new EchoClient(warmUpSpec, server.address()).awaitOpen()) {
             client.roundTrip(32);
         }
-        final String spec = transport + "connectTimeout=400ms&keys=" + TRUSTED_KEYS;
+        // The timeout also applies to the valid client, whose handshake takes hundreds of milliseconds on a busy host.
+        final String spec = transport + "connectTimeout=2s&keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                EchoClient validClient = new EchoClient(warmUpSpec, server.address()).awaitOpen();
                 Socket silent = connect(server.address());
                 Socket partialHeader = connect(server.address());
                 Socket stalledAfterHello = connect(server.address())) {
@@ -207,7 +208,7 @@ class HostileTlsIT {
             awaitClose(silent);
             awaitClose(partialHeader);
             awaitClose(stalledAfterHello);
-            assertRejected(server, 3, "its handshake took longer than 400 ms");
+            assertRejected(server, 3, "its handshake took longer than 2000 ms");
             validClient.roundTrip(32);
         }
     }

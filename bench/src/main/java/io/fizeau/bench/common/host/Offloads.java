@@ -3,8 +3,8 @@ package io.fizeau.bench.common.host;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
-import com.sun.jna.Platform;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostPlatform;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -43,7 +43,7 @@ enum Offloads {
 
     /** Returns the state of each offload on each interface, or a {@link HostFiles#UNAVAILABLE} value. */
     static String describe(final List<String> interfaceNames) {
-        if (!Platform.isLinux()) {
+        if (!HostPlatform.isLinux()) {
             return HostFiles.UNAVAILABLE + "requires Linux";
         }
         try {

@@ -2,8 +2,8 @@ package io.fizeau.bench.common.host;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.NativeLong;
-import com.sun.jna.Platform;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostPlatform;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ final class QueueDisciplines {
 
     /** Returns the root qdisc of each interface, or a {@link HostFiles#UNAVAILABLE} value. */
     static String read(final Map<Integer, String> interfaces) {
-        if (!Platform.isLinux()) {
+        if (!HostPlatform.isLinux()) {
             return HostFiles.UNAVAILABLE + "requires Linux";
         }
         try {

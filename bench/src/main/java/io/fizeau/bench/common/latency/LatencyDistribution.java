@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -40,17 +41,17 @@ public final class LatencyDistribution implements Serializable {
     private final Histogram values;
     private final @Nullable Histogram riseStarts;
     private final @Nullable Histogram riseEnds;
+    private final LatencyBin[] timeline;
 
-    private LatencyDistribution(
-            final Histogram values, final @Nullable Histogram riseStarts, final @Nullable Histogram riseEnds) {
+    LatencyDistribution(
+            final Histogram values,
+            final @Nullable Histogram riseStarts,
+            final @Nullable Histogram riseEnds,
+            final LatencyBin... timeline) {
+        this.timeline = timeline;
         this.values = values;
         this.riseStarts = riseStarts;
         this.riseEnds = riseEnds;
-    }
-
-    static LatencyDistribution of(
-            final Histogram values, final @Nullable Histogram riseStarts, final @Nullable Histogram riseEnds) {
-        return new LatencyDistribution(values, riseStarts, riseEnds);
     }
 
     /**
@@ -83,7 +84,13 @@ public final class LatencyDistribution implements Serializable {
                 mergedRiseEnds.add(distribution.riseEnds);
             }
         }
-        return new LatencyDistribution(values, mergedRiseStarts, mergedRiseEnds);
+        return new LatencyDistribution(
+                values,
+                mergedRiseStarts,
+                mergedRiseEnds,
+                distributions.stream()
+                        .flatMap(distribution -> Stream.of(distribution.timeline))
+                        .toArray(LatencyBin[]::new));
     }
 
     /**
@@ -115,7 +122,15 @@ public final class LatencyDistribution implements Serializable {
                     .recordValueWithCount(thresholdNs, Math.abs(maxEpisodes - previousMaxEpisodes));
             previousMaxEpisodes = maxEpisodes;
         }
-        return new LatencyDistribution(merged.values, mergedRiseStarts, mergedRiseEnds);
+        return new LatencyDistribution(merged.values, mergedRiseStarts, mergedRiseEnds, merged.timeline);
+    }
+
+    /**
+     * Returns the latency over time of the messages that were recorded with timestamps. After a merge, the bins may overlap and
+     * differ in width.
+     */
+    public List<LatencyBin> timeline() {
+        return List.of(timeline);
     }
 
     /** Returns the change in the episode count from the next lower threshold to the given threshold. */

@@ -14,6 +14,7 @@ public final class LatencyRecorder {
     private final LatencyCounts values = new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS);
     private final @Nullable LatencyCounts riseStarts;
     private final @Nullable LatencyCounts riseEnds;
+    private final TimelineRecorder timeline = new TimelineRecorder();
     private int previousIndex;
     private int slowestIndex; // used by recordConcurrent, as is the next field
     private long slowestReceivedNs = Long.MIN_VALUE;
@@ -40,6 +41,12 @@ public final class LatencyRecorder {
         previousIndex = index;
     }
 
+    /** Records the latency of a message, and adds it to the {@linkplain LatencyDistribution#timeline() timeline}. Hot path. */
+    public void recordMessage(final long intendedSendNs, final long nowNs) {
+        record(nowNs - intendedSendNs);
+        timeline.record(intendedSendNs, nowNs - intendedSendNs);
+    }
+
     /**
      * Records a message from one of several connections, whose responses interleave arbitrarily. Hot path.
      *
@@ -51,6 +58,7 @@ public final class LatencyRecorder {
      */
     public void recordConcurrent(final long intendedSendNs, final long nowNs) {
         final int index = index(nowNs - intendedSendNs);
+        timeline.record(intendedSendNs, nowNs - intendedSendNs);
         final int overlappingIndex = slowestReceivedNs >= intendedSendNs ? slowestIndex : 0;
         record(index, Math.max(previousIndex, overlappingIndex));
         previousIndex = index;
@@ -94,11 +102,13 @@ public final class LatencyRecorder {
 
     /** Returns a copy of the recorded distribution and resets the recorder. */
     public LatencyDistribution drain() {
+        final LatencyBin[] bins = timeline.bins();
         resetSequence();
-        return LatencyDistribution.of(
+        return new LatencyDistribution(
                 histogramOf(values),
                 riseStarts == null ? null : histogramOf(riseStarts),
-                riseEnds == null ? null : histogramOf(riseEnds));
+                riseEnds == null ? null : histogramOf(riseEnds),
+                bins);
     }
 
     /** Discards the recorded values. Unlike {@link #drain()}, it does not allocate. */
@@ -122,6 +132,7 @@ public final class LatencyRecorder {
     }
 
     private void resetSequence() {
+        timeline.reset();
         previousIndex = 0;
         slowestIndex = 0;
         slowestReceivedNs = Long.MIN_VALUE;

@@ -3,8 +3,8 @@ package io.fizeau.bench.common.pin;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
-import com.sun.jna.Platform;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostPlatform;
 import java.util.stream.IntStream;
 
 /**
@@ -39,7 +39,7 @@ public final class CpuAffinity {
      * @return an empty string on success, otherwise the error message.
      */
     public static String set(final CpuSet cpus) {
-        if (!Platform.isLinux()) {
+        if (!HostPlatform.isLinux()) {
             return "threads can be pinned on Linux only";
         }
         final long[] mask = new long[MASK_BITS / Long.SIZE];

@@ -2,17 +2,16 @@ package io.fizeau.bench.common.pin;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.fizeau.core.host.HostPlatform;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -20,39 +19,93 @@ import java.util.stream.IntStream;
  *
  * @param client the client's CPU, or empty if it is not pinned.
  * @param server the server's CPU, or empty if it is not pinned.
+ * @param serverCpuCount the number of CPUs for the worker threads of a multi-threaded server, at least 1.
  */
-public record CpuPlacement(OptionalInt client, OptionalInt server) {
+public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpuCount) {
     /** The option value for automatic placement. */
     public static final String AUTO = "auto";
 
     /** The option value that disables pinning. */
     public static final String NONE = "none";
 
+    private static final Pattern CPU_WITH_COUNT = Pattern.compile("(auto|\\d+):([1-9]\\d{0,3})");
+
+    /** Creates a placement with one CPU for the server. */
+    public CpuPlacement(final OptionalInt client, final OptionalInt server) {
+        this(client, server, 1);
+    }
+
     /**
-     * Resolves the placement. Automatic placement picks two CPUs on different cores and avoids the first core if
-     * possible, because that core handles the most interrupts. With a single core, no thread is pinned.
+     * Resolves the placement. Automatic placement picks CPUs on different cores. In order of priority, it prefers one
+     * socket and NUMA node, performance cores, a shared L3 cache, isolated CPUs, and cores other than the first, which
+     * handles the most interrupts. With a single core, no thread is pinned.
      *
      * @param clientCpu the client's CPU: {@value #AUTO}, {@value #NONE} or a CPU number.
-     * @param serverCpu the server's CPU: {@value #AUTO}, {@value #NONE} or a CPU number.
+     * @param serverCpu the server's CPU: {@value #AUTO}, {@value #NONE} or a CPU number. With a suffix, as in {@code auto:4},
+     *     the server's worker threads get that many CPUs: the server's CPU and the nearest spare ones.
      * @param allowedCpus the CPUs that this process may use.
      * @throws TransportException if a value is invalid or the CPU is not allowed.
      */
     public static CpuPlacement choose(final String clientCpu, final String serverCpu, final CpuSet allowedCpus) {
-        final List<Integer> cores = oneCpuPerCore(allowedCpus);
-        final int firstIndex = cores.size() > 2 ? 1 : 0;
-        final OptionalInt autoClient = cores.size() > 1 ? OptionalInt.of(cores.get(firstIndex)) : OptionalInt.empty();
-        final OptionalInt autoServer =
-                cores.size() > 1 ? OptionalInt.of(cores.get(firstIndex + 1)) : OptionalInt.empty();
-        final OptionalInt resolvedClient = resolveCpu("clientCpu", clientCpu, autoClient, allowedCpus);
-        final OptionalInt resolvedServer = resolveCpu("serverCpu", serverCpu, autoServer, allowedCpus);
-        final boolean isSameCpu = resolvedClient.isPresent() && resolvedClient.equals(resolvedServer);
-        if (isSameCpu && serverCpu.equals(AUTO)) {
-            return new CpuPlacement(resolvedClient, autoClient);
+        return choose(clientCpu, serverCpu, allowedCpus, CpuTopology.ofThisHost());
+    }
+
+    static CpuPlacement choose(
+            final String clientCpu, final String serverCpu, final CpuSet allowedCpus, final CpuTopology topology) {
+        final Matcher withCount = CPU_WITH_COUNT.matcher(serverCpu);
+        if (!withCount.matches()) {
+            return choosePair(clientCpu, serverCpu, allowedCpus, topology);
         }
-        if (isSameCpu && clientCpu.equals(AUTO)) {
-            return new CpuPlacement(autoServer, resolvedServer);
+        final CpuPlacement pair = choosePair(clientCpu, withCount.group(1), allowedCpus, topology);
+        final int count = Integer.parseInt(withCount.group(2));
+        if (pair.server.isEmpty() || count + pair.client.stream().count() > allowedCpus.size()) {
+            throw TransportException.badRequest(
+                    "serverCpu=" + serverCpu + " needs more CPUs than this process may use (" + allowedCpus
+                            + "), because a pinned client keeps one: lower the count, or use serverCpu=none");
         }
-        return new CpuPlacement(resolvedClient, resolvedServer);
+        return new CpuPlacement(pair.client, pair.server, count);
+    }
+
+    private static CpuPlacement choosePair(
+            final String clientCpu, final String serverCpu, final CpuSet allowedCpus, final CpuTopology topology) {
+        final OptionalInt client = explicitCpu("clientCpu", clientCpu, allowedCpus);
+        final OptionalInt server = explicitCpu("serverCpu", serverCpu, allowedCpus);
+        final List<CpuLocation> serverCandidates = locate(CpuSet.of(server, allowedCpus), topology);
+        final CpuSet firstCore = topology.locate(allowedCpus.get(0)).core();
+        // Stream.min returns the first of equal pairs, which has the lowest CPU numbers.
+        final Optional<CpuPair> best = locate(CpuSet.of(client, allowedCpus), topology).stream()
+                .flatMap(first -> serverCandidates.stream().map(second -> new CpuPair(first, second)))
+                .filter(pair -> !pair.client.core().equals(pair.server.core()))
+                .min(Comparator.comparing((CpuPair pair) -> pair.client.isRemote(pair.server))
+                        .thenComparing(pair -> pair.count(CpuLocation::isEfficiencyCore))
+                        .thenComparing(pair -> pair.client.hasOtherL3(pair.server))
+                        .thenComparing(pair -> pair.count(cpu -> !cpu.isIsolated()))
+                        .thenComparing(pair -> pair.count(cpu -> cpu.core().equals(firstCore))));
+        return new CpuPlacement(
+                clientCpu.equals(AUTO)
+                        ? best.stream().mapToInt(pair -> pair.client.cpu()).findAny()
+                        : client,
+                serverCpu.equals(AUTO)
+                        ? best.stream().mapToInt(pair -> pair.server.cpu()).findAny()
+                        : server);
+    }
+
+    /** Describes the automatic placement on this host, as part of a sentence. */
+    public static String describeDefault() {
+        return HostPlatform.isLinux()
+                ? choose(AUTO, AUTO, CpuAffinity.allowed()).describe(CpuTopology.ofThisHost())
+                : "no thread is pinned and host stalls are not detected, because both need Linux";
+    }
+
+    /** Describes a placement that pins both sides or neither. */
+    String describe(final CpuTopology topology) {
+        if (client.isEmpty() || server.isEmpty()) {
+            return "no thread is pinned";
+        }
+        final CpuLocation clientLocation = topology.locate(client.getAsInt());
+        final CpuLocation serverLocation = topology.locate(server.getAsInt());
+        return "client on " + clientLocation.describe() + ", server on " + serverLocation.describe() + "; "
+                + clientLocation.describeDistance(serverLocation);
     }
 
     /** Returns the CPU number, or {@value #NONE} if empty. */
@@ -76,50 +129,53 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
 
     /** Returns the CPUs for the client's driver threads, best first; none if the client is not pinned. */
     public List<Integer> clientSpareCpus(final CpuSet allowedCpus) {
-        return spareCpus(true, allowedCpus, CpuPlacement::smtSiblings);
-    }
-
-    /** Returns the CPUs for the server's driver threads, disjoint from the client's; none if the server is not pinned. */
-    public List<Integer> serverSpareCpus(final CpuSet allowedCpus) {
-        return spareCpus(false, allowedCpus, CpuPlacement::smtSiblings);
+        return spareCpus(true, allowedCpus, CpuTopology.ofThisHost());
     }
 
     /**
-     * Returns the spare CPUs of one side in order of preference: one CPU of each unused core, then the SMT siblings of
-     * those CPUs, then the SMT siblings of the client's and the server's CPU. Within each of these groups, CPU 0 comes
-     * last.
+     * Returns the server's further CPUs, disjoint from the client's: first those of its worker threads, then those for its
+     * driver threads. There are none if the server is not pinned.
      */
-    List<Integer> spareCpus(final boolean isClient, final CpuSet allowedCpus, final IntFunction<CpuSet> coreOf) {
+    public List<Integer> serverSpareCpus(final CpuSet allowedCpus) {
+        return spareCpus(false, allowedCpus, CpuTopology.ofThisHost());
+    }
+
+    /**
+     * Returns the spare CPUs of one side, best first. In order of priority, it avoids the SMT siblings of client and
+     * server, other sockets and NUMA nodes, efficiency cores, a second CPU of one core, other L3 caches, and CPU 0.
+     */
+    List<Integer> spareCpus(final boolean isClient, final CpuSet allowedCpus, final CpuTopology topology) {
         if ((isClient ? client : server).isEmpty()) {
             return List.of();
         }
-        final List<Integer> pinnedCpus =
-                IntStream.concat(client.stream(), server.stream()).boxed().toList();
-        final List<CpuSet> pinnedCores = pinnedCpus.stream().map(coreOf::apply).toList();
-        final Set<CpuSet> seenCores = new HashSet<>();
-        final Map<Integer, Integer> ranks = new TreeMap<>();
-        for (final int cpu : allowedCpus.toArray()) {
-            final CpuSet core = coreOf.apply(cpu);
-            if (!pinnedCpus.contains(cpu)) {
-                ranks.put(cpu, pinnedCores.contains(core) ? 2 : seenCores.add(core) ? 0 : 1);
-            }
-        }
-        final List<Integer> rankedCpus = ranks.entrySet().stream()
-                .sorted(Map.Entry.<Integer, Integer>comparingByValue().thenComparing(entry -> entry.getKey() == 0))
-                .map(Map.Entry::getKey)
+        final List<CpuLocation> pinnedCpus = IntStream.concat(client.stream(), server.stream())
+                .mapToObj(topology::locate)
+                .toList();
+        final Map<CpuSet, CpuLocation> firstCpuOfCore = new HashMap<>();
+        locate(allowedCpus, topology).forEach(cpu -> firstCpuOfCore.putIfAbsent(cpu.core(), cpu));
+        // Both sides use one ranking, so that their CPUs are disjoint.
+        final List<Integer> rankedCpus = locate(allowedCpus, topology).stream()
+                .filter(cpu -> !pinnedCpus.contains(cpu))
+                .sorted(Comparator.comparing((CpuLocation cpu) -> pinnedCpus.stream()
+                                .anyMatch(pinned -> pinned.core().equals(cpu.core())))
+                        .thenComparing(cpu -> pinnedCpus.stream().allMatch(cpu::isRemote))
+                        .thenComparing(CpuLocation::isEfficiencyCore)
+                        .thenComparing(cpu -> !cpu.equals(firstCpuOfCore.get(cpu.core())))
+                        .thenComparing(cpu -> pinnedCpus.stream().allMatch(cpu::hasOtherL3))
+                        .thenComparing(cpu -> cpu.cpu() == 0))
+                .map(CpuLocation::cpu)
                 .toList();
         return IntStream.range(0, rankedCpus.size())
-                .filter(i -> pinnedCpus.size() == 1 || i % 2 == (isClient ? 0 : 1))
+                .filter(i -> i < serverCpuCount - 1
+                        ? !isClient
+                        : pinnedCpus.size() == 1 || (i - serverCpuCount + 1) % 2 == (isClient ? 0 : 1))
                 .mapToObj(rankedCpus::get)
                 .toList();
     }
 
-    private static OptionalInt resolveCpu(
-            final String name, final String text, final OptionalInt autoCpu, final CpuSet allowedCpus) {
-        if (text.equals(AUTO)) {
-            return autoCpu;
-        }
-        if (text.equals(NONE)) {
+    /** Returns the CPU that an option names, or empty for {@value #AUTO} and {@value #NONE}. */
+    private static OptionalInt explicitCpu(final String name, final String text, final CpuSet allowedCpus) {
+        if (text.equals(AUTO) || text.equals(NONE)) {
             return OptionalInt.empty();
         }
         try {
@@ -130,28 +186,20 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
             throw TransportException.badRequest(
                     name + "=" + text + " is not among the CPUs that this process may use: " + allowedCpus);
         } catch (final NumberFormatException e) {
-            throw TransportException.badRequest(name + "=" + text + " must be auto, none or a CPU number", e);
+            throw TransportException.badRequest(
+                    name + "=" + text + " must be auto, none or a CPU number"
+                            + (name.equals("serverCpu") ? ", or auto:N for N CPUs" : ""),
+                    e);
         }
     }
 
-    private static List<Integer> oneCpuPerCore(final CpuSet allowedCpus) {
-        final List<Integer> selectedCpus = new ArrayList<>();
-        final Set<CpuSet> cores = new HashSet<>();
-        for (final int cpu : allowedCpus.toArray()) {
-            if (cores.add(smtSiblings(cpu))) {
-                selectedCpus.add(cpu);
-            }
-        }
-        return selectedCpus;
+    private static List<CpuLocation> locate(final CpuSet cpus, final CpuTopology topology) {
+        return IntStream.of(cpus.toArray()).mapToObj(topology::locate).toList();
     }
 
-    private static CpuSet smtSiblings(final int cpu) {
-        try {
-            return CpuSet.parse(
-                    Files.readString(Path.of("/sys/devices/system/cpu/cpu" + cpu + "/topology/thread_siblings_list")));
-        } catch (final IOException | IllegalArgumentException e) {
-            // Without topology information, each CPU counts as a core.
-            return CpuSet.of(cpu);
+    private record CpuPair(CpuLocation client, CpuLocation server) {
+        int count(final Predicate<CpuLocation> condition) {
+            return (condition.test(client) ? 1 : 0) + (condition.test(server) ? 1 : 0);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.common.pin;
 
+import io.fizeau.core.host.HostFiles;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,7 +36,7 @@ public final class JitCompilers implements AutoCloseable {
     public JitCompilers(final List<Long> pids) {
         this.taskDirectories = pids.stream()
                 .distinct()
-                .map(pid -> Path.of("/proc", Long.toString(pid), "task"))
+                .map(pid -> HostFiles.ofThisHost().resolve("/proc/" + pid + "/task"))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.fizeau.bench.common.pin;
 
 import com.sun.jna.Native;
-import com.sun.jna.Platform;
+import io.fizeau.core.host.HostPlatform;
 
 /** The scheduling policy of other threads; see sched(7). Thread-safe. */
 final class ThreadPriority {
@@ -27,7 +27,7 @@ final class ThreadPriority {
 
     private static void setPolicy(final int threadId, final int policy) {
         try {
-            if (Platform.isLinux()) {
+            if (HostPlatform.isLinux()) {
                 SchedulerPolicyCalls.sched_setscheduler(threadId, policy, new int[] {0});
             }
         } catch (final LinkageError ignored) {

@@ -44,10 +44,15 @@ public final class JvmNotes {
         return notes;
     }
 
+    /** Returns the version, the collector and the heap size of this JVM. */
+    public static String jvm() {
+        return System.getProperty("java.version") + ' ' + collectorAndHeap();
+    }
+
     private static Map<String, String> read() {
         final JvmCommand command = JvmCommand.current().portable();
         final Map<String, String> notes = new LinkedHashMap<>();
-        notes.put("Jvm", System.getProperty("java.version") + ' ' + collectorAndHeap());
+        notes.put("Jvm", jvm());
         notes.put("JvmArgs", String.join(" ", command.options()));
         final Path jar = LaunchSettings.codeLocation(JvmNotes.class);
         notes.put("Build", Files.isRegularFile(jar) ? checksum(List.of(jar)) : HostFiles.UNAVAILABLE + "not a jar");

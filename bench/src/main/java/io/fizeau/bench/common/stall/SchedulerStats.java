@@ -2,6 +2,7 @@ package io.fizeau.bench.common.stall;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import io.fizeau.core.host.HostPlatform;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ final class SchedulerStats implements AutoCloseable {
     /** Returns the counters of the calling thread, or empty if the platform does not provide them. */
     static Optional<SchedulerStats> ofCurrentThread() {
         try {
-            return Platform.isLinux()
+            return HostPlatform.isLinux()
                             && Platform.is64Bit()
                             && LibC.getrusage(RUSAGE_THREAD, new long[RUSAGE_LENGTH]) == 0
                     ? Optional.of(new SchedulerStats(new RandomAccessFile("/proc/thread-self/schedstat", "r")))

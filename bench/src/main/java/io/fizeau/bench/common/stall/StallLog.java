@@ -69,6 +69,11 @@ public final class StallLog {
         return new StallLog(mergedIntervals, server.backgroundCpuNs + (isSameProcess ? 0 : client.backgroundCpuNs));
     }
 
+    /** Returns the stalls as pairs of start and end, in chronological order. */
+    public long[] intervalsNs() {
+        return intervals(0);
+    }
+
     /** Returns the parts of the stalls that lie within windows, given as pairs of start and end. */
     StallLog within(final long[] windowsNs) {
         final LongStream.Builder intervals = LongStream.builder();

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import java.io.IOException;
@@ -8,54 +9,64 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The plug-ins that ship with Fizeau. A command loads one only if a spec names one of its transports, so no other run has
+ * The plug-ins that ship with Fizeau. A command loads one only if a spec names one of its transports or layers, so no other run has
  * its libraries. Stateless.
  */
 final class BundledPlugins {
     private BundledPlugins() {}
 
     /**
-     * Returns the bundled plug-ins that provide a transport of the given specs. A user's plug-in with a transport of the same
+     * Returns the bundled plug-ins that provide a transport or layer of the given specs. A user's plug-in with a transport of the same
      * name replaces the bundled plug-in.
      *
      * @param home the working tree, or the directory of a release.
      * @param specs transport specs; malformed ones are skipped, because their validation reports them.
      */
     static List<Plugin> requiredBy(final Path home, final Collection<String> specs, final List<Plugin> userPlugins) {
-        final Transports registry = Plugin.load(userPlugins);
+        final Set<String> takenNames = installedNames(userPlugins);
         final Set<String> missingNames = specs.stream()
-                .flatMap(BundledPlugins::transportName)
-                .filter(name -> !registry.transports().containsKey(name))
+                .flatMap(BundledPlugins::names)
+                .filter(name -> !takenNames.contains(name))
                 .collect(Collectors.toSet());
         return missingNames.isEmpty()
                 ? List.of()
                 : all(home, userPlugins).stream()
-                        .filter(plugin -> !Collections.disjoint(plugin.transportNames(), missingNames))
+                        .filter(plugin -> !Collections.disjoint(plugin.providedNames(), missingNames))
                         .toList();
     }
 
     /** Returns the bundled plug-ins that are built, except those that a user's plug-in replaces. */
     static List<Plugin> all(final Path home, final List<Plugin> userPlugins) {
-        final Set<String> takenNames = Plugin.load(userPlugins).transports().keySet();
+        final Set<String> takenNames = installedNames(userPlugins);
         return Stream.concat(
                         children(home.resolve("lib/plugins")).stream(),
                         children(home.resolve("transports/plugins")).stream()
                                 .map(project -> project.resolve("target/plugin")))
                 .filter(Files::isDirectory)
                 .map(directory -> Plugin.find(directory.toString()))
-                .filter(plugin -> Collections.disjoint(plugin.transportNames(), takenNames))
+                .filter(plugin -> Collections.disjoint(plugin.providedNames(), takenNames))
                 .toList();
     }
 
-    private static Stream<String> transportName(final String spec) {
+    private static Set<String> installedNames(final List<Plugin> userPlugins) {
+        final Transports registry = Plugin.load(userPlugins);
+        final Set<String> names = new HashSet<>(registry.transports().keySet());
+        names.addAll(registry.layers().keySet());
+        return names;
+    }
+
+    private static Stream<String> names(final String spec) {
         try {
-            return Stream.of(TransportSpec.parse(spec).transport().name());
+            final TransportSpec parsedSpec = TransportSpec.parse(spec);
+            return Stream.concat(Stream.of(parsedSpec.transport()), parsedSpec.layers().stream())
+                    .map(SpecPart::name);
         } catch (final TransportException e) {
             return Stream.empty();
         }

@@ -5,6 +5,7 @@ import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.cli.CompareCommand;
 import io.fizeau.results.cli.ExportCommand;
 import io.fizeau.results.cli.HistoryCommand;
+import io.fizeau.results.cli.NotebooksCommand;
 import io.fizeau.results.cli.QueryCommand;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,9 @@ final class Commands {
                             "history", "a metric over time, with change points", unused -> new HistoryCommand()),
                     new CommandEntry("choose", "rank transports by your requirements", unused -> new ChooseCommand()),
                     new CommandEntry("export", "write runs as Parquet, CSV or ZIP", unused -> new ExportCommand()),
-                    new CommandEntry("query", "run SQL on exported runs", unused -> new QueryCommand())),
+                    new CommandEntry("query", "run SQL on exported runs", unused -> new QueryCommand()),
+                    new CommandEntry(
+                            "notebooks", "chart or compare runs with Jupyter", unused -> new NotebooksCommand())),
             new CommandGroup(
                     "Set up",
                     new CommandEntry("list", "list transports, layers and their guarantees", ListCommand::new),
@@ -50,7 +53,6 @@ final class Commands {
             Map.entry("pack", "'fizeau export RUN --format zip'"),
             Map.entry("keys", "'fizeau run', 'check' or 'serve', which create the keys on first use"),
             Map.entry("verify-instrument", "'fizeau doctor --self-test'"),
-            Map.entry("notebooks", "the script notebooks/run.sh"),
             Map.entry("artifact", "the script results/reference/artifact"));
 
     private Commands() {}

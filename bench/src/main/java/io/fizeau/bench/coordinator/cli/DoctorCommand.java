@@ -60,9 +60,9 @@ final class DoctorCommand implements Callable<Integer> {
         out.println("Examining this machine, about five seconds ...");
         final List<DiagnosticFinding> findings = Diagnostics.ofThisHost().findings();
         for (final DiagnosticFinding finding : findings) {
-            out.printf(Locale.ROOT, "%-4s  %-20s %s%n", finding.level(), finding.subject(), finding.text());
+            out.printf(Locale.ROOT, "%-7s  %-20s %s%n", finding.level(), finding.subject(), finding.text());
             if (!finding.advice().isEmpty()) {
-                out.printf(Locale.ROOT, "%-4s  %-20s -> %s%n", "", "", finding.advice());
+                out.printf(Locale.ROOT, "%-7s  %-20s -> %s%n", "", "", finding.advice());
             }
         }
         final long badCount = count(findings, DiagnosticLevel.BAD);

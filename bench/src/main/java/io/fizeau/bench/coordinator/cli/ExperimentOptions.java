@@ -196,7 +196,10 @@ final class ExperimentOptions {
         }
         if (slurmParts == null && (nodes != null || !sbatchOptions.isEmpty())) {
             final String key = nodes != null ? "nodes" : "sbatch";
-            throw new ExperimentException(key, "--" + key + " has no effect without --slurm");
+            throw new ExperimentException(
+                    key,
+                    "--" + key + " has no effect without --slurm"
+                            + (nodes != null ? "; for the size of a cluster, use -- -p nodes=N" : ""));
         }
         if (slurmParts != null && (slurmParts < 1 || nodeCount() < 2)) {
             throw new ExperimentException("slurm", "--slurm must be at least 1, and --nodes at least 2");

@@ -51,7 +51,6 @@ final class HelpCommand implements Callable<Integer> {
                 lines.add(String.format(Locale.ROOT, "  %-9s %s", command.name(), command.summary()));
             }
         }
-        lines.add("");
         lines.addAll(ExitStatus.summary());
         lines.add("FIZEAU_JAVA selects the java executable. --version prints the version.");
         return String.join("\n", lines) + '\n';

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
@@ -62,10 +63,17 @@ final class ListCommand implements Callable<Integer> {
         if (!commonGuarantees.isEmpty()) {
             out.println("  all of them guarantee: " + labels(commonGuarantees, Set.of()));
         }
-        if (!registry.layers().isEmpty()) {
-            out.println(
-                    "Layers (tcp-nio+" + registry.layers().keySet().iterator().next() + ")");
-            registry.layers().values().forEach(this::print);
+        final Map<Boolean, List<Layer>> layersByIsProtocol =
+                registry.layers().values().stream().collect(Collectors.groupingBy(ClusterProtocol.class::isInstance));
+        final List<Layer> layers = layersByIsProtocol.getOrDefault(false, List.of());
+        if (!layers.isEmpty()) {
+            out.println("Layers (tcp-nio+" + layers.get(0).name() + ")");
+            layers.forEach(this::print);
+        }
+        final List<Layer> protocols = layersByIsProtocol.getOrDefault(true, List.of());
+        if (!protocols.isEmpty()) {
+            out.println("Consensus protocols (udp+raft), for the suites consensus and failover");
+            protocols.forEach(this::print);
         }
         if (showOptions) {
             out.println("Options of every transport");
@@ -93,7 +101,7 @@ final class ListCommand implements Callable<Integer> {
                 layer.name(),
                 layer.description(),
                 layer.availability(settings),
-                describeAdditions(layer, settings),
+                layer instanceof ClusterProtocol ? "" : describeAdditions(layer, settings),
                 layer.options());
     }
 

@@ -131,7 +131,8 @@ final class NewCommand implements Callable<Integer> {
                             .replace(kind.template, name)
                             .replace(templateClassName, className)
                             .replace("@NAME@", name)
-                            .replace("FIZEAU", launcher);
+                            .replace("@SPEC@", kind == ProjectKind.LAYER ? "tcp-nio+" + name : name)
+                            .replace("@LAUNCHER@", launcher);
                     write(project.resolve(relativePath), text);
                 }
             }
@@ -162,10 +163,9 @@ final class NewCommand implements Callable<Integer> {
                 tckJar,
                 file -> file.contains(tckPrefix) && !file.matches(".*IT(\\$.*)?\\.class"));
         pack(NewCommand.class, TEMPLATES + "/sources", sourcesJar, file -> true);
-        final String version = BuildInfo.currentVersion()
-                .replace(
-                        "SNAPSHOT",
-                        (BuildInfo.sha256(mainJar) + BuildInfo.sha256(tckJar)).replaceAll("(.{6}).{58}", "$1"));
+        final String version = BuildInfo.currentVersion().replace("-SNAPSHOT", "")
+                + '-'
+                + (BuildInfo.sha256(mainJar) + BuildInfo.sha256(tckJar)).replaceAll("(.{6}).{58}", "$1");
         final Path directory = Files.createDirectories(artifact.resolve(version));
         final String baseName = "fizeau-core-" + version;
         Files.move(mainJar, directory.resolve(baseName + ".jar"));

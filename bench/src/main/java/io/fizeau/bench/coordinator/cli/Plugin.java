@@ -122,6 +122,16 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 .toList();
     }
 
+    /** Returns the names of this plug-in's transports and layers. */
+    List<String> providedNames() {
+        return Stream.concat(
+                        transportNames().stream(),
+                        load(List.of(this)).layers().values().stream()
+                                .filter(PluginLoader::isPlugin)
+                                .map(Layer::name))
+                .toList();
+    }
+
     /** Returns whether a row uses one of this plug-in's benchmarks, transports or layers. */
     boolean isUsedBy(final PlannedRow row) {
         if (benchmarks.containsKey(row.benchmark())) {

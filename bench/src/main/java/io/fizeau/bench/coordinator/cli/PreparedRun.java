@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.UserIdentity;
@@ -34,6 +35,7 @@ import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
 import io.fizeau.bench.coordinator.runner.WorkloadFiles;
+import io.fizeau.bench.fork.cluster.ClusterParams;
 import io.fizeau.bench.fork.fixture.FanOutParams;
 import io.fizeau.bench.fork.fixture.MultiConnectionParams;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
@@ -143,6 +145,14 @@ final class PreparedRun {
         } else {
             MultiConnectionParams.check(params);
         }
+        if (row.isCluster()) {
+            ClusterParams.check(params, registry);
+            if (experiment.usesHosts() && ClusterParams.hasPartition(params)) {
+                throw TransportException.badRequest("fault=" + params.get("fault")
+                        + " cannot be combined with --hosts or --slurm: a partition needs the emulated link");
+            }
+            return;
+        }
         FanOutParams.check(params, registry);
         OpenLoopParams.check(params, registry);
         MultiConnectionParams.checkThreading(params, registry);
@@ -216,6 +226,9 @@ final class PreparedRun {
                     RunLink runLink = link.map(this::openLink).orElseGet(this::unimpairedLink)) {
                 printSummary(measurement);
                 settings.terminal().out().println(Diagnostics.loadSummary());
+                if (options.hostsOption.names().isEmpty()) {
+                    settings.terminal().out().println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
+                }
                 options.workloadOptions.trace().ifPresent(workloadFiles::add);
                 experiment.workload().samples().ifPresent(workloadFiles::add);
                 return measurement.measure(runLink, shutdown);
@@ -360,7 +373,7 @@ final class PreparedRun {
                     Map.of(),
                     variantTransports));
         }
-        progress.onStep("probing the clock and the machine");
+        progress.onStep("probing the clock and the host");
         final HostProbes probes = new HostProbes(experiment.server().hosts());
         probes.probeBeforeRun();
         return new RunMetadata(

@@ -18,9 +18,8 @@ import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.SequentialStop;
 import io.fizeau.bench.fork.counters.WireProtocol;
+import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Layer;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
@@ -33,7 +32,6 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
-import io.fizeau.transports.consensus.ReplicationLayer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +39,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -158,8 +155,7 @@ final class RunCommand extends MeasuringCommand {
 
     @Option(
             names = "--trace",
-            description =
-                    "record each message of udp, arq-* and clusters for 'fizeau show --trace'; up to 64 MiB per fork")
+            description = "record each message of udp and arq-* for 'fizeau show --trace'; up to 64 MiB per fork")
     private boolean isTracing;
 
     @Option(
@@ -281,7 +277,8 @@ final class RunCommand extends MeasuringCommand {
                     "trace", "--trace cannot be combined with --hosts or --slurm: it needs one clock");
         }
         if (isTracing && plan.transports().stream().noneMatch(RunCommand::writesTraces)) {
-            throw new ExperimentException("trace", "--trace has no effect: only udp, arq-* and clusters write traces");
+            throw new ExperimentException(
+                    "trace", "--trace has no effect: only udp and arq-* write traces, and not in a cluster");
         }
         final SequentialStoppingRule rule = new SequentialStoppingRule(
                 precision.isEmpty()
@@ -373,10 +370,8 @@ final class RunCommand extends MeasuringCommand {
     }
 
     private static boolean writesTraces(final ConfiguredTransport transport) {
-        final Map<String, Layer> layers = Transports.installed().layers();
         return WireProtocol.of(transport.transport()) == WireProtocol.DATAGRAMS
-                || transport.spec().layers().stream()
-                        .anyMatch(layer -> layers.get(layer.name()) instanceof ReplicationLayer);
+                && ConfiguredCluster.of(transport).isEmpty();
     }
 
     private static void requireComparison(

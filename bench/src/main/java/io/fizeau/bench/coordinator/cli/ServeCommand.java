@@ -121,7 +121,7 @@ final class ServeCommand implements Callable<Integer> {
                                 allowedCpus,
                                 ServerSettings.preferredIdleMode(
                                         transport, transport.settings().get(CommonOptions.SENDS)))
-                        .withSpareCpus(placement.serverSpareCpus(allowedCpus)),
+                        .withSpareCpus(placement),
                 errors,
                 reason -> {
                     failure.compareAndSet(null, reason);

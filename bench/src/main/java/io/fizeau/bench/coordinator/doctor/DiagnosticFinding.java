@@ -10,8 +10,13 @@ package io.fizeau.bench.coordinator.doctor;
  */
 public record DiagnosticFinding(DiagnosticLevel level, String subject, String text, String advice) {
 
+    /** The observation of a property that could not be read. */
+    static final String UNKNOWN = "unknown";
+
+    /** Returns a finding without a problem. Its level is UNKNOWN if the observation ends with {@link #UNKNOWN}. */
     static DiagnosticFinding ok(final String subject, final String text) {
-        return new DiagnosticFinding(DiagnosticLevel.OK, subject, text, "");
+        return new DiagnosticFinding(
+                text.endsWith(UNKNOWN) ? DiagnosticLevel.UNKNOWN : DiagnosticLevel.OK, subject, text, "");
     }
 
     static DiagnosticFinding warn(final String subject, final String text, final String advice) {

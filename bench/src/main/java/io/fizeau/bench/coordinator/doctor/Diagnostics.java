@@ -136,7 +136,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
 
     private static DiagnosticFinding stealFinding(final double fraction) {
         return Double.isNaN(fraction)
-                ? DiagnosticFinding.ok("steal", "unknown")
+                ? DiagnosticFinding.ok("steal", DiagnosticFinding.UNKNOWN)
                 : DiagnosticFinding.warnIf(
                         fraction > 0.02,
                         "steal",

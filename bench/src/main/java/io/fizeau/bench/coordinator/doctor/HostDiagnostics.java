@@ -1,21 +1,26 @@
 package io.fizeau.bench.coordinator.doctor;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.transports.link.namespace.SystemCommand;
+import io.fizeau.core.host.HostPlatform;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * Checks of a host manifest. A missing value causes no warning, except for /dev/shm, where it counts as no free space.
+ * Checks of a host manifest. A missing value is reported as unknown.
  *
  * @param host the host manifest.
  */
 record HostDiagnostics(Map<String, String> host) {
-    private static final String UNKNOWN = "unknown";
+    private static final String UNKNOWN = DiagnosticFinding.UNKNOWN;
     private static final Pattern PRESSURE = Pattern.compile("some avg10=([\\d.]+)");
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
     private static final double MIB = 1 << 20;
@@ -114,9 +119,9 @@ record HostDiagnostics(Map<String, String> host) {
                         "transparent huge pages: " + displayValue("transparentHugePages"),
                         "the kernel may stall a thread to merge pages: echo madvise > /sys/kernel/mm/transparent_hugepage/enabled"),
                 DiagnosticFinding.warnIf(
-                        freeMib < MIN_SHM_MIB,
+                        isKnown("devShmFreeBytes") && freeMib < MIN_SHM_MIB,
                         "/dev/shm",
-                        isKnown("devShmFreeBytes") ? Math.round(freeMib) + " MiB free" : "not found",
+                        isKnown("devShmFreeBytes") ? Math.round(freeMib) + " MiB free" : UNKNOWN,
                         "Aeron's buffers need " + Math.round(MIN_SHM_MIB)
                                 + " MiB: mount -o remount,size=1g /dev/shm (docker: --shm-size=1g)"));
     }
@@ -145,10 +150,7 @@ record HostDiagnostics(Map<String, String> host) {
     List<DiagnosticFinding> tools() {
         return List.of(
                 DiagnosticFinding.ok("CPUs allowed", displayValue("cpusAllowed")),
-                SystemCommand.find("taskset").isPresent()
-                        ? DiagnosticFinding.ok("taskset", "installed")
-                        : DiagnosticFinding.warn(
-                                "taskset", "not installed", "install util-linux to pin whole processes manually"),
+                placement(),
                 get("hardwareCounters").equals("false")
                         ? DiagnosticFinding.warn(
                                 "hardware counters",
@@ -166,6 +168,20 @@ record HostDiagnostics(Map<String, String> host) {
                                 "JVM arguments",
                                 "jdk.internal.misc is closed",
                                 "Aeron needs --add-opens java.base/jdk.internal.misc=ALL-UNNAMED: start with ./fizeau, which sets it"));
+    }
+
+    private static DiagnosticFinding placement() {
+        final CpuSet allowedCpus = CpuAffinity.allowed();
+        final CpuSet isolatedCpus = CpuTopology.ofThisHost().isolatedCpus();
+        final String text = CpuPlacement.describeDefault();
+        return HostPlatform.isLinux()
+                ? DiagnosticFinding.warnIf(
+                        isolatedCpus.size() > 0
+                                && IntStream.of(isolatedCpus.toArray()).noneMatch(allowedCpus::contains),
+                        "CPU affinity",
+                        text,
+                        "to use the isolated CPUs, start with: taskset -c " + allowedCpus + ',' + isolatedCpus)
+                : DiagnosticFinding.warn("CPU affinity", text, "use Linux to compare tail latency");
     }
 
     private String get(final String key) {

@@ -32,20 +32,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hosts of a run. The network between them is exposed as a {@link Link}, from which forks request addresses and
  * remote processes. Only the coordinator's host therefore needs to log in to the others. Thread-safe.
  */
 final class HostGroup implements ClientFiles, AutoCloseable {
-    /** Exceeds the node count of the largest cluster, so that processes that are still exiting do not block a trial. */
-    private static final int MAX_PROCESSES_PER_HOST = 16;
+    /** Exceeds the nodes and fault scripts of the largest cluster, so that exiting processes do not block a trial. */
+    private static final int MAX_PROCESSES_PER_HOST = 24;
 
     private static final Pattern IP_ADDRESS =
             Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f]{1,4}(:[0-9a-f]{1,4}){7}(%[\\w.-]+)?");
@@ -54,15 +55,15 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     private final Path scratchDirectory;
     private final List<HostShell> hosts = new ArrayList<>();
     private final List<PreparedHost> preparedHosts = Collections.synchronizedList(new ArrayList<>());
-    private final List<LinkControlServer> controlServers = Collections.synchronizedList(new ArrayList<>());
+    private volatile @Nullable LinkControlServer controlServer;
     private final List<HostRuntime> runtimes;
     private final LaunchPlan plan;
 
     /** The target host of each started process. Guarded by this. */
     private final Map<Process, PreparedHost> processes = new HashMap<>();
 
-    /** Guarded by this. */
-    private final Set<PreparedHost> hostsWithLogs = new HashSet<>();
+    /** The process of each cluster node, by its PID file. Guarded by this. */
+    private final Map<String, Process> clusterNodes = new HashMap<>();
 
     /**
      * Connects to all hosts, installs Fizeau, the request's files and new keys, and checks that each JVM starts.
@@ -104,7 +105,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
                     preparedHosts.stream().map(PreparedHost::address).toList());
             if (!request.transports().isEmpty()) {
                 installFiles();
-                openControlSockets();
+                openControlSocket();
             }
         } catch (final IOException e) {
             close();
@@ -174,17 +175,13 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
     }
 
-    /**
-     * Opens the control sockets. Only the client's and the server's host send requests, and each has its own socket,
-     * which identifies the sender.
-     */
-    private void openControlSockets() {
-        for (int i = 0; i <= LaunchPlan.SERVER; i++) {
-            controlServers.add(LinkControlServer.serve(
-                    new HostLink(i), error -> System.err.println(TransportException.messageOf(error))));
-            if (hosts.get(i).isSsh()) {
-                hosts.get(i).forward(controlSocketPath(i), controlServers.get(i).path());
-            }
+    /** Opens the control socket. Only the client's host sends requests. */
+    private void openControlSocket() {
+        final LinkControlServer server = LinkControlServer.serve(
+                new HostLink(), error -> System.err.println(TransportException.messageOf(error)));
+        controlServer = server;
+        if (client().host().isSsh()) {
+            client().host().forward(controlSocketPath(), server.path());
         }
     }
 
@@ -287,50 +284,63 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         return List.copyOf(preparedHosts);
     }
 
-    /** Returns the path of the control socket on the client's or the server's host. */
-    String controlSocketPath(final int host) {
-        return hosts.get(host).isLocal()
-                ? controlServers.get(host).path().toString()
-                : hosts.get(host).workDirectory() + "/link";
+    /** Returns the path of the control socket on the client's host. */
+    String controlSocketPath() {
+        return client().host().isLocal()
+                ? Objects.requireNonNull(controlServer).path().toString()
+                : client().host().workDirectory() + "/link";
     }
 
     List<String> manifests() {
         return preparedHosts.stream().map(PreparedHost::manifest).toList();
     }
 
-    private synchronized Process launch(final int requesterIndex, final LaunchRequest launch) {
-        final List<String> arguments = plan.arguments(
-                requesterIndex, launch, host -> preparedHosts.get(host).logDirectory());
+    private synchronized Process launch(final LaunchRequest launch) {
+        final List<String> arguments =
+                plan.arguments(launch, host -> preparedHosts.get(host).logDirectory());
         final PreparedHost target = preparedHosts.get(launch.hostIndex());
-        final JvmCommand jvm = runtimes.get(requesterIndex).translate(launch.jvm(), runtimes.get(launch.hostIndex()));
         processes.keySet().removeIf(process -> !process.isAlive());
+        clusterNodes.values().removeIf(process -> !process.isAlive());
         if (Collections.frequency(processes.values(), target) >= MAX_PROCESSES_PER_HOST) {
             throw TransportException.badRequest("the limit of " + MAX_PROCESSES_PER_HOST + " processes on "
                     + target.host().name() + " is reached");
         }
-        if (processes.isEmpty()) {
-            deleteLogs();
+        if (launch.role() != LaunchRole.CLUSTER_NODE && launch.role() != LaunchRole.NODE_FAULT) {
+            return start(target, javaScript(launch, arguments));
         }
+        final String pidFile = plan.pidFile(launch.hostIndex(), launch.parameters(), target.logDirectory());
+        if (launch.role() == LaunchRole.NODE_FAULT) {
+            // After a node has exited, its process ID may belong to another process.
+            if (!clusterNodes.containsKey(pidFile)) {
+                throw LaunchPlan.rejected("a fault of a node that is not running");
+            }
+            return start(target, arguments.get(0));
+        }
+        // The shell replaces itself with the JVM, so both have the same process ID.
+        final Process node = start(
+                target,
+                "mkdir -p " + HostShell.quoted(target.logDirectory()) + " && echo $$ > " + HostShell.quoted(pidFile)
+                        + " || exit; " + javaScript(launch, arguments));
+        clusterNodes.put(pidFile, node);
+        return node;
+    }
+
+    private String javaScript(final LaunchRequest launch, final List<String> arguments) {
+        final PreparedHost target = preparedHosts.get(launch.hostIndex());
+        final JvmCommand jvm =
+                runtimes.get(LaunchPlan.CLIENT).translate(launch.jvm(), runtimes.get(launch.hostIndex()));
         final List<String> launcherArguments =
                 new ArrayList<>(List.of("java", "-D" + HeartbeatInputStream.PROPERTY + "=true"));
-        if (launch.hostIndex() == LaunchPlan.SERVER
-                && (target.host().isSsh() || target.host().isLocal())) {
-            launcherArguments.add("-D" + LinkControlServer.PROPERTY + '=' + controlSocketPath(LaunchPlan.SERVER));
-        }
         request.payloadFile()
                 .ifPresent(file -> launcherArguments.add(
                         "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.addAll(arguments);
-        String script = "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; "
+        return "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; "
                 + target.launcherScript(launcherArguments);
-        if (launch.role() == LaunchRole.CLUSTER_NODE) {
-            if (!target.host().isSsh() && !target.host().isLocal()) {
-                throw TransportException.badRequest("cluster nodes on separate hosts require --via ssh");
-            }
-            hostsWithLogs.add(target);
-            script = "mkdir -p " + HostShell.quoted(target.logDirectory()) + " || exit; " + script;
-        }
+    }
+
+    private Process start(final PreparedHost target, final String script) {
         try {
             final Process process = new ProcessBuilder(target.host().command(script))
                     .redirectErrorStream(true)
@@ -345,24 +355,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
     }
 
-    /** Deletes the consensus logs of finished trials, which would otherwise fill the disk during a long run. */
-    private void deleteLogs() {
-        for (final PreparedHost target : List.copyOf(hostsWithLogs)) {
-            hostsWithLogs.remove(target);
-            target.host().query("rm -rf " + HostShell.quoted(target.logDirectory()));
-        }
-    }
-
-    /** The link that serves the requests of one host. */
+    /** The link that serves the requests of the client's host. */
     private final class HostLink implements Link {
-        private static final int MAX_NODES = 64;
-
-        private final int requesterIndex;
-
-        HostLink(final int requesterIndex) {
-            this.requesterIndex = requesterIndex;
-        }
-
         @Override
         public List<String> hosts() {
             return manifests();
@@ -370,7 +364,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
 
         @Override
         public Process start(final LaunchRequest launch) {
-            return launch(requesterIndex, launch);
+            return launch(launch);
         }
 
         @Override
@@ -384,16 +378,9 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         }
 
         @Override
-        public List<List<String>> nodeAddresses(final int count) {
-            if (count > MAX_NODES) {
-                throw TransportException.badRequest(count + " nodes exceed the limit of " + MAX_NODES);
-            }
-            final List<String> addresses = IntStream.range(0, count)
-                    .mapToObj(node -> preparedHosts
-                            .get(1 + node % (preparedHosts.size() - 1))
-                            .address())
-                    .toList();
-            return Collections.nCopies(count, addresses);
+        public List<List<String>> clusterAddresses(final int nodeCount) {
+            final List<String> addresses = plan.clusterAddresses(nodeCount);
+            return Collections.nCopies(addresses.size(), addresses);
         }
 
         @Override
@@ -428,7 +415,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
 
     @Override
     public void close() {
-        controlServers.forEach(LinkControlServer::close);
+        CloseHelper.close(controlServer);
         hosts.forEach(HostShell::close);
         try {
             ScratchDirectory.delete(scratchDirectory);

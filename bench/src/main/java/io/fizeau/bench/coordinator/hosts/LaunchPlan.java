@@ -2,24 +2,30 @@ package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.protocol.ClusterSetup;
+import io.fizeau.bench.protocol.NodeAction;
 import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.server.ClusterNodeMain;
 import io.fizeau.bench.server.ServerMain;
 import io.fizeau.bench.suite.balance.RemoteServerPool;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.cluster.ClusterConfig;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.results.document.ControlCharacters;
-import io.fizeau.transports.consensus.ClusterNodeProcess;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
+import io.fizeau.transports.link.LaunchRole;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,25 +47,19 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
             CommonOptions.THREADING.name(),
             "connectTimeout");
 
-    private static final String IN_MEMORY = "-";
+    private static final int MAX_PORT = 65_535;
 
     /**
-     * Checks a request, including its JVM options, and returns the main class and its arguments.
+     * Checks a request, including its JVM options, and returns the main class and its arguments, or the script of a fault.
      *
-     * @param requesterIndex the index of the host whose control socket received the request.
-     * @param logs the directory for consensus logs on the target host.
+     * @param logs the directory for the files of cluster nodes on a host.
      * @throws TransportException if the request is not part of the plan.
      */
-    List<String> arguments(final int requesterIndex, final LaunchRequest request, final IntFunction<String> logs) {
+    List<String> arguments(final LaunchRequest request, final IntFunction<String> logs) {
         final int host = request.hostIndex();
-        final boolean isAuthorized = switch (request.role()) {
-            case SERVER -> requesterIndex == CLIENT && host == SERVER;
-            case SIMULATED_SERVERS -> requesterIndex == CLIENT && host >= SERVER;
-            case CLUSTER_NODE -> requesterIndex == SERVER && host > SERVER;
-        };
         require(
-                isAuthorized && host < addresses.size(),
-                request.role() + " on host " + host + " for host " + requesterIndex);
+                host >= SERVER && host < addresses.size() && (request.role() != LaunchRole.SERVER || host == SERVER),
+                request.role() + " on host " + host);
         final TransportSpec spec = TransportSpec.parse(request.spec());
         require(transports.stream().anyMatch(plannedSpec -> matches(plannedSpec, spec)), "transport " + spec);
         final Set<String> allowedOptions = new HashSet<>(BenchmarkJvm.flags());
@@ -70,6 +70,7 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
             case SERVER -> server(spec, request.parameters());
             case SIMULATED_SERVERS -> simulatedServers(spec, host, request.parameters());
             case CLUSTER_NODE -> clusterNode(spec, host, request.parameters(), logs.apply(host));
+            case NODE_FAULT -> List.of(faultScript(host, request.parameters(), logs.apply(host)));
         };
     }
 
@@ -109,25 +110,50 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
         return arguments;
     }
 
+    /** Returns the addresses of the nodes of a cluster, followed by the client's. */
+    List<String> clusterAddresses(final int nodeCount) {
+        TransportException.requireInRange("nodes", nodeCount, 1, ClusterConfig.MAX_NODES);
+        return IntStream.rangeClosed(0, nodeCount)
+                .mapToObj(id -> addresses.get(id < nodeCount ? LaunchRole.hostOfNode(id, addresses.size()) : CLIENT))
+                .toList();
+    }
+
+    /** Returns the file in which the coordinator records the process ID of the cluster node that a request names. */
+    String pidFile(final int host, final List<String> parameters, final String logs) {
+        return nodeDirectory(host, parameters, logs) + ".pid";
+    }
+
+    private String nodeDirectory(final int host, final List<String> parameters, final String logs) {
+        final int nodeId = Integer.parseInt(requireMatch(parameters.get(1), "\\d"));
+        require(host == LaunchRole.hostOfNode(nodeId, addresses.size()), "node " + nodeId + " on host " + host);
+        return logs + '/' + requireMatch(parameters.get(0), "[0-9a-f-]{36}") + '-' + nodeId;
+    }
+
     private List<String> clusterNode(
             final TransportSpec spec, final int host, final List<String> parameters, final String logs) {
-        require(parameters.size() >= 3 && !spec.layers().isEmpty(), "cluster node " + spec + ' ' + parameters);
-        final String log = parameters.get(1);
-        final int port = checkedAddress(Address.parse(parameters.get(2))).port();
-        final List<String> arguments = new ArrayList<>(List.of(
-                ClusterNodeProcess.class.getName(),
-                spec.text(),
-                requireMatch(parameters.get(0), "\\d{1,2}"),
-                log.equals(IN_MEMORY) ? log : logs + '/' + requireMatch(log, "[0-9a-f-]{36}") + ".log",
-                new HostPort(addresses.get(host), port).text()));
-        for (final String value : parameters.subList(3, parameters.size())) {
-            final boolean isKeywordOrNumber = value.matches("[a-z0-9][a-z0-9-]*");
-            arguments.add(
-                    isKeywordOrNumber
-                            ? value
-                            : checkedAddress(Address.parse(value)).text());
-        }
+        final int setupIndex = 3;
+        require(parameters.size() == setupIndex + ClusterSetup.ARGUMENT_COUNT - 1, "parameter list " + parameters);
+        final ClusterSetup setup = ClusterSetup.parse(
+                Stream.concat(Stream.of(spec.text()), parameters.stream().skip(setupIndex))
+                        .toList());
+        final String port = requireMatch(parameters.get(2), "\\d{1,5}");
+        require(Integer.parseInt(port) <= MAX_PORT, "port " + port);
+        final List<String> arguments = new ArrayList<>(List.of(ClusterNodeMain.class.getName()));
+        arguments.addAll(setup.arguments());
+        arguments.addAll(List.of(parameters.get(1), port, nodeDirectory(host, parameters, logs)));
+        arguments.addAll(clusterAddresses(setup.config().nodeCount()));
         return arguments;
+    }
+
+    private String faultScript(final int host, final List<String> parameters, final String logs) {
+        require(parameters.size() == 4, "parameter list " + parameters);
+        final NodeAction action = Stream.of(NodeAction.values())
+                .filter(value -> value.name().equals(parameters.get(2)))
+                .findFirst()
+                .orElseThrow(() -> rejected("fault " + parameters.get(2)));
+        return action.script(
+                "$(cat " + HostShell.quoted(pidFile(host, parameters, logs)) + ')',
+                Duration.ofMillis(Long.parseLong(requireMatch(parameters.get(3), "\\d{1,5}"))));
     }
 
     private static boolean matches(final TransportSpec plannedSpec, final TransportSpec requestedSpec) {

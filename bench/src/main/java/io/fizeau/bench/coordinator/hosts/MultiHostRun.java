@@ -138,7 +138,7 @@ public final class MultiHostRun {
             final PrintStream console) {
         final PreparedHost client = hosts.client();
         final List<String> arguments = new ArrayList<>(command);
-        arguments.addAll(1, List.of("--control-socket", hosts.controlSocketPath(LaunchPlan.CLIENT)));
+        arguments.addAll(1, List.of("--control-socket", hosts.controlSocketPath()));
         arguments.addAll(
                 1,
                 List.of(

@@ -61,7 +61,7 @@ public record SlurmJob(
                 #!/bin/bash
                 #SBATCH --job-name=fizeau-%s
                 #SBATCH --nodes=%d --ntasks-per-node=1 --exclusive
-                #SBATCH --requeue
+                #SBATCH --requeue --open-mode=append
                 #SBATCH --output=%s
                 %sset -euo pipefail
 

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.fork.cluster.ClusterParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
@@ -48,7 +49,8 @@ public record LinkRequirements(List<PlannedRow> rows) {
      */
     public boolean usesLink(final PlannedRow row) {
         return TrialImpairment.hasImpairmentParameter(row.params())
-                || trialImpairment(row).needsLink();
+                || trialImpairment(row).needsLink()
+                || (row.isCluster() && ClusterParams.hasPartition(row.params()));
     }
 
     /** Returns whether any row needs an emulated link. */
@@ -114,6 +116,9 @@ public record LinkRequirements(List<PlannedRow> rows) {
     }
 
     private Optional<String> unsupportedReason(final LinkKind kind) {
+        if (!kind.connectsClusters() && rows.stream().anyMatch(row -> row.isCluster() && usesLink(row))) {
+            return Optional.of("it cannot connect the nodes of a cluster");
+        }
         final Optional<String> rowReason = rows.stream()
                 .filter(this::usesLink)
                 .flatMap(row -> kind.unsupportedReason(impairment(row), row.transport()).stream())

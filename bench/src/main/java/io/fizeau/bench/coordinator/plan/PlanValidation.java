@@ -64,7 +64,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     "server",
                     "--server " + server + " does not apply to " + suite + ": the location of its server is fixed");
             rejectIf(
-                    isImpaired && !hasServer,
+                    isImpaired && !hasServer && !benchmark.has(SuiteTrait.CLUSTER),
                     "impair",
                     "--impair does not apply to " + suite + ": its messages do not cross the emulated link");
             rejectIf(

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.results.suite.SuiteTrait;
+import io.fizeau.results.suite.Suites;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,5 +43,10 @@ public record PlannedRow(String benchmark, Map<String, String> params, String sc
     @Override
     public String toString() {
         return transportAndVariant() + ' ' + scenarioLabel;
+    }
+
+    /** Returns whether the row measures a consensus protocol on a cluster. */
+    public boolean isCluster() {
+        return Suites.forPlanning(benchmark).plan().has(SuiteTrait.CLUSTER);
     }
 }

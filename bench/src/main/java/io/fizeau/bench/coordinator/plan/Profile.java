@@ -1,7 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.suite.LinkGrid;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.Collection;
@@ -80,6 +82,9 @@ public enum Profile {
 
     /** Returns the number of rounds of a suite if the user selected neither transports nor variants; at least 1. */
     int roundsWithDefaultTransports(final Suite suite) {
+        if (this == QUICK && suite.plan().has(SuiteTrait.CLUSTER)) {
+            return Verdict.MIN_ROUNDS;
+        }
         final boolean isReduced =
                 this == QUICK || (this == THOROUGH && suite.plan().usesEmulatedLink());
         return isReduced ? Math.max(1, rounds / suite.plan().roundsDivisor()) : rounds;

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.host.OpenFiles;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.counters.WireProtocol;
+import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
@@ -114,6 +115,9 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
      * layers, because the user probably wants to measure that layer instead.
      */
     private boolean needsLayers(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
+        if (benchmark.has(SuiteTrait.CLUSTER)) {
+            return ConfiguredCluster.of(transport).isEmpty();
+        }
         final Set<String> suiteLayers = benchmark.defaults(Params.TRANSPORT).stream()
                 .flatMap(spec -> TransportSpec.parse(spec).layers().stream())
                 .map(SpecPart::name)
@@ -213,6 +217,12 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                 || benchmark.suite().plan().usesEmulatedLink();
         if (!guarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             return skip(transport, "it does not preserve message boundaries; it can only be checked and served");
+        }
+        if (!benchmark.has(SuiteTrait.CLUSTER)
+                && ConfiguredCluster.of(transport).isPresent()) {
+            return skip(
+                    transport,
+                    "a consensus protocol needs --suites consensus or failover, not " + benchmark.suiteName());
         }
         if (!experiment.isRemote() && !transport.availability().isAvailable()) {
             return skip(transport, transport.availability().reason());

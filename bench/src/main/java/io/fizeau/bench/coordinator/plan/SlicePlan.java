@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.suite.Suites;
-import io.fizeau.transports.consensus.ReplicationLayer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -90,10 +89,6 @@ public record SlicePlan(
             return Optional.empty();
         }
         final ConfiguredTransport transport = registry.resolve(row.transport());
-        if (transport.spec().layers().stream()
-                .anyMatch(layer -> registry.layers().get(layer.name()) instanceof ReplicationLayer)) {
-            return Optional.of("stopping a cluster would trigger elections");
-        }
         final long livenessNs = transport.guarantees().livenessNs();
         return livenessNs > 0 && livenessNs < Slicing.MAX_SUSPEND_TIME.toNanos()
                 ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_SUSPEND_TIME.toSeconds() + " s")

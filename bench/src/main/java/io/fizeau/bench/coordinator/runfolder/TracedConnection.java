@@ -27,11 +27,6 @@ public record TracedConnection(String forkPrefix, Optional<Trace> client, Option
     /** Returns a description with the transport, connection ID, fork and process IDs. */
     public String description() {
         final TraceHeader header = anyTrace().header();
-        if (header.isCluster()) {
-            return header.transportName()
-                    + String.format(Locale.ROOT, ", client %016x", header.connectionId())
-                    + (forkPrefix.isEmpty() ? "" : ", fork " + forkPrefix);
-        }
         return header.transportName()
                 + String.format(Locale.ROOT, ", connection %016x", header.connectionId())
                 + (forkPrefix.isEmpty() ? "" : ", fork " + forkPrefix)

@@ -48,8 +48,7 @@ public record TracedRun(List<TracedConnection> connections) {
         }
         if (connections.isEmpty()) {
             throw TransportException.badRequest(
-                    run
-                            + " has no traces: run with --trace, and with udp, an arq transport or a cluster such as tcp-nio+raft");
+                    run + " has no traces: run with --trace, and with udp or an arq transport");
         }
         return new TracedRun(connections);
     }

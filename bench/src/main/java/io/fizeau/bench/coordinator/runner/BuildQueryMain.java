@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.jmh.LatencyResult;
+import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -94,7 +95,7 @@ public final class BuildQueryMain {
         fields.put("name", transport.transport().name());
         fields.put("guarantees", guarantees.all().stream().map(Guarantee::label).toList());
         fields.put("maxMessageBytes", guarantees.maxMessageBytes());
-        fields.put("waitStrategy", waitStrategy(guarantees));
+        fields.put("waitStrategy", ConfiguredCluster.of(transport).isPresent() ? "polling" : waitStrategy(guarantees));
         fields.put("crossProcess", guarantees.has(Guarantee.CROSSES_PROCESSES));
         fields.put("datagrams", transport.transport().sendsDatagrams());
         fields.put("available", availability.isAvailable());

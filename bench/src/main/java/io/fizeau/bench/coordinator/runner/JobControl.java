@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runner;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import io.fizeau.core.host.HostPlatform;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -87,7 +88,7 @@ final class JobControl {
 
     private static boolean loadLibC() {
         try {
-            return Platform.isLinux()
+            return HostPlatform.isLinux()
                     && !Platform.isMIPS()
                     && !Platform.isSPARC()
                     && LibC.kill((int) ProcessHandle.current().pid(), 0) == 0;

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -32,7 +33,7 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
 
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
     public TckEntry getOrRun(final ConfiguredTransport transport) {
-        final String spec = transport.spec().text();
+        final String spec = checkedSpec(transport);
         final Optional<TckEntry> cachedResult = cache.find(spec);
         if (cachedResult.isPresent()) {
             return cachedResult.get();
@@ -64,7 +65,12 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
 
     /** Returns the cached result of a transport, or a {@code NOT_RUN} result for {@code --skip-tck}. */
     public TckEntry cachedResult(final ConfiguredTransport transport) {
-        return cache.find(transport.spec().text()).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
+        return cache.find(checkedSpec(transport)).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
+    }
+
+    /** Returns the spec that the TCK checks. The history of each fork checks a consensus protocol instead. */
+    private static String checkedSpec(final ConfiguredTransport transport) {
+        return ConfiguredCluster.transportOf(transport).spec().text();
     }
 
     /** Converts a TCK report to its manifest entry. */

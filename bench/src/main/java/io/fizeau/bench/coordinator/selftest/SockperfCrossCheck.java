@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import com.sun.jna.Platform;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class SockperfCrossCheck extends SelfTest {
                     SelfTestOutcome.skipped(name(), metric, program + " is not installed (Debian package: sockperf)"));
         }
         final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed());
-        if (placement.server().isEmpty() || !Platform.isLinux()) {
+        if (placement.server().isEmpty() || !HostPlatform.isLinux()) {
             return List.of(SelfTestOutcome.skipped(name(), metric, "requires Linux and two cores"));
         }
         final Sockperf sockperf = new Sockperf(executable.get(), placement);

@@ -146,7 +146,7 @@ public final class ClosedLoop implements AutoCloseable {
         final long startNs = System.nanoTime();
         final long sequence = roundTrip();
         final long endNs = System.nanoTime();
-        recorder.record(endNs - startNs);
+        recorder.recordMessage(startNs, endNs);
         if (sizeClasses != null && recorder == serviceTimes) {
             sizeClasses.record(tag, startNs, endNs);
         }

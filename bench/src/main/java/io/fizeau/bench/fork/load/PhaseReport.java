@@ -2,12 +2,7 @@ package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.latency.SlowMessage;
-import io.fizeau.bench.common.latency.SlowestMessages;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -21,7 +16,6 @@ import java.util.function.ToLongFunction;
  * @param scheduleLag the time that messages waited for the sending thread.
  * @param sendLag the time that messages waited for the transport to accept them.
  * @param flightTime the latency from acceptance to the response.
- * @param slowestMessages the slowest messages with a response.
  * @param elapsedNs the duration of the phase, from its first message to its last.
  */
 public record PhaseReport(
@@ -31,13 +25,7 @@ public record PhaseReport(
         LatencyDistribution scheduleLag,
         LatencyDistribution sendLag,
         LatencyDistribution flightTime,
-        List<SlowMessage> slowestMessages,
         long elapsedNs) {
-    /** Copies the list. */
-    public PhaseReport {
-        slowestMessages = List.copyOf(slowestMessages);
-    }
-
     /**
      * Creates the report of a finished phase, draining the recorders of the sender and the trackers. No thread may be
      * recording.
@@ -74,9 +62,6 @@ public record PhaseReport(
         // Unsent messages have a common cause, so they form one episode across all trackers.
         trackers.forEach(tracker -> tracker.responseTimes.recordMissing(
                 0, tracker.countMissingRuns(sender.accepted()) + (unsentCount > 0 ? 1 : 0), sender.deadlineNs));
-        final List<SlowMessage> slowestMessages = new ArrayList<>();
-        trackers.forEach(tracker -> slowestMessages.addAll(tracker.slowestMessages.drain()));
-        slowestMessages.sort(Comparator.comparingLong(SlowMessage::latencyNs).reversed());
         return new PhaseReport(
                 counts,
                 drainAndMerge(trackers, tracker -> tracker.responseTimes),
@@ -84,7 +69,6 @@ public record PhaseReport(
                 sender.scheduleLag.drain(),
                 sender.sendLag.drain(),
                 drainAndMerge(trackers, tracker -> tracker.flightTimes),
-                slowestMessages.subList(0, Math.min(slowestMessages.size(), SlowestMessages.CAPACITY)),
                 elapsedNs);
     }
 

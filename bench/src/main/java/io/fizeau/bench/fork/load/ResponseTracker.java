@@ -1,7 +1,6 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.latency.SlowestMessages;
 import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.core.error.TransportException;
 import java.lang.invoke.ConstantBootstraps;
@@ -28,7 +27,6 @@ public final class ResponseTracker {
     final LatencyRecorder responseTimes = LatencyRecorder.withEpisodes();
     final LatencyRecorder serviceTimes = LatencyRecorder.withoutEpisodes();
     final LatencyRecorder flightTimes = LatencyRecorder.withoutEpisodes();
-    final SlowestMessages slowestMessages = new SlowestMessages();
     private final MessageLog messageLog;
 
     private final SendTimestampRing sendTimestamps;
@@ -83,7 +81,6 @@ public final class ResponseTracker {
         responseTimes.reset();
         serviceTimes.reset();
         flightTimes.reset();
-        slowestMessages.reset();
         lateCount = 0;
         duplicateCount = 0;
         reorderedCount = 0;
@@ -184,14 +181,13 @@ public final class ResponseTracker {
     private void record(final long intendedNs, final long nowNs) {
         final long responseNs = nowNs - intendedNs;
         if (nextExpectedSequences.length == 1) {
-            responseTimes.record(responseNs);
+            responseTimes.recordMessage(intendedNs, nowNs);
         } else {
             responseTimes.recordConcurrent(intendedNs, nowNs);
         }
         if (responseNs > deadlineNs) {
             lateCount++;
         }
-        slowestMessages.record(responseNs, intendedNs);
     }
 
     /** Records the service and flight times; requires that the send timestamps are still in the ring. */

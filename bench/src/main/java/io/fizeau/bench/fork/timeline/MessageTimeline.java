@@ -2,7 +2,6 @@ package io.fizeau.bench.fork.timeline;
 
 import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.trace.Trace;
-import io.fizeau.transports.datagram.trace.TraceRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +17,6 @@ import java.util.OptionalLong;
  * @param summary a sentence that summarizes the latency and its causes.
  */
 public record MessageTimeline(List<TimelineEvent> events, String summary) {
-    private static final String LEADER = "leader";
 
     /** Copies the list. */
     public MessageTimeline {
@@ -61,19 +59,13 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
                 if (events.isEmpty() && !direction.hasCommonClock) {
                     originNs = receiver.timestampNs(i);
                 }
-                final boolean isLeaderEvent =
-                        receiver.header().isCluster() && receiver.event(i) == DatagramTraceEvent.DELIVERED;
-                events.add(new TimelineEvent(
-                        receiver.timestampNs(i) - originNs, isLeaderEvent ? LEADER : sideName(receiver), text));
+                events.add(new TimelineEvent(receiver.timestampNs(i) - originNs, sideName(receiver), text));
             }
         }
         return events;
     }
 
     private static String sideName(final Trace trace) {
-        if (trace.header().isCluster()) {
-            return trace.header().role() == TraceRole.CLIENT ? LEADER : "node";
-        }
         return trace.header().role().name().toLowerCase(Locale.ROOT);
     }
 
@@ -82,12 +74,12 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
         final Trace trace = direction.sender;
         final DatagramTraceEvent event = trace.event(index);
         if (event == DatagramTraceEvent.ACCEPTED) {
-            return trace.number(index) == message.index() ? describeAcceptance(trace, message) : "";
+            return trace.number(index) == message.index() ? describeAcceptance(message) : "";
         }
         if (!message.containsSegment(trace.sequence(index))) {
             return "";
         }
-        final String segment = describeSegment(trace, message, trace.sequence(index));
+        final String segment = describeSegment(message, trace.sequence(index));
         final String dropSuffix = direction.isDropped(index) ? " (dropped in transit)" : "";
         return switch (event) {
             case SENT -> "sent " + segment + ", " + trace.length(index) + " bytes" + dropSuffix;
@@ -102,8 +94,7 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
     private static String describeReceiverEvent(final TracedMessage message, final Trace trace, final int index) {
         final DatagramTraceEvent event = trace.event(index);
         if (event == DatagramTraceEvent.DELIVERED) {
-            final String deliveryText = trace.header().isCluster() ? "committed by a quorum" : "delivered";
-            return trace.number(index) == message.index() ? deliveryText : "";
+            return trace.number(index) == message.index() ? "delivered" : "";
         }
         if (event == DatagramTraceEvent.NAK_SENT) {
             final long nakFirstSegment = trace.sequence(index);
@@ -119,7 +110,7 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
         if (!message.containsSegment(trace.sequence(index))) {
             return "";
         }
-        final String segment = describeSegment(trace, message, trace.sequence(index));
+        final String segment = describeSegment(message, trace.sequence(index));
         return switch (event) {
             case RECEIVED -> "received " + segment;
             case DUPLICATE -> "received duplicate of " + segment;
@@ -129,16 +120,11 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
         };
     }
 
-    private static String describeSegment(final Trace trace, final TracedMessage message, final long segment) {
-        return trace.header().isCluster()
-                ? "the copy for node " + (segment - message.firstSegment())
-                : "datagram " + ordinal(message, segment);
+    private static String describeSegment(final TracedMessage message, final long segment) {
+        return "datagram " + ordinal(message, segment);
     }
 
-    private static String describeAcceptance(final Trace trace, final TracedMessage message) {
-        if (trace.header().isCluster()) {
-            return "accepted from the client";
-        }
+    private static String describeAcceptance(final TracedMessage message) {
         final long count = message.lastSegment() - message.firstSegment() + 1;
         return "accepted as " + (count == 1 ? "one datagram" : count + " datagrams");
     }
@@ -205,10 +191,6 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
                 this.message = message;
                 readSender();
                 direction.receiver.ifPresent(this::readReceiver);
-            }
-
-            private boolean isCluster() {
-                return direction.sender.header().isCluster();
             }
 
             private void readSender() {
@@ -281,13 +263,13 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
                     return describeSpuriousLoss();
                 }
                 final StringBuilder text = new StringBuilder();
-                final String unit = isCluster() ? "packet" : "datagram";
                 if (droppedCount > 0) {
-                    text.append(formatCount(droppedCount, unit)).append(droppedCount == 1 ? " was lost" : " were lost");
+                    text.append(formatCount(droppedCount, "datagram"))
+                            .append(droppedCount == 1 ? " was lost" : " were lost");
                 } else if (recoveredCount > 0) {
-                    text.append(formatCount(recoveredCount, unit)).append(" did not arrive");
+                    text.append(formatCount(recoveredCount, "datagram")).append(" did not arrive");
                 } else {
-                    text.append(formatCount(Math.max(declaredLostCount, 1), unit))
+                    text.append(formatCount(Math.max(declaredLostCount, 1), "datagram"))
                             .append(" declared lost");
                 }
                 if (recoveredCount > 0) {
@@ -330,28 +312,7 @@ public record MessageTimeline(List<TimelineEvent> events, String summary) {
                                 .toString();
             }
 
-            /** Describes the longest gap between two events before the commit. */
-            private String describeLongestGap() {
-                final List<TimelineEvent> events = collectEvents(direction, message);
-                final long deliveredNs = direction.deliveredNs(message).orElseThrow() - message.acceptedNs();
-                TimelineEvent longestGapEnd = events.get(0);
-                long longestGapNs = 0;
-                for (int i = 1; i < events.size() && events.get(i).elapsedNs() <= deliveredNs; i++) {
-                    final long gapNs =
-                            events.get(i).elapsedNs() - events.get(i - 1).elapsedNs();
-                    if (gapNs > longestGapNs) {
-                        longestGapNs = gapNs;
-                        longestGapEnd = events.get(i);
-                    }
-                }
-                return "; the longest step took " + formatMs(longestGapNs) + " ms, until the " + longestGapEnd.side()
-                        + " " + longestGapEnd.text();
-            }
-
             String describeWaits(final long totalNs) {
-                if (isCluster()) {
-                    return describeLongestGap();
-                }
                 final StringBuilder text = new StringBuilder();
                 final long sendQueueNs = firstSentNs == Long.MAX_VALUE ? 0 : firstSentNs - message.acceptedNs();
                 if (sendQueueNs > totalNs / MIN_WAIT_DIVISOR) {

@@ -1,15 +1,15 @@
 package io.fizeau.bench.common.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.core.host.HostPlatform;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProcessMemoryTest {
@@ -45,8 +45,8 @@ class ProcessMemoryTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void shouldAttributeHeapAndOffHeapMemory(@TempDir Path directory) throws IOException {
+        assumeTrue(HostPlatform.isLinux(), "needs Linux: /proc/self/smaps");
         int bytes = 32 << 20;
         try (FileChannel file = FileChannel.open(
                 directory.resolve("mapped"),

@@ -9,9 +9,10 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LatencyDistributionTest {
@@ -185,21 +186,31 @@ class LatencyDistributionTest {
     }
 
     @Test
-    void shouldKeepTheSlowestMessages() {
-        final SplittableRandom random = new SplittableRandom(5);
-        final SlowestMessages slowest = new SlowestMessages();
-        final List<SlowMessage> all = new ArrayList<>();
-        for (int i = 0; i < 10_000; i++) {
-            final long latencyNs = random.nextLong(1_000_000_000_000L);
-            slowest.record(latencyNs, i);
-            all.add(new SlowMessage(latencyNs, i));
+    void shouldKeepEveryMessageInTheTimelineBinOfItsSendTime() {
+        final LatencyRecorder recorder = LatencyRecorder.withEpisodes();
+        final SplittableRandom random = new SplittableRandom(1);
+        final long[] sendTimesNs = new long[10_000];
+        final long[] latenciesNs =
+                random.longs(sendTimesNs.length, 1, 1_000_000).toArray();
+        for (int i = 0; i < sendTimesNs.length; i++) {
+            // Responses are reordered, and the clock passes 0.
+            sendTimesNs[i] = -1_000_000_000 + i * 300_000L + random.nextLong(50_000_000);
+            recorder.recordMessage(sendTimesNs[i], sendTimesNs[i] + latenciesNs[i]);
         }
-        all.sort(Comparator.comparingLong(SlowMessage::latencyNs).reversed());
-        assertThat(slowest.drain()).isEqualTo(all.subList(0, SlowestMessages.CAPACITY));
-        assertThat(slowest.drain()).isEmpty();
-        slowest.record(7, 1);
-        slowest.reset();
-        slowest.record(5, 2);
-        assertThat(slowest.drain()).containsExactly(new SlowMessage(5, 2));
+
+        final List<LatencyBin> bins = recorder.drain().timeline();
+
+        assertThat(bins).hasSizeBetween(TimelineRecorder.BIN_COUNT / 2, TimelineRecorder.BIN_COUNT);
+        assertThat(bins.stream().mapToLong(LatencyBin::count).sum()).isEqualTo(sendTimesNs.length);
+        for (final LatencyBin bin : bins) {
+            final LongSummaryStatistics expected = IntStream.range(0, sendTimesNs.length)
+                    .filter(i -> sendTimesNs[i] >= bin.startNs() && sendTimesNs[i] < bin.startNs() + bin.widthNs())
+                    .mapToLong(i -> latenciesNs[i])
+                    .summaryStatistics();
+            assertThat(bin)
+                    .isEqualTo(new LatencyBin(
+                            bin.startNs(), bin.widthNs(), expected.getCount(), expected.getSum(), expected.getMax()));
+        }
+        assertThat(recorder.drain().timeline()).isEmpty();
     }
 }

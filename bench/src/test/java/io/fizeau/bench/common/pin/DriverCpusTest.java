@@ -7,12 +7,13 @@ import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.core.transport.ThreadRoleKind;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DriverCpusTest {
     private static final ThreadRole SENDER = new ThreadRole("sender", ThreadRoleKind.DRIVER, true);
@@ -20,12 +21,14 @@ class DriverCpusTest {
     private static final CpuSet EIGHT = CpuSet.parse("0-7");
 
     @Test
-    void shouldAssignDisjointCpusAndUseSmtSiblingsLast() {
+    void shouldAssignDisjointCpusAndUseSmtSiblingsLast(@TempDir Path root) {
         final CpuPlacement placement = new CpuPlacement(OptionalInt.of(1), OptionalInt.of(2));
-        final IntFunction<CpuSet> smt = cpu -> CpuSet.of(cpu % 4, cpu % 4 + 4);
+        final CpuTopology unknown = new SyntheticSysfs(root.resolve("empty")).topology();
+        final CpuTopology smt =
+                new SyntheticSysfs(root).cores(4, 2, core -> 0, core -> 0).topology();
 
-        assertThat(placement.spareCpus(true, EIGHT, CpuSet::of)).containsExactly(3, 5, 7);
-        assertThat(placement.spareCpus(false, EIGHT, CpuSet::of)).containsExactly(4, 6, 0);
+        assertThat(placement.spareCpus(true, EIGHT, unknown)).containsExactly(3, 5, 7);
+        assertThat(placement.spareCpus(false, EIGHT, unknown)).containsExactly(4, 6, 0);
         assertThat(placement.spareCpus(true, EIGHT, smt)).containsExactly(3, 4, 5);
         assertThat(placement.spareCpus(false, EIGHT, smt)).containsExactly(0, 7, 6);
     }

@@ -59,7 +59,7 @@ class ChosenCommandTest {
         final int status = FizeauCommand.execute(new LaunchSettings(home, new Terminal(out, false, 120), arguments));
 
         final String errors = err.toString(StandardCharsets.UTF_8);
-        assumeFalse(errors.contains("no link can"), errors);
+        assumeFalse(errors.contains("no link supports this impairment on this host"), errors);
         assertThat(status).as(errors).isZero();
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,15 +96,20 @@ class ExperimentFileTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void shouldPlanEachExample(Path example) {
-        DryRun run = DryRun.of(Path.of("..").toAbsolutePath().normalize(), "run", example.toString(), "--out=" + home);
+    void shouldPlanEachExample(Path example) throws IOException {
+        String command = Files.readString(example).contains("./fizeau sweep") ? "sweep" : "run";
+        DryRun run =
+                DryRun.of(Path.of("..").toAbsolutePath().normalize(), command, example.toString(), "--out=" + home);
 
-        assumeTrue(!run.err().matches("(?s).*(no JDK \\d+ was found|no git working tree).*"), run.err());
         assumeTrue(
-                Files.exists(Path.of("../transports/plugins/netty/target/plugin"))
-                        || !run.err().contains("'netty'"),
-                "the Netty plug-in is built in the package phase");
-        assertThat(run.plan()).containsPattern("\\(baseline\\)|Baseline: ").contains("about ");
+                !run.err().matches("(?s).*(no JDK \\d+ was found|no git working tree|no link supports).*"), run.err());
+        for (String plugin : List.of("netty", "aeron-cluster")) {
+            assumeTrue(
+                    Files.exists(Path.of("../transports/plugins", plugin, "target/plugin"))
+                            || !run.err().contains("'" + plugin + "'"),
+                    "plug-ins are built in the package phase");
+        }
+        assertThat(run.plan()).containsPattern("\\d+ rows?, .* about ");
     }
 
     private String write(String yaml) throws IOException {

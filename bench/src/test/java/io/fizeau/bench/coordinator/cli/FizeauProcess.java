@@ -2,7 +2,9 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.core.host.HostPlatform;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +48,7 @@ final class FizeauProcess implements AutoCloseable {
     /** Starts the CLI through a function that wraps or modifies the command. */
     static FizeauProcess start(Path home, Function<List<String>, ProcessBuilder> starter, String... arguments)
             throws IOException {
+        assumeTrue(HostPlatform.isLinux(), "needs Linux: GNU env, signals and /proc");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",

@@ -63,7 +63,7 @@ class LauncherIT {
     void shouldFindDuckDbWithTheRealJars() throws IOException, InterruptedException {
         ShellResult result = sh(Map.of("SOURCES", Path.of("..").toAbsolutePath().toString()), """
                 ln -sf "$SOURCES/bench/target/benchmarks.jar" "$SOURCES/results/target/results.jar" tree/lib &&
-                tree/fizeau export "$SOURCES/results/reference/before.zip" &&
+                tree/fizeau export "$SOURCES/results/src/test/runs/before.zip" &&
                 tree/fizeau query --format csv 'select count(*) as n from runs'
                 """);
 

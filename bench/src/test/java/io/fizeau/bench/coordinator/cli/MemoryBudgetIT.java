@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.suite.FaultyTransport;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -68,7 +69,9 @@ class MemoryBudgetIT {
                 registry.transports().values().stream()
                         .filter(transport -> !(transport instanceof FaultyTransport))
                         .map(transport -> transport.name() + keys(transport.options())),
-                registry.layers().values().stream().map(layer -> "tcp-nio+" + layer.name() + keys(layer.options())));
+                registry.layers().values().stream()
+                        .filter(layer -> !(layer instanceof ClusterProtocol))
+                        .map(layer -> "tcp-nio+" + layer.name() + keys(layer.options())));
     }
 
     private static String keys(List<Option<?>> options) {

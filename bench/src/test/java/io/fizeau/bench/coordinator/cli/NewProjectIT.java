@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ class NewProjectIT {
         Path project = home.resolve("project");
         run("new", kind, name, project.toString());
 
-        String build = build(project);
+        String build = shell(project, "./mvnw -B package");
 
         assertThat(build).contains("BUILD SUCCESS");
         // The TCK ran: tests that do not apply were skipped, and the others passed.
@@ -50,15 +51,43 @@ class NewProjectIT {
                                 .isPositive());
     }
 
+    @Test
+    void shouldFailTheCiRecipeOnARegression() throws IOException, InterruptedException {
+        Path project = home.resolve("project");
+        run("new", "layer", "my-sum", project.toString());
+        Path launcher = Files.writeString(
+                home.resolve("fizeau"),
+                "#!/bin/sh\nexec \"$JAVA_HOME/bin/java\" --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"
+                        + " -Djmh.ignoreLock=true '-Dfizeau.home=" + home + "' -cp '"
+                        + System.getProperty("java.class.path") + "' " + FizeauCommand.class.getName() + " \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        shell(project, "git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm base");
+        Path source = project.resolve("src/main/java/example/MySum.java");
+        Files.writeString(
+                source,
+                Files.readString(source)
+                        .replace(
+                                "int sum = 1;",
+                                "int sum = 1; for (long t = System.nanoTime(); System.nanoTime() - t < 20_000; ) {}"));
+
+        String log = shell(
+                project,
+                "FIZEAU=../fizeau GITHUB_STEP_SUMMARY=../step.md sh ci/compare HEAD --suites roundtrip --sizes 32"
+                        + " --metric p50 -- -wi 1 -w 200ms -i 1 -r 200ms; echo exit $?");
+
+        assertThat(log).contains("REGRESSED").endsWith("exit 1\n");
+        assertThat(home.resolve("step.md")).content().contains("|", "tcp-nio+my-sum", "worse", "REGRESSED");
+    }
+
     private void run(String... arguments) throws IOException, InterruptedException {
         try (FizeauProcess fizeau = FizeauProcess.start(home, arguments)) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
         }
     }
 
-    private String build(Path project) throws IOException, InterruptedException {
+    private String shell(Path project, String commandLine) throws IOException, InterruptedException {
         Path log = home.resolve("build.log");
-        ProcessBuilder builder = new ProcessBuilder("./mvnw", "-B", "package")
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", commandLine)
                 .directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
@@ -67,6 +96,7 @@ class NewProjectIT {
         try {
             assertThat(process.waitFor(BUILD_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
         return Files.readString(log);

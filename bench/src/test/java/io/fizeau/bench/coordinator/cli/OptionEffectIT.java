@@ -157,7 +157,7 @@ class OptionEffectIT {
                 "--suites losses --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
                 "--suites losses --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
                 "--hosts localhost,b --server thread | cannot be combined with --hosts",
-                "--suites failover --hosts localhost,b | runs on one host",
+                "--suites baseline --hosts localhost,b | runs on one host",
                 "--suites baseline --transports tcp-nio | --transports does not apply",
                 "--transports tcp-nio,shm --hosts localhost,b | shm cannot be measured",
                 "--suites security --transports tcp-nio | overhead of TLS or a layer",
@@ -189,10 +189,8 @@ class OptionEffectIT {
         assertThat(DryRun.of(home, "run", "--suites", "consensus", "--transports", "tcp-nio,arq-selective")
                         .plan())
                 .contains(
-                        "  tcp-nio commit",
                         "  tcp-nio+raft commit",
                         "  tcp-nio+multi-paxos commit",
-                        "  arq-selective commit",
                         "  arq-selective+raft commit",
                         "  arq-selective+multi-paxos commit");
     }

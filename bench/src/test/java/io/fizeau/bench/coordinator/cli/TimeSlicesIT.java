@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.jna.Platform;
@@ -173,7 +174,14 @@ class TimeSlicesIT {
     private static List<ProcessHandle> awaitStoppedFork(FizeauProcess fizeau) {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> stoppedForks(fizeau).count() > 0);
+                .pollInSameThread()
+                .until(() -> {
+                    // Host noise can look like timer-driven work twice in a row, which ends slicing for the rest of the
+                    // run.
+                    assumeFalse(fizeau.out().contains("without time slices: timer-driven"), fizeau.out());
+                    assertThat(fizeau.out()).doesNotContain("without time slices");
+                    return stoppedForks(fizeau).count() > 0;
+                });
         return fizeau.handle().descendants().toList();
     }
 

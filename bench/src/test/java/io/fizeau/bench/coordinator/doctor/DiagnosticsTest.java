@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class DiagnosticsTest {
         "hyper-threading, smt, 1, WARN",
         "turbo, turbo, on, WARN",
         "frequency governor, governor, powersave, WARN",
-        "frequency governor, governor, unavailable: no such file, OK",
+        "frequency governor, governor, unavailable: no such file, UNKNOWN",
         "load, loadAverage, 9.00 1 1, BAD",
         "load, loadAverage, 0.10 1 1, OK",
         "pressure, pressureCpu, some avg10=40.00 avg60=1, WARN",
@@ -38,7 +39,7 @@ class DiagnosticsTest {
         DiagnosticFinding finding = find(host, subject);
 
         assertThat(finding.level()).isEqualTo(level);
-        assertThat(finding.advice().isEmpty()).isEqualTo(level == DiagnosticLevel.OK);
+        assertThat(finding.advice().isEmpty()).isEqualTo(level.compareTo(DiagnosticLevel.WARN) < 0);
     }
 
     @CsvSource({"NaN, load unknown", "0.02, idle", "0.43, other processes take 43 %"})
@@ -50,12 +51,13 @@ class DiagnosticsTest {
     }
 
     @Test
-    void shouldNotWarnAboutUnknownValues() {
+    void shouldReportMissingValuesAsUnknown() {
         Map<String, String> host = Map.of("availableProcessors", "8", "devShmFreeBytes", "1073741824");
 
         assertThat(all(host))
-                .filteredOn(finding -> finding.level() != DiagnosticLevel.OK)
-                .isEmpty();
+                .filteredOn(finding -> !Set.of("CPUs", "/dev/shm").contains(finding.subject()))
+                .isNotEmpty()
+                .allMatch(finding -> finding.level() == DiagnosticLevel.UNKNOWN);
     }
 
     @Test

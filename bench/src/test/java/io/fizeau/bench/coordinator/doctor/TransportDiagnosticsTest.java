@@ -22,7 +22,7 @@ class TransportDiagnosticsTest {
                 .isEqualTo(DiagnosticLevel.OK);
         assertThat(find("open files", OptionalLong.empty(), Availability.available())
                         .level())
-                .isEqualTo(DiagnosticLevel.OK);
+                .isEqualTo(DiagnosticLevel.UNKNOWN);
     }
 
     @Test

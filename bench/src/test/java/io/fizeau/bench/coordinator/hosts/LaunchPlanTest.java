@@ -36,7 +36,7 @@ class LaunchPlanTest {
         for (String option : List.of("-XX:OnOutOfMemoryError=id", "-javaagent:/x.jar", "@file", "jdk.net", "Main")) {
             LaunchRequest request =
                     new LaunchRequest(LaunchRole.SERVER, 1, SPEC, parameters(LaunchRole.SERVER), jvm(option));
-            assertThatThrownBy(() -> PLAN.arguments(0, request, host -> "/logs"))
+            assertThatThrownBy(() -> PLAN.arguments(request, host -> "/logs"))
                     .hasMessageContaining("rejected JVM option " + option);
         }
     }
@@ -45,20 +45,19 @@ class LaunchPlanTest {
         return switch (role) {
             case SERVER -> List.of("SPIN", "constant:1ms", "auto");
             case SIMULATED_SERVERS -> List.of("32", "1.0");
-            case CLUSTER_NODE -> List.of("1", LOG, "192.0.2.3:0", "192.0.2.2:4000");
+            case CLUSTER_NODE -> List.of(LOG, "0", "0", "3", "200ms", "on", "sleep");
+            case NODE_FAULT -> List.of(LOG, "0", "PAUSE", "1400");
         };
     }
 
     private static List<String> launch(LaunchRole role, String spec, List<String> parameters) {
-        int requester = role == LaunchRole.CLUSTER_NODE ? 1 : 0;
-        return PLAN.arguments(
-                requester, new LaunchRequest(role, requester + 1, spec, parameters, JVM), host -> "/logs");
+        return PLAN.arguments(new LaunchRequest(role, 1, spec, parameters, JVM), host -> "/logs");
     }
 
     @ParameterizedTest
     @EnumSource(LaunchRole.class)
     void shouldRejectOptionsPathsAndForeignAddressesInEveryParameter(LaunchRole role) {
-        assertThat(launch(role, SPEC, parameters(role))).contains(SPEC);
+        assertThat(launch(role, SPEC, parameters(role))).isNotEmpty();
         for (String value : List.of(
                 "-XX:OnOutOfMemoryError=id",
                 "@file",
@@ -90,14 +89,19 @@ class LaunchPlanTest {
 
     @ParameterizedTest
     @EnumSource(LaunchRole.class)
-    void shouldRejectTheClientTheRequesterAndUnknownHostsAsTargets(LaunchRole role) {
-        for (int requester : List.of(0, 1, 2)) {
-            for (int target : List.of(-1, 0, requester, 3)) {
-                LaunchRequest request = new LaunchRequest(role, target, SPEC, parameters(role), JVM);
-                assertThatThrownBy(() -> PLAN.arguments(requester, request, host -> "/logs"))
-                        .hasMessageContaining("on host " + target);
-            }
+    void shouldRejectTheClientAndUnknownHostsAsTargets(LaunchRole role) {
+        for (int target : List.of(-1, 0, 3)) {
+            LaunchRequest request = new LaunchRequest(role, target, SPEC, parameters(role), JVM);
+
+            assertThatThrownBy(() -> PLAN.arguments(request, host -> "/logs"))
+                    .hasMessageContaining("on host " + target);
         }
+    }
+
+    @Test
+    void shouldPlaceClusterNodesRoundRobinAfterTheClient() {
+        assertThat(launch(LaunchRole.CLUSTER_NODE, SPEC, parameters(LaunchRole.CLUSTER_NODE)))
+                .endsWith("/logs/" + LOG + "-0", "192.0.2.2", "192.0.2.3", "192.0.2.2", "192.0.2.1");
     }
 
     @Test
@@ -112,7 +116,7 @@ class LaunchPlanTest {
             String spec =
                     planned.with("sends", "each").with("threading", "internal").text();
             LaunchRequest request = new LaunchRequest(LaunchRole.SERVER, 1, spec, parameters(LaunchRole.SERVER), JVM);
-            assertThat(plan.arguments(0, request, host -> "/logs")).containsSequence(spec, "192.0.2.2:0");
+            assertThat(plan.arguments(request, host -> "/logs")).containsSequence(spec, "192.0.2.2:0");
         }
     }
 }

@@ -288,11 +288,11 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldReplicateToFilesOnSeparateHostsAndRedactEveryFile() throws IOException {
+    void shouldKillAndStopNodesOnSeparateHostsAndRedactEveryFile() throws IOException {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             NamespaceHosts.LauncherProcess run = hosts.fizeau(
-                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --transports tcp-nio+raft?storage=file",
-                    SHORT_RUN.subList(2, SHORT_RUN.size()),
+                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --skip-tck --suites failover --transports tcp-nio+raft",
+                    List.of("--", "-wi", "0", "-i", "1"),
                     "-r",
                     "100ms");
 
@@ -329,10 +329,13 @@ class MultiHostIT {
 
     @Test
     void shouldNotRunCommandsThatAHostSendsToItsControlSocket() throws IOException {
-        try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN, "-r", "60s");
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts box1,box2", SHORT_RUN, "-r", "60s");
             await().atMost(Duration.ofSeconds(90))
-                    .until(() -> hosts.processes(1).contains("ServerMain"));
+                    .until(() -> hosts.processes(2).contains("ServerMain"));
+            assertThat(hosts.find("link"))
+                    .as("only the client's host has a socket")
+                    .hasSize(1);
             Path socket = hosts.find("link").get(0);
             Path victim = hosts.out().resolveSibling("victim");
 
@@ -342,7 +345,7 @@ class MultiHostIT {
                     .contains("rejected");
             assertThat(send(socket, "start SERVER\t1\ttcp-nio\t/jdk /x.jar \tSPIN\tnone"))
                     .contains("rejected");
-            assertThat(send(socket, "nodes 2000000000")).contains("limit");
+            assertThat(send(socket, "nodes 2000000000")).contains("must be from 1 to 9");
             assertThat(send(socket, "reach aeron:ipc?dir=/home#1")).contains("rejected");
             assertThat(victim).doesNotExist();
             run.process().children().forEach(ProcessHandle::destroy);

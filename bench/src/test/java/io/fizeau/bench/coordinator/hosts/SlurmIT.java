@@ -55,10 +55,9 @@ class SlurmIT {
                 hosts.sh("hurry", 2);
                 return hosts.isQueueEmpty();
             });
+            String logs = hosts.jobLogs();
             NamespaceHosts.LauncherProcess progress = hosts.fizeau("show --progress", List.of(run.toString()));
-            assertThat(progress.awaitExit())
-                    .as(progress.outputText() + hosts.jobLogs())
-                    .isZero();
+            assertThat(progress.awaitExit()).as(progress.outputText() + logs).isZero();
             JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();
             assertThat(RunReader.read(run).rows())
@@ -67,9 +66,7 @@ class SlurmIT {
             assertThat(StreamSupport.stream(manifest.path("forks").spliterator(), false))
                     .hasSize(4)
                     .allSatisfy(fork -> {
-                        assertThat(fork.path("status").asText())
-                                .as(fork.toString())
-                                .isEqualTo("OK");
+                        assertThat(fork.path("status").asText()).as(fork + logs).isEqualTo("OK");
                         assertThat(fork.path("round").asText())
                                 .isEqualTo(fork.path("notes").path("part").asText());
                         assertThat(run.resolve(fork.path("file").asText())).exists();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.runfolder.TracedConnection;
 import io.fizeau.transports.datagram.session.DatagramTraceEvent;
-import io.fizeau.transports.datagram.trace.TraceHeader;
 import io.fizeau.transports.datagram.trace.TraceRole;
 import java.util.List;
 import java.util.Optional;
@@ -80,33 +79,6 @@ class MessageTimelineTest {
         assertThat(direction.isLossAffected(message)).isFalse();
         assertThat(MessageTimeline.of(direction, message).summary())
                 .isEqualTo("The message took 3.3 ms: no loss or retransmission;" + " head-of-line blocked for 2.3 ms.");
-    }
-
-    /** Each node gets a copy. The copy for node 1 is lost and retransmitted after the commit. */
-    @Test
-    void shouldDescribeLongestStepOfCommit() {
-        final TraceBuilder leader = new TraceBuilder(TraceRole.CLIENT, "boot", "raft" + TraceHeader.CLUSTER_SUFFIX);
-        final TraceBuilder nodes = new TraceBuilder(TraceRole.SERVER, "boot", "raft" + TraceHeader.CLUSTER_SUFFIX);
-        leader.accepted(0, 0, 0, TraceHeader.MAX_REPLICAS - 1)
-                .segment(1, DatagramTraceEvent.SENT, 1)
-                .segment(2, DatagramTraceEvent.SENT, 2);
-        nodes.segment(22, DatagramTraceEvent.RECEIVED, 2);
-        leader.segment(30, DatagramTraceEvent.ACKNOWLEDGED, 2);
-        nodes.delivered(31, 0);
-        leader.segment(40, DatagramTraceEvent.RETRANSMITTED, 1);
-        nodes.segment(45, DatagramTraceEvent.RECEIVED, 1);
-
-        final TracedDirection direction = TracedDirection.of(leader.trace(), Optional.of(nodes.trace()));
-        final MessageTimeline timeline =
-                MessageTimeline.of(direction, direction.messages().get(0));
-
-        assertThat(texts(timeline))
-                .startsWith("accepted from the client", "sent the copy for node 1, 100 bytes")
-                .contains("received the copy for node 2", "committed by a quorum");
-        assertThat(timeline.events()).map(TimelineEvent::side).containsOnly("leader", "node");
-        assertThat(timeline.summary())
-                .startsWith("The message took 3.1 ms: ")
-                .endsWith("; the longest step took 2.0 ms, until the node received the copy for node 2.");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.fizeau.transports.link.namespace;
 
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,9 @@ public final class NetworkNamespace {
 
     /** Probes whether a namespace can be created. If not, the result has the reason and a remedy. */
     public static Availability availability() {
+        if (!HostPlatform.isLinux()) {
+            return Availability.unavailable("network namespaces need Linux");
+        }
         for (final String program : List.of("setpriv", "unshare", "ip")) {
             if (SystemCommand.find(program).isEmpty()) {
                 return Availability.unavailable(program + " is not installed: apt-get install "

@@ -3,6 +3,7 @@ package io.fizeau.transports.link.namespace;
 import com.sun.jna.Native;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Link;
@@ -10,6 +11,7 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkReport;
 import io.fizeau.transports.link.LinkWarmUp;
 import io.fizeau.transports.link.Links;
+import io.fizeau.transports.link.NodePath;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
@@ -19,9 +21,12 @@ import io.fizeau.transports.link.relay.RelayThread;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -70,6 +75,11 @@ public final class TunKind implements LinkKind {
     }
 
     @Override
+    public boolean connectsClusters() {
+        return true;
+    }
+
+    @Override
     public boolean hasUserSpaceRelay() {
         return true;
     }
@@ -106,8 +116,8 @@ public final class TunKind implements LinkKind {
         private final TcpRoutes routes;
         /** Counters at the last apply. Guarded by this. */
         private TunCounters baseline = new TunCounters(0, 0, 0, 0, 0);
-        /** Number of cluster nodes that have addresses assigned. Guarded by this. */
-        private int nodeCount;
+        /** The commands that have added the addresses and routes of clusters. Guarded by this. */
+        private final Set<String> clusterCommands = new HashSet<>();
 
         private TunLink(final TunForwarder forwarder, final RelayThread relay, final TcpRoutes routes) {
             this.forwarder = forwarder;
@@ -201,30 +211,48 @@ public final class TunKind implements LinkKind {
         }
 
         @Override
-        public synchronized List<List<String>> nodeAddresses(final int count) {
-            final List<List<String>> hosts = IntStream.range(0, count)
-                    .mapToObj(senderId -> IntStream.range(0, count)
-                            .mapToObj(receiverId -> AddressReflector.nodeAddress(senderId, receiverId))
-                            .toList())
+        public synchronized List<List<String>> clusterAddresses(final int nodeCount) {
+            TransportException.requireInRange("nodes", nodeCount, 1, LinkPaths.CLIENT_ID);
+            final List<Integer> ids = IntStream.concat(IntStream.range(0, nodeCount), IntStream.of(LinkPaths.CLIENT_ID))
+                    .boxed()
                     .toList();
-            for (int senderId = nodeCount; senderId < count; senderId++) {
-                SystemCommand.runChecked("ip address add " + hosts.get(senderId).get(senderId) + "/32 dev " + DEVICE);
+            ids.forEach(id ->
+                    configureOnce("ip address add " + AddressReflector.nodeAddress(id, id) + "/32 dev " + DEVICE));
+            for (final int senderId : ids) {
+                ids.stream()
+                        .filter(receiverId -> receiverId != senderId)
+                        .forEach(receiverId -> configureOnce(
+                                "ip route add " + AddressReflector.nodeAddress(senderId, receiverId) + " dev " + DEVICE
+                                        + " src " + AddressReflector.nodeAddress(senderId, senderId)));
             }
-            for (int senderId = 0; senderId < count; senderId++) {
-                for (int receiverId = 0; receiverId < count; receiverId++) {
-                    if (senderId != receiverId && Math.max(senderId, receiverId) >= nodeCount) {
-                        SystemCommand.runChecked(
-                                "ip route add " + hosts.get(senderId).get(receiverId) + " dev " + DEVICE + " src "
-                                        + hosts.get(senderId).get(senderId));
-                    }
-                }
-            }
-            nodeCount = Math.max(nodeCount, count);
-            relay.call(() -> {
-                relay.setPaths(relay.paths().withNodes(count, PROTECTED_BYTES, FRAMING_BYTES));
-                return hosts;
+            return relay.call(() -> {
+                relay.setPaths(relay.paths().withNodes(nodeCount, PROTECTED_BYTES, FRAMING_BYTES));
+                return ids.stream()
+                        .map(senderId -> ids.stream()
+                                .map(receiverId -> AddressReflector.nodeAddress(senderId, receiverId))
+                                .toList())
+                        .toList();
             });
-            return hosts;
+        }
+
+        private void configureOnce(final String command) {
+            if (clusterCommands.add(command)) {
+                SystemCommand.runChecked(command);
+            }
+        }
+
+        @Override
+        public Blackout partition(final List<NodePath> paths, final Duration duration) {
+            final long durationNs = Blackout.validateDurationNs(duration);
+            return relay.call(() -> {
+                final long nowNs = System.nanoTime();
+                for (final NodePath path : paths) {
+                    Objects.requireNonNull(
+                                    relay.paths().pathBetween(path.senderId(), path.receiverId()), "no such path")
+                            .blackout(nowNs, nowNs + durationNs);
+                }
+                return new Blackout(nowNs, nowNs + durationNs);
+            });
         }
 
         @Override

@@ -24,6 +24,9 @@ public record LinkPaths(
         ImpairedPath toClient,
         int nodeCount,
         List<ImpairedPath> interNodePaths) {
+    /** The node ID that stands for the client of a cluster. Its packets take the paths between client and server. */
+    public static final int CLIENT_ID = 15;
+
     private static final int PACKET_BYTES = 2048;
     private static final int MIN_CAPACITY_PACKETS = 8192;
     private static final int MAX_CAPACITY_PACKETS = 1 << 15;
@@ -69,6 +72,9 @@ public record LinkPaths(
 
     /** Returns the path from one node to another, or null if there is no such pair. */
     public @Nullable ImpairedPath pathBetween(final int senderId, final int receiverId) {
+        if (senderId == CLIENT_ID || receiverId == CLIENT_ID) {
+            return senderId == CLIENT_ID ? toServer : toClient;
+        }
         return senderId < 0
                         || senderId >= nodeCount
                         || receiverId < 0

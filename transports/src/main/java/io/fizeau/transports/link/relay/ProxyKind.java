@@ -37,7 +37,7 @@ public final class ProxyKind implements LinkKind {
 
     @Override
     public String description() {
-        return "all impairments, for UDP protocols only (not Aeron); unprivileged; deterministic by packet index";
+        return "all impairments, for udp and arq-* only; unprivileged; deterministic by packet index";
     }
 
     @Override

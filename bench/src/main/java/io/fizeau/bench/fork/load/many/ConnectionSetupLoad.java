@@ -127,7 +127,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                 }
                 case COMPLETED -> {
                     connectTimes.record(attempt.openNs - attempt.startNs);
-                    firstResponseTimes.record(attempt.responseNs - attempt.startNs);
+                    firstResponseTimes.recordMessage(attempt.startNs, attempt.responseNs);
                     slot.closeCurrentAttempt();
                     completedCount++;
                     workCount++;

@@ -1,0 +1,100 @@
+package io.fizeau.results.report;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Json;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The colours of one report. A row's name has the same colour in every chart, and the rows of a suite have different colours as
+ * long as there are enough. A transport or protocol gets its colour from {@code colours.json} if that is free. Not thread-safe.
+ */
+final class Palette {
+    /** The colour of model predictions and injected faults, which no row uses. */
+    static final String NEUTRAL = "#777777";
+
+    private static final JsonNode FIXED_COLOURS = loadFixedColours();
+
+    /** The palette of Okabe and Ito without yellow and black, followed by Paul Tol's muted scheme. */
+    private static final List<String> FREE_COLOURS = List.of(
+            "#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#882255", "#999933", "#332288",
+            "#44AA99", "#AA4499", "#117733", "#CC6677", "#DDCC77");
+
+    private final Map<String, String> colours = new HashMap<>();
+
+    /** The names that share a suite with a name. */
+    private final Map<String, Set<String>> neighbours = new LinkedHashMap<>();
+
+    Palette(final List<RunEvaluation> evaluations) {
+        evaluations.stream()
+                .flatMap(evaluation -> evaluation.scenarios().stream())
+                .collect(Collectors.groupingBy(
+                        Scenario::suite,
+                        LinkedHashMap::new,
+                        Collectors.flatMapping(
+                                scenario -> scenario.members().stream().map(ScenarioMember::name),
+                                Collectors.toCollection(LinkedHashSet::new))))
+                .values()
+                .forEach(names -> names.forEach(name ->
+                        neighbours.computeIfAbsent(name, key -> new HashSet<>()).addAll(names)));
+        // A transport without options or layers has the first claim to its colour.
+        Stream.concat(neighbours.keySet().stream().filter(FIXED_COLOURS::has), neighbours.keySet().stream())
+                .forEach(name -> fixedColour(name).ifPresent(colour -> colours.putIfAbsent(name, colour)));
+        neighbours.keySet().forEach(this::colour);
+    }
+
+    /** Returns the colour of a row's name, as {@code #rrggbb}. */
+    String colour(final String name) {
+        if (!colours.containsKey(name)) {
+            final List<String> nearbyColours = coloursOfNeighbours(name);
+            colours.put(
+                    name,
+                    fixedColour(name)
+                            .orElseGet(() -> Collections.min(
+                                    FREE_COLOURS,
+                                    Comparator.comparing(
+                                                    (String colour) -> Collections.frequency(nearbyColours, colour))
+                                            .thenComparing(colours::containsValue))));
+        }
+        return colours.get(name);
+    }
+
+    /** Returns the colour of the name's last layer or else of its transport, unless a neighbour has it. */
+    private Optional<String> fixedColour(final String name) {
+        return Stream.of(name.substring(name.lastIndexOf('+') + 1), name)
+                .map(spec -> FIXED_COLOURS.path(spec.replaceFirst("[?+ ].*", "")))
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .filter(colour -> !coloursOfNeighbours(name).contains(colour))
+                .findFirst();
+    }
+
+    /** A name that is not a row of the run, such as the curve of a sweep, neighbours all other names. */
+    private List<String> coloursOfNeighbours(final String name) {
+        return neighbours.getOrDefault(name, colours.keySet()).stream()
+                .map(other -> colours.getOrDefault(other, ""))
+                .toList();
+    }
+
+    private static JsonNode loadFixedColours() {
+        try {
+            return Json.MAPPER.readTree(PageTemplate.resource("colours.json"));
+        } catch (final JsonProcessingException e) {
+            throw new IllegalStateException("colours.json is not valid JSON", e);
+        }
+    }
+}

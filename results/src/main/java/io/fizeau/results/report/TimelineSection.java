@@ -1,0 +1,212 @@
+package io.fizeau.results.report;
+
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.CorruptLogException;
+import io.fizeau.results.run.DisturbanceKind;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.TimelineBin;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.validity.Validity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** The report section with latency over time, and the GC pauses, host stalls and injected faults that may explain it. Stateless. */
+final class TimelineSection {
+    /** Bounds the size of the report. */
+    private static final int MAX_CHARTS = 24;
+
+    /** More bins than this are merged, for a fork with many iterations. */
+    private static final int MAX_POINTS = 300;
+
+    private static final double US_PER_SECOND = 1e6;
+    private static final double NS_PER_SECOND = 1e9;
+    private static final Map<DisturbanceKind, String> COLOURS = Map.of(
+            DisturbanceKind.HOST_STALL,
+            Palette.NEUTRAL,
+            DisturbanceKind.CLIENT_GC,
+            "#EE3377",
+            DisturbanceKind.SERVER_GC,
+            "#228833",
+            DisturbanceKind.FAULT,
+            Palette.NEUTRAL);
+
+    private TimelineSection() {}
+
+    /** Writes the section unless no fork has a timeline. Returns a line for each unreadable file. */
+    static List<String> write(
+            final PageBuilder page, final RunEvaluation evaluation, final List<Row> rows, final Palette palette) {
+        final Collection<List<ScenarioMember>> membersBySuite = evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.withoutNoiseFloor().stream())
+                .filter(member -> rows.contains(member.row())
+                        && !forksWithTimeline(member).isEmpty())
+                .collect(Collectors.groupingBy(
+                        member -> evaluation.scenario(member.key()).suite(), LinkedHashMap::new, Collectors.toList()))
+                .values();
+        final List<String> problems = new ArrayList<>();
+        if (membersBySuite.isEmpty()) {
+            return problems;
+        }
+        page.section("timeline", "Latency over time");
+        page.paragraph(
+                "Each chart shows the median fork of a row, by intended send time. A ring marks a GC pause or a host stall at"
+                        + " the height of its duration, so a ring on a spike explains that spike. Gaps are the time slices of other rows,"
+                        + " or times without a response.");
+        final int chartsPerSuite = Math.max(1, MAX_CHARTS / membersBySuite.size());
+        for (final List<ScenarioMember> members : membersBySuite) {
+            final List<Chart> charts = new ArrayList<>();
+            for (final ScenarioMember member : members.subList(0, Math.min(members.size(), chartsPerSuite))) {
+                final ForkResult fork = medianFork(member, evaluation.leadMetric(evaluation.scenario(member.key())));
+                try {
+                    final List<TimelineBin> bins = fork.latencies().timeline();
+                    charts.add(chart(
+                            evaluation.fullName(member.key()) + ", round "
+                                    + (fork.entry().round() + 1) + '.',
+                            caveats(evaluation.validity(member), fork, bins),
+                            bins,
+                            palette.colour(member.name())));
+                } catch (final CorruptLogException e) {
+                    problems.add("the timeline of fork " + fork.entry().index() + ": " + e.getMessage());
+                }
+            }
+            charts.stream().limit(1).forEach(page::chart);
+            if (charts.size() > 1) {
+                page.details(
+                        NumberFormats.pluralize(charts.size() - 1, "more row")
+                                + (members.size() > chartsPerSuite ? "; histograms/*-timeline.csv has all rows" : ""),
+                        () -> charts.stream().skip(1).forEach(page::chart));
+            }
+        }
+        return problems;
+    }
+
+    private static List<ForkResult> forksWithTimeline(final ScenarioMember member) {
+        return member.row().successfulForks().stream()
+                .filter(fork -> fork.latencies().hasTimeline())
+                .toList();
+    }
+
+    private static ForkResult medianFork(final ScenarioMember member, final Metric metric) {
+        final List<ForkResult> forks = forksWithTimeline(member).stream()
+                .sorted(Comparator.comparingDouble(
+                        RowMetrics.reported(member.row(), metric).forkMetric()))
+                .toList();
+        return forks.get(forks.size() / 2);
+    }
+
+    /** Returns what the chart of a fork cannot show. */
+    private static String caveats(final Validity validity, final ForkResult fork, final List<TimelineBin> bins) {
+        final String latencyName = fork.latencies().logs().containsKey("response") ? "response" : "service";
+        final long hiddenCount = fork.latencies().samples(latencyName).count()
+                - bins.stream().mapToLong(TimelineBin::count).sum();
+        return Document.joinNonEmpty(
+                " ",
+                validity.firstReason()
+                        .map(reason -> "INVALID: " + reason.label() + '.')
+                        .orElse(""),
+                hiddenCount > 0
+                        ? "Not shown: " + NumberFormats.pluralize(hiddenCount, "message")
+                                + " without a response, or missing from the file."
+                        : "",
+                Double.isNaN(StallMetrics.fraction(fork))
+                        ? "Host stalls were not detected: that needs Linux and spinning threads."
+                        : "");
+    }
+
+    static Chart chart(
+            final String title, final String description, final List<TimelineBin> allBins, final String colour) {
+        final List<TimelineBin> bins = merged(allBins);
+        final long originUs = bins.isEmpty() ? 0 : bins.get(0).startEpochUs();
+        final List<ChartSeries> series = new ArrayList<>(List.of(
+                new ChartSeries("max", colour, SeriesKind.MEASURED, latencies(bins, originUs, TimelineBin::maxNs)),
+                new ChartSeries("mean", colour, SeriesKind.MEASURED, latencies(bins, originUs, TimelineBin::meanNs))));
+        for (final DisturbanceKind kind : DisturbanceKind.values()) {
+            final List<ChartPoint> points = new ArrayList<>();
+            for (final TimelineBin bin : bins) {
+                final double timeSeconds = (bin.startEpochUs() - originUs) / US_PER_SECOND;
+                final long durationNs = bin.disturbancesNs().getOrDefault(kind, 0L);
+                if (durationNs > 0) {
+                    points.addAll(
+                            kind == DisturbanceKind.FAULT
+                                    ? List.of(point(timeSeconds), point(timeSeconds + durationNs / NS_PER_SECOND))
+                                    : List.of(point(timeSeconds, (double) durationNs)));
+                }
+            }
+            if (!points.isEmpty()) {
+                series.add(new ChartSeries(
+                        kind.label(),
+                        COLOURS.getOrDefault(kind, Palette.NEUTRAL),
+                        kind == DisturbanceKind.FAULT ? SeriesKind.INTERVALS : SeriesKind.EVENTS,
+                        points));
+            }
+        }
+        return new Chart(
+                title,
+                description,
+                new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR),
+                new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
+                List.of(),
+                series);
+    }
+
+    /** Returns a point for each bin with messages, and a point without a value where the line must break. */
+    private static List<ChartPoint> latencies(
+            final List<TimelineBin> bins, final long originUs, final ToLongFunction<TimelineBin> latencyNs) {
+        final List<ChartPoint> points = new ArrayList<>();
+        long previousEndUs = originUs;
+        for (final TimelineBin bin : bins) {
+            if (bin.count() > 0) {
+                if (bin.startEpochUs() - previousEndUs > bin.widthUs() / 2) {
+                    points.add(point((previousEndUs - originUs) / US_PER_SECOND));
+                }
+                points.add(point((bin.startEpochUs() - originUs) / US_PER_SECOND, (double) latencyNs.applyAsLong(bin)));
+                previousEndUs = bin.startEpochUs() + bin.widthUs();
+            }
+        }
+        return points;
+    }
+
+    private static ChartPoint point(final double timeSeconds, final double... valueNs) {
+        return new ChartPoint(Math.rint(timeSeconds * 1e4) / 1e4, Summary.of(valueNs), true, "");
+    }
+
+    /** Merges bins by time, so that a gap stays a gap. */
+    private static List<TimelineBin> merged(final List<TimelineBin> bins) {
+        if (bins.size() <= MAX_POINTS) {
+            return bins;
+        }
+        final long originUs = bins.get(0).startEpochUs();
+        final long widthUs = (bins.get(bins.size() - 1).startEpochUs() - originUs) / MAX_POINTS + 1;
+        final List<TimelineBin> merged = new ArrayList<>();
+        for (final List<TimelineBin> group : bins.stream()
+                .collect(Collectors.groupingBy(
+                        bin -> (bin.startEpochUs() - originUs) / widthUs, TreeMap::new, Collectors.toList()))
+                .values()) {
+            final TimelineBin last = group.get(group.size() - 1);
+            final long count = group.stream().mapToLong(TimelineBin::count).sum();
+            merged.add(new TimelineBin(
+                    group.get(0).startEpochUs(),
+                    last.startEpochUs() + last.widthUs() - group.get(0).startEpochUs(),
+                    count,
+                    group.stream().mapToLong(bin -> bin.count() * bin.meanNs()).sum() / Math.max(1, count),
+                    group.stream().mapToLong(TimelineBin::maxNs).max().orElse(0),
+                    group.stream()
+                            .flatMap(bin -> bin.disturbancesNs().entrySet().stream())
+                            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max))));
+        }
+        return merged;
+    }
+}

@@ -1,0 +1,62 @@
+package io.fizeau.results.suite;
+
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The metrics of the suites {@code consensus} and {@code failover}. All describe what the client sees. */
+public final class ClusterMetrics {
+    /** The name of the fork note that describes a violation of linearizability. */
+    public static final String VIOLATION_NOTE = "linearizabilityViolation";
+
+    /** The mean time from the submission of a command to its response. Unlike the median, it includes loss recovery. */
+    public static final Metric MEAN_COMMIT_TIME = Metric.lowerIsBetter("consensus:mean", "mean commit time", "ns");
+    /** The client's retransmissions per command. */
+    public static final Metric RETRIES = Metrics.fraction("consensus:retries");
+
+    /** The longest interval without a response during a fault and the recovery from it; the median over a fork's faults. */
+    public static final Metric UNAVAILABILITY = Metric.lowerIsBetter("failover:gap", "unavailability", "ns");
+    /** The maximum of that interval over all faults. */
+    public static final Metric MAX_UNAVAILABILITY =
+            Metrics.duration("failover:maxGap").withAggregation(Aggregation.MAX);
+    /** The fraction of the commands scheduled during a fault that got a response within half an election timeout. */
+    public static final Metric AVAILABILITY = Metrics.fraction("failover:availability");
+    /** The time from the end of a fault until every node has applied a command that was submitted after it. */
+    public static final Metric CATCH_UP = Metric.lowerIsBetter("failover:catchUp", "catch-up time", "ns");
+    /** The part of the catch-up time in which a process starts and recovers its log. */
+    public static final Metric RESTART = Metrics.duration("failover:restart");
+    /** The number of commands without a response after five election timeouts. */
+    public static final Metric TIMEOUTS = Metrics.total("failover:timeouts");
+    /** The number of injected faults. */
+    public static final Metric FAULTS =
+            Metric.descriptive("failover:faults", "#").withAggregation(Aggregation.SUM);
+
+    /** The number of faults in whose second half the client got no response. */
+    public static final Metric OUTLASTED_FAULTS = Metrics.total("failover:outlasted");
+    /** The number of commands that an iteration added to the checked history. */
+    public static final Metric CHECKED_COMMANDS =
+            Metric.descriptive("failover:checked", "#").withAggregation(Aggregation.SUM);
+
+    /** The planned duration of a fault. */
+    public static final Metric FAULT_TIME = Metric.descriptive("failover:faultTime", "ns");
+
+    private static final Pattern TIMELINE_ID = Pattern.compile("timeline:(-?\\d{1,12})us");
+    private static final long NS_PER_US = 1_000;
+
+    private ClusterMetrics() {}
+
+    /**
+     * Returns the ID of one point of the timeline: the {@link #AVAILABILITY} of the commands in a short interval.
+     *
+     * @param offsetNs the middle of the interval of intended send times, relative to the start of the fault.
+     */
+    public static String timelineId(final long offsetNs) {
+        return "timeline:" + offsetNs / NS_PER_US + "us";
+    }
+
+    /** Returns the offset of a {@link #timelineId}, or empty for any other ID. */
+    public static OptionalLong timelineOffsetNs(final String id) {
+        final Matcher matcher = TIMELINE_ID.matcher(id);
+        return matcher.matches() ? OptionalLong.of(Long.parseLong(matcher.group(1)) * NS_PER_US) : OptionalLong.empty();
+    }
+}

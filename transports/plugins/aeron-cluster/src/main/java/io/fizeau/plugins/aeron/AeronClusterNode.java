@@ -1,0 +1,154 @@
+package io.fizeau.plugins.aeron;
+
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveMarkFile;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusterMarkFile;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.fizeau.core.cluster.ClusterContext;
+import io.fizeau.core.cluster.ClusterServer;
+import io.fizeau.core.cluster.StateMachine;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.NoOpLock;
+
+/** One node of Aeron Cluster: a media driver, an archive, a consensus module and a service, each with one thread. */
+final class AeronClusterNode implements ClusterServer {
+    private static final int HEARTBEATS_PER_TIMEOUT = 5;
+    private static final int VOTING_ROUNDS_PER_TIMEOUT = 4;
+    private static final int STATUS_UPDATES_PER_TIMEOUT = 20;
+    /** The first election waits up to this long for all nodes. Aeron requires a multiple of the heartbeat timeout. */
+    private static final int STARTUP_TIMEOUTS = 10;
+
+    private static final int SEGMENT_BYTES = 16 << 20;
+    private static final int FSYNC_DATA = 1;
+
+    private final Deque<AutoCloseable> components = new ArrayDeque<>();
+    private final ErrorHandler errors;
+    private volatile boolean isTerminated; // written by Aeron's threads
+
+    AeronClusterNode(final ClusterContext context, final StateMachine stateMachine, final Path directory) {
+        this.errors = context.nodeContext().errors();
+        final File archiveDirectory = directory.resolve("archive").toFile();
+        final File clusterDirectory = directory.resolve("cluster").toFile();
+        final int syncLevel = context.config().fsync().isReal() ? FSYNC_DATA : 0;
+        deleteMarkFiles(archiveDirectory.toPath(), clusterDirectory.toPath());
+        try {
+            final ClusterDriver driver = new ClusterDriver(context);
+            components.push(driver);
+            final Archive.Context archive = archiveContext(context)
+                    .aeronDirectoryName(driver.directoryName())
+                    .archiveDir(archiveDirectory)
+                    .fileSyncLevel(syncLevel)
+                    .catalogFileSyncLevel(syncLevel);
+            final AeronArchive.Context localArchive = new AeronArchive.Context()
+                    .aeronDirectoryName(driver.directoryName())
+                    .lock(NoOpLock.INSTANCE)
+                    .controlRequestChannel(archive.localControlChannel())
+                    .controlResponseChannel(archive.localControlChannel());
+            components.push(Archive.launch(archive));
+            components.push(ConsensusModule.launch(consensusContext(context)
+                    .aeronDirectoryName(driver.directoryName())
+                    .clusterDir(clusterDirectory)
+                    .archiveContext(localArchive.clone())
+                    .fileSyncLevel(syncLevel)));
+            components.push(ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context()
+                    .aeronDirectoryName(driver.directoryName())
+                    .clusterDir(clusterDirectory)
+                    .archiveContext(localArchive.clone())
+                    .idleStrategySupplier(context.idleMode()::newStrategy)
+                    .errorHandler(errors)
+                    .terminationHook(() -> isTerminated = true)
+                    .clusteredService(new StateMachineService(stateMachine))));
+        } catch (final RuntimeException e) {
+            CloseHelper.quietCloseAll(components);
+            throw e;
+        }
+    }
+
+    private Archive.Context archiveContext(final ClusterContext context) {
+        return new Archive.Context()
+                .controlChannel("aeron:udp?endpoint=" + ClusterEndpoint.ARCHIVE.of(context, context.selfId()))
+                .replicationChannel(ClusterDriver.ephemeralChannel(context))
+                .archiveClientContext(
+                        new AeronArchive.Context().controlResponseChannel(ClusterDriver.ephemeralChannel(context)))
+                .recordingEventsEnabled(false)
+                .threadingMode(ArchiveThreadingMode.SHARED)
+                .idleStrategySupplier(context.idleMode()::newStrategy)
+                .segmentFileLength(SEGMENT_BYTES)
+                .errorHandler(this::onArchiveError);
+    }
+
+    private ConsensusModule.Context consensusContext(final ClusterContext context) {
+        final long timeoutNs = context.config().electionTimeoutNs();
+        return new ConsensusModule.Context()
+                .clusterMemberId(context.selfId())
+                .clusterMembers(IntStream.range(0, context.config().nodeCount())
+                        .mapToObj(nodeId -> Stream.of(ClusterEndpoint.values())
+                                .map(endpoint -> endpoint.of(context, nodeId))
+                                .collect(Collectors.joining(",", nodeId + ",", "")))
+                        .collect(Collectors.joining("|")))
+                .ingressChannel(AeronClusterChannel.INGRESS_CHANNEL)
+                .logChannel("aeron:udp?term-length=4m")
+                .replicationChannel(ClusterDriver.ephemeralChannel(context))
+                .idleStrategySupplier(context.idleMode()::newStrategy)
+                .leaderHeartbeatTimeoutNs(timeoutNs)
+                .leaderHeartbeatIntervalNs(timeoutNs / HEARTBEATS_PER_TIMEOUT)
+                .electionTimeoutNs(timeoutNs / VOTING_ROUNDS_PER_TIMEOUT)
+                .electionStatusIntervalNs(timeoutNs / STATUS_UPDATES_PER_TIMEOUT)
+                .startupCanvassTimeoutNs(STARTUP_TIMEOUTS * timeoutNs)
+                .errorHandler(errors)
+                .terminationHook(() -> isTerminated = true);
+    }
+
+    /** Stops the node if the archive cannot write. Aeron itself terminates only if it recognises ENOSPC. */
+    private void onArchiveError(final Throwable error) {
+        errors.onError(error);
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            isTerminated |= cause instanceof IOException;
+        }
+    }
+
+    /** Deletes the files by which Aeron refuses a restart for 10 s. The harness knows that the earlier process has exited. */
+    private static void deleteMarkFiles(final Path archiveDirectory, final Path clusterDirectory) {
+        try {
+            Files.deleteIfExists(archiveDirectory.resolve(ArchiveMarkFile.FILENAME));
+            Files.deleteIfExists(clusterDirectory.resolve(ClusterMarkFile.FILENAME));
+            Files.deleteIfExists(clusterDirectory.resolve(ClusterMarkFile.markFilenameForService(0)));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Sleeps, because Aeron's threads do all the work. */
+    @Override
+    public int poll() {
+        if (isTerminated) {
+            throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "Aeron Cluster has terminated this node");
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        return 1;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(components);
+        components.clear();
+    }
+}
