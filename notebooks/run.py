@@ -20,13 +20,8 @@ def parse_arguments():
         description="Executes the notebooks on run folders: the committed reference runs, or yours.",
         epilog="Exit status: 0; 1 if a notebook failed; 2 for bad input.",
     )
-    parser.add_argument(
-        "targets",
-        nargs="*",
-        metavar="NOTEBOOK|RUN",
-        help="notebooks by name or number (02), by default all; and runs by path or by name",
-    )
-    parser.add_argument("--runs", metavar="DIR", help="a directory of run folders, such as results/runs")
+    parser.add_argument("runs", nargs="*", metavar="RUN", help="a run, or a directory of runs")
+    parser.add_argument("--only", action="append", metavar="NOTEBOOK", help="a notebook by name or number, such as 02")
     parser.add_argument("--figures", metavar="DIR", help="save the charts as SVG files in this directory")
     parser.add_argument("--out", metavar="DIR", default=TARGET, help="the output directory (default: notebooks/target)")
     parser.add_argument("--open", action="store_true", help="start Jupyter on copies of the notebooks")
@@ -38,26 +33,27 @@ def fail(message):
     sys.exit(2)
 
 
-def split_targets(targets):
-    """Splits the arguments into notebooks and runs. Exits if an argument is neither."""
+def select_notebooks(names):
+    """Returns the named notebooks, or all. Exits if a name is unknown."""
+    available = sorted(HERE.glob("[0-9]*.ipynb"))
+    selected = []
+    for name in names or []:
+        stem = pathlib.Path(name).name.removesuffix(".ipynb")
+        matches = [n for n in available if stem == n.stem or stem.zfill(2) == n.stem[:2]]
+        if not matches:
+            fail(f"--only {name}: select one of {', '.join(n.stem for n in available)}")
+        selected += matches
+    return selected or available
+
+
+def find_runs(names):
+    """Returns the paths of the named runs. Exits if one does not exist."""
     import fizeau
 
-    notebooks, runs = [], []
-    available = sorted(HERE.glob("[0-9]*.ipynb"))
-    for target in targets:
-        stem = pathlib.Path(target).name.removesuffix(".ipynb")
-        matches = [
-            n for n in available if n.stem == stem or (stem.isdigit() and n.stem.startswith(f"{int(stem):02d}_"))
-        ]
-        if matches:
-            notebooks += matches
-            continue
-        try:
-            runs += fizeau.folders(target)
-        except fizeau.Missing as error:
-            names = ", ".join(n.stem for n in available)
-            fail(f"'{target}' is neither a notebook ({names}) nor a run: {error}")
-    return notebooks or available, runs
+    try:
+        return fizeau.folders(*names) if names else []
+    except fizeau.Missing as error:
+        fail(str(error))
 
 
 def describe_failure(error, notebook):
@@ -95,8 +91,8 @@ def execute(path, out):
         problem = False, describe_failure(error, notebook)
     except nbclient.exceptions.CellTimeoutError:
         problem = False, f"a cell took longer than {CELL_TIMEOUT_SECONDS} s"
-    # Omit external scripts, so that the page works offline.
-    exporter = nbconvert.HTMLExporter(mathjax_url="", require_js_url="", jquery_url="")
+    # Omit the code, and external scripts so that the page works offline.
+    exporter = nbconvert.HTMLExporter(mathjax_url="", require_js_url="", jquery_url="", exclude_input=True, exclude_output_prompt=True)
     page, _ = exporter.from_notebook_node(notebook, {"metadata": {"name": path.stem}})
     (out / f"{path.stem}.html").write_text(re.sub(r'<script src=""></script>\s*', "", page))
     return problem
@@ -136,11 +132,7 @@ def _is_installed(module):
 def main():
     args = parse_arguments()
     os.environ.setdefault("MPLBACKEND", "agg")
-    notebooks, runs = split_targets(args.targets)
-    if args.runs:
-        if not pathlib.Path(args.runs).is_dir():
-            fail(f"--runs {args.runs}: no such directory")
-        runs.append(pathlib.Path(args.runs).resolve())
+    notebooks, runs = select_notebooks(args.only), find_runs(args.runs)
     if runs:
         os.environ["FIZEAU_RUNS"] = os.pathsep.join(str(pathlib.Path(r).resolve()) for r in runs)
     if args.figures:
@@ -161,7 +153,7 @@ def main():
             problem, seconds = next(executed)
             if problem is None:
                 print(f"{seconds:.0f} s, {out / (notebook.stem + '.html')}", flush=True)
-            elif problem[0] and runs:
+            elif problem[0] and runs and not args.only:
                 # The user's runs need not contain the data for every notebook.
                 print(f"SKIPPED: {problem[1]}", flush=True)
             else:

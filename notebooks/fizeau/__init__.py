@@ -1,0 +1,17 @@
+"""Loads Fizeau runs into pandas and plots them in a common style.
+
+All values, validity flags and verdicts come from ``./fizeau export``, ``show`` and ``compare``. This package computes
+only the median and range over forks. It plots one point or line per row and marks invalid rows.
+
+It reads the runs passed to ``load``. The default is the environment variable FIZEAU_RUNS (a directory of runs, or a
+colon-separated list of runs), and then ``results/reference`` next to the launcher.
+"""
+
+from .charts import (
+    colour, count_axis, count_text, legend, mark_invalid, percentile_axis, percentile_position, plot_lines,
+    plot_percentiles, plot_ranges, plot_ratio, ratio_axis, save, series_style, sizes_axis, style, time_axis,
+    time_text,
+)
+from .tables import (
+    Data, Missing, compare, export, fizeau, folders, left_aligned, load, read, show,
+)

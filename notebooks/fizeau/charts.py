@@ -1,0 +1,271 @@
+"""Plots the frames of ``tables`` in a common style: one point or line per row, with invalid rows marked."""
+
+import os
+import pathlib
+import zlib
+
+import matplotlib.pyplot as plt
+import matplotlib.ticker as ticker
+import numpy as np
+import pandas as pd
+
+from .tables import COLOURS
+
+_DASHES = ["-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 2, 1, 2))]
+_MARKERS = ["o", "s", "^", "D", "v", "P", "X", "<", ">", "h", "*"]
+# From the palette of Okabe and Ito.
+_RUN_COLOURS = ["#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9"]
+
+
+def _family(transport):
+    return str(transport).split(" [")[0].split("?")[0].split("+")[0]
+
+
+def colour(transport):
+    """Returns the transport's colour, which is the same in every chart. Options and layers do not change it."""
+    family = _family(transport)
+    if family in COLOURS:
+        return COLOURS[family]
+    fallback = COLOURS.get("*", _RUN_COLOURS)  # Same rule as the HTML report.
+    return fallback[zlib.crc32(family.encode()) % len(fallback)]
+
+
+def series_style(transport, transports=()):
+    """Returns the colour, dash pattern and marker of a transport. Series remain distinct in greyscale."""
+    families = sorted({_family(t) for t in transports} | {_family(transport)})
+    same_family = {t for t in transports if _family(t) == _family(transport)} | {transport}
+    variants = sorted(same_family, key=lambda t: (len(t), t))
+    return {
+        "color": colour(transport),
+        "linestyle": _DASHES[variants.index(transport) % len(_DASHES)],
+        "marker": _MARKERS[families.index(_family(transport)) % len(_MARKERS)],
+    }
+
+
+def _series(row, rows):
+    """Returns the label and style of a row. Among rows of several runs, the colour identifies the run."""
+    transports, runs = list(rows.transport.unique()), list(rows.run.unique())
+    options = series_style(row.transport, transports)
+    if len(runs) == 1:
+        return row.transport, options
+    options["color"] = _RUN_COLOURS[runs.index(row.run) % len(_RUN_COLOURS)]
+    options["linestyle"] = _DASHES[transports.index(row.transport) % len(_DASHES)]
+    return f"{row.run}: {row.transport}", options
+
+
+def style():
+    """Configures matplotlib and pandas. Call it once, before the first chart."""
+    plt.rcParams.update(
+        {
+            "figure.figsize": (7.2, 4.2),
+            "figure.dpi": 110,
+            "figure.constrained_layout.use": True,
+            "axes.grid": True,
+            "axes.axisbelow": True,
+            "axes.spines.top": False,
+            "axes.spines.right": False,
+            "grid.color": "#dddddd",
+            "grid.linewidth": 0.6,
+            "font.size": 10,
+            "legend.frameon": False,
+            "lines.linewidth": 1.6,
+            "lines.markersize": 5,
+            "svg.fonttype": "none",
+            "svg.hashsalt": "fizeau",
+        }
+    )
+    pd.set_option("display.max_colwidth", 120)
+    pd.set_option("display.precision", 3)
+
+
+_TIMES = [(1e9, "s"), (1e6, "ms"), (1e3, "us"), (1, "ns")]
+_COUNTS = [(1e9, "G"), (1e6, "M"), (1e3, "k"), (1, "")]
+
+
+def _scaled(value, units):
+    if value == 0:
+        return "0"
+    factor, unit = next(((f, u) for f, u in units if abs(value) >= f * 0.9999), units[-1])
+    return f"{value / factor:.3g}{' ' if len(unit) > 1 or unit == 's' else ''}{unit}"
+
+
+def time_text(ns):
+    """Formats a duration with its unit, such as 8.3 us."""
+    return _scaled(ns, _TIMES)
+
+
+def count_text(value):
+    """Formats a number with an SI prefix, such as 25k."""
+    return _scaled(value, _COUNTS)
+
+
+def _format_log_axis(axis, units):
+    axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0,)))
+    axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, units)))
+    axis.set_minor_formatter(ticker.NullFormatter())
+    low, high = axis.get_view_interval()
+    if high / low < 30:
+        axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0, 2.0, 5.0)))
+
+
+def time_axis(axis, label, log=True):
+    """Formats an axis of nanosecond values with a unit on each tick. Call it after plotting."""
+    if log:
+        axis.axes.set_yscale("log") if axis.axis_name == "y" else axis.axes.set_xscale("log")
+        _format_log_axis(axis, _TIMES)
+    else:
+        axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, _TIMES)))
+    axis.set_label_text(label)
+
+
+def count_axis(axis, label, log=True):
+    """Formats an axis of counts or rates with SI prefixes. Call it after plotting."""
+    if log:
+        axis.axes.set_yscale("log") if axis.axis_name == "y" else axis.axes.set_xscale("log")
+        _format_log_axis(axis, _COUNTS)
+    else:
+        axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, _COUNTS)))
+    axis.set_label_text(label)
+
+
+MAX_RATIO = 5.0  # A confidence interval is drawn up to this factor from its ratio.
+
+
+def ratio_axis(axis, label):
+    """Formats a logarithmic axis of ratios, which covers all that is plotted. Call it after plotting."""
+    axis.axes.set_xscale("log")
+    low, high = axis.get_view_interval()
+    low, high = min(low, 0.9), max(high, 1.1)
+    axis.axes.set_xlim(low, high)
+    steps = [0.2, 0.25, 0.33, 0.5, 0.67, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 2, 3, 4, 5]
+    if high / low > 3:
+        steps = [m * 10.0**e for e in range(-6, 7) for m in ((1, 2, 5) if high / low < 300 else (1,))]
+    axis.set_major_locator(ticker.FixedLocator([s for s in steps if low <= s <= high]))
+    axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: f"{v:g}"))
+    axis.set_minor_locator(ticker.NullLocator())
+    axis.set_label_text(label)
+
+
+def plot_ratio(ax, y, record, color, marker="o", filled=True):
+    """Plots a ratio and its 95% confidence interval at height ``y``. An arrow marks a clipped interval."""
+    low, high = record.ratio / MAX_RATIO, record.ratio * MAX_RATIO
+    if record.ratio_low > 0 and record.ratio_high > 0:
+        ax.plot([max(record.ratio_low, low), min(record.ratio_high, high)], [y, y], color=color, linewidth=2)
+        for is_clipped, limit, arrow in ((record.ratio_low < low, low, "<"), (record.ratio_high > high, high, ">")):
+            if is_clipped:
+                ax.plot([limit], [y], marker=arrow, color=color, clip_on=False)
+    ax.plot([record.ratio], [y], marker=marker, color=color, markersize=7,
+            fillstyle="full" if filled else "none")
+
+
+def sizes_axis(axis, sizes):
+    """Formats a logarithmic axis of message sizes, with a tick at each measured size."""
+    axis.axes.set_xscale("log")
+    axis.set_major_locator(ticker.FixedLocator(sorted(set(sizes))))
+    axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: f"{v:g}"))
+    axis.set_minor_locator(ticker.NullLocator())
+    axis.set_label_text("message size (bytes)")
+
+
+def percentile_position(percentile):
+    """Returns the position of a percentile on a 1/(1-q) axis: 10 for p90, 100 for p99."""
+    return 1.0 / (1.0 - np.minimum(np.asarray(percentile, dtype=float), 99.999999) / 100.0)
+
+
+def percentile_axis(ax, highest=99.9):
+    """Formats a logarithmic 1/(1-q) axis from the median to the highest percentile."""
+    ax.set_xscale("log")
+    ticks = [p for p in (50, 90, 99, 99.9, 99.99, 99.999) if p <= highest]
+    ax.xaxis.set_major_locator(ticker.FixedLocator([float(percentile_position(p)) for p in ticks]))
+    ax.xaxis.set_major_formatter(ticker.FixedFormatter([f"{p:g} %" for p in ticks]))
+    ax.xaxis.set_minor_locator(ticker.NullLocator())
+    ax.set_xlim(float(percentile_position(50)) * 0.95, float(percentile_position(highest)) * 1.15)
+    ax.set_xlabel("percentile (log 1/(1-q))")
+
+
+def plot_percentiles(ax, data, rows, latency, label):
+    """Plots the percentile curve of each row: the median over forks, with a band from min to max.
+
+    Every fork contributes at every percentile. A curve ends where fewer than half of the forks have ten samples above
+    the percentile. Invalid rows are faded and end in a cross.
+    """
+    highest = 50.0
+    for _, row in rows.iterrows():
+        points = data.percentiles[(data.percentiles.run == row.run) & (data.percentiles.row == row.row)]
+        points = points[(points.latency == latency) & (points.percentile >= 50) & (points.percentile < 100)]
+        if points.empty:
+            continue
+        has_enough_samples = (points.percentile == 50) | (points.beyond >= 10)
+        is_plotted = has_enough_samples.groupby(points.percentile).mean() >= 0.5
+        stats = points.groupby("percentile").value_ns.agg(["median", "min", "max"])[is_plotted]
+        x = percentile_position(stats.index)
+        name, options = _series(row, rows)
+        options.pop("marker")
+        ax.fill_between(x, stats["min"], stats["max"], color=options["color"], alpha=0.18, linewidth=0)
+        ax.plot(x, stats["median"], label=name if row.valid else f"{name} (INVALID)",
+                alpha=1 if row.valid else 0.55, **options)
+        if not row.valid:
+            ax.plot(x[-1:], stats["median"].iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
+        highest = max(highest, float(stats.index.max()))
+    time_axis(ax.yaxis, label)
+    percentile_axis(ax, highest)
+
+
+def plot_lines(ax, summary, x, y, by="transport", label=None):
+    """Plots one line per transport: medians over forks, with error bars from min to max. Crosses mark invalid rows."""
+    has_several_runs = summary.run.nunique() > 1
+    for (run, key), group in summary.dropna(subset=[y]).groupby(["run", by], sort=False):
+        group = group.sort_values(x)
+        _, options = _series(group.iloc[0], summary)
+        options.update((label or {}).get(key, {}))
+        name = options.pop("label", key)
+        name = f"{run}: {name}" if has_several_runs else name
+        spread = [group[y] - group[f"{y}_low"], group[f"{y}_high"] - group[y]]
+        ax.errorbar(group[x], group[y], yerr=spread, capsize=3, elinewidth=1, label=name, **options)
+        invalid = group[~group.valid]
+        ax.plot(invalid[x], invalid[y], linestyle="", marker="x", color="black", markersize=9, markeredgewidth=1.4)
+    mark_invalid(ax, summary)
+
+
+def mark_invalid(ax, summary):
+    """Adds the cross to the legend if any row is invalid."""
+    if (~summary.valid).any():
+        ax.plot([], [], linestyle="", marker="x", color="black", markersize=8, label="INVALID row")
+
+
+def plot_ranges(ax, summary, metric, text=time_text):
+    """Plots one metric as a dot per row, with its range over forks. The lowest value is at the top."""
+    plotted = summary.dropna(subset=[metric]).sort_values(metric, ascending=False).reset_index(drop=True)
+    for y, row in plotted.iterrows():
+        _, options = _series(row, summary)
+        low, high = row[f"{metric}_low"], row[f"{metric}_high"]
+        ax.plot([low, high], [y, y], color=options["color"], linewidth=5, alpha=0.3, solid_capstyle="butt")
+        ax.plot([row[metric]], [y], color=options["color"], marker="o" if row.valid else "x", markersize=8)
+        ax.annotate(text(row[metric]), (row[metric], y), (0, 7), textcoords="offset points", ha="center")
+    ax.set_yticks(range(len(plotted)), [_series(row, summary)[0] for _, row in plotted.iterrows()])
+    ax.set_ylim(-0.6, len(plotted) - 0.3)
+    ax.grid(axis="y", visible=False)
+
+
+def legend(ax, title=None, axes=None):
+    """Places the legend outside the axes, where it covers no data. ``axes`` lists the axes that share it."""
+    handles = {}
+    for each in axes if axes is not None else [ax]:
+        for handle, label in zip(*each.get_legend_handles_labels()):
+            handles.setdefault(label, handle)
+    # The marker for invalid rows comes last.
+    labels = sorted(handles, key=lambda label: label == "INVALID row")
+    ax.legend(
+        [handles[label] for label in labels], labels, title=title,
+        loc="upper left", bbox_to_anchor=(1.01, 1.0), borderaxespad=0,
+    )
+
+
+def save(figure, name):
+    """Saves the figure as NAME.svg in the directory FIZEAU_FIGURES. Does nothing if that variable is unset."""
+    directory = os.environ.get("FIZEAU_FIGURES")
+    if directory:
+        pathlib.Path(directory).mkdir(parents=True, exist_ok=True)
+        figure.savefig(
+            pathlib.Path(directory) / f"{name}.svg", metadata={"Date": None, "Creator": None}, facecolor="white"
+        )

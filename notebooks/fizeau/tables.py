@@ -1,0 +1,237 @@
+"""Reads runs into tidy pandas frames. Only the launcher opens run files, and it computes all verdicts."""
+
+import atexit
+import dataclasses
+import io
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+
+import numpy as np
+import pandas as pd
+
+
+def _find_home():
+    """Returns FIZEAU_HOME, else the tree that contains this file, else the directory of ``fizeau`` on PATH."""
+    if os.environ.get("FIZEAU_HOME"):
+        return pathlib.Path(os.environ["FIZEAU_HOME"])
+    tree = pathlib.Path(__file__).resolve().parents[2]
+    launcher = shutil.which("fizeau")
+    return pathlib.Path(launcher).resolve().parent if launcher and not (tree / "fizeau").is_file() else tree
+
+
+HOME = _find_home()
+REFERENCE = HOME / "results" / "reference"
+
+# The report's palette, which each export contains.
+COLOURS = {}
+
+
+class Missing(Exception):
+    """Raised if the runs lack the data that a notebook needs. The message names the command that produces it."""
+
+
+@dataclasses.dataclass
+class Data:
+    """The tables that ``./fizeau export`` writes for a set of runs.
+
+    In ``rows``, the column ``rate`` (the offered rate) is renamed to ``offered``.
+    """
+
+    runs: pd.DataFrame
+    rows: pd.DataFrame
+    forks: pd.DataFrame
+    percentiles: pd.DataFrame
+    brackets: pd.DataFrame
+    folders: dict
+
+    def select_run(self, benchmark, command, run=None, prefer=None):
+        """Returns a run that contains the benchmark: ``run`` if given, else ``prefer``, else the latest.
+
+        ``benchmark`` is a substring of ``Class.method``. ``command`` is the command that produces such a run.
+        """
+        matching = self.rows[self.rows.benchmark.str.contains(benchmark, regex=False)].run.unique()
+        if run is not None and run not in matching:
+            raise Missing(f"{run} has no {benchmark} results; run: {command}")
+        if len(matching) == 0:
+            raise Missing(f"no run has {benchmark} results; run: {command}")
+        if run is None and prefer in matching:
+            run = prefer
+        if run is None:
+            started = self.runs[self.runs.run.isin(matching)].sort_values("started_at")
+            run = started.run.iloc[-1]
+        return run
+
+    def describe(self, run):
+        """Returns a one-line summary of the run's metadata."""
+        r = self.runs[self.runs.run == run].iloc[0]
+        commit = "" if pd.isna(r.commit) or str(r.commit).startswith("unavailable") else f", commit {str(r.commit)[:10]}"
+        incomplete = "" if r.complete else f"; INCOMPLETE: {r.incomplete_reason}"
+        return (
+            f"{run}: {str(r.started_at)[:16].replace('T', ' ')} UTC, {r.cpu}, {r.cpus:.0f} CPUs,"
+            f" JDK {r.jdk}, {r.topology}{commit}{incomplete}"
+        )
+
+    def rows_of(self, run, benchmark, **filters):
+        """Returns the rows of a benchmark in a run, filtered by columns or parameters such as ``mode="sample"``."""
+        rows = self.rows[(self.rows.run == run) & self.rows.benchmark.str.contains(benchmark, regex=False)]
+        for name, value in filters.items():
+            rows = rows[rows[name] == value if name in rows else rows.params.map(lambda p: p.get(name)) == value]
+        return rows
+
+    def values(self, rows, metric):
+        """Returns one record for each fork of the rows that has a value for the metric."""
+        keys = rows[["run", "row"]]
+        forks = self.forks[self.forks.metric == metric].merge(keys, on=["run", "row"])
+        return forks.dropna(subset=["value"])
+
+    def summary(self, rows, *metrics):
+        """Returns the rows with the median, min and max over forks of each metric m, as m, m_low and m_high."""
+        out = rows.copy()
+        for metric in metrics:
+            by_row = self.values(rows, metric).groupby(["run", "row"]).value
+            spread = by_row.agg(["median", "min", "max"]).reset_index()
+            spread.columns = ["run", "row", metric, f"{metric}_low", f"{metric}_high"]
+            out = out.merge(spread, on=["run", "row"], how="left")
+        return out
+
+    def find_rows(self, run, benchmark, params):
+        """Returns the rows of a run with this benchmark and these parameters, given as JSON."""
+        rows = self.rows[(self.rows.run == run) & (self.rows.benchmark == benchmark)]
+        params = json.loads(params)
+        return rows[rows.params.map(lambda p: p == params)]
+
+    def invalid(self, rows):
+        """Returns a table of the invalid rows and their reasons."""
+        invalid = rows[~rows.valid]
+        table = invalid[["benchmark", "transport", "message_bytes", "offered", "impair", "reasons"]]
+        table = table.replace("", np.nan).dropna(axis="columns", how="all").reset_index(drop=True)
+        return left_aligned(table) if len(table) else "All plotted rows are valid."
+
+
+def left_aligned(table):
+    """Returns the table styled with left-aligned text and no index."""
+    return table.style.hide(axis="index").set_properties(**{"text-align": "left"}).set_table_styles(
+        [{"selector": "th", "props": [("text-align", "left")]}]
+    ).format(lambda v: "" if pd.isna(v) else f"{v:g}" if isinstance(v, float) else v)
+
+
+def _call(*arguments):
+    if not (HOME / "fizeau").is_file():
+        raise RuntimeError("the launcher was not found: set FIZEAU_HOME to the directory that contains ./fizeau")
+    command = [str(HOME / "fizeau"), *map(str, arguments)]
+    return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+
+
+def _stderr_tail(process):
+    return "\n".join([line for line in process.stderr.splitlines() if line.strip()][-5:])
+
+
+def fizeau(*arguments):
+    """Runs ./fizeau and returns its standard output. Raises RuntimeError with its error message if it fails."""
+    process = _call(*arguments)
+    if process.returncode not in (0, 1, 3):
+        raise RuntimeError(_stderr_tail(process) or f"./fizeau {arguments[0]} exited with {process.returncode}")
+    return process.stdout
+
+
+def _packed(path):
+    """Returns the ZIP file of a packed run, whose path may omit ``.zip``."""
+    return path if path.suffix == ".zip" else path.with_name(path.name + ".zip")
+
+
+def _is_run(path):
+    """Returns whether the path is a run folder. Run files are untrusted, so only ``./fizeau`` opens them."""
+    return any(os.path.lexists(path / name) for name in ("manifest.json", "job.json"))
+
+
+def folders(*names):
+    """Resolves run names to paths, in order. The path of a packed run omits ``.zip``, as in the tables."""
+    given = list(names) or [p for p in os.environ.get("FIZEAU_RUNS", "").split(os.pathsep) if p]
+    found = []
+    for each in given or [REFERENCE]:
+        candidates = [pathlib.Path(each), REFERENCE / each, HOME / "results" / "runs" / each]
+        path = next((p for p in candidates if p.exists() or _packed(p).is_file()), candidates[0])
+        if path.suffix == ".zip" and not path.with_suffix("").exists():
+            path = path.with_suffix("")
+        if _is_run(path) or path.is_file() or not path.exists() and _packed(path).is_file():
+            found.append(path)
+        elif path.is_dir():
+            children = {p for p in path.iterdir() if _is_run(p)}
+            found += sorted(children | {p.with_suffix("") for p in path.glob("*.zip")})
+        else:
+            raise Missing(f"run folder not found: {each}")
+    if not found:
+        raise Missing(f"no run folder in {', '.join(map(str, given))}: create one with ./fizeau run")
+    names = [path.name for path in found]
+    for name in {name for name in names if names.count(name) > 1}:
+        raise Missing(f"two runs are named {name}: rename one, or give it only once")
+    return found
+
+
+def load(*names):
+    """Returns the tables of runs given by path or name. Reports and skips unreadable runs."""
+    paths = folders(*names)
+    exported = os.environ.get("FIZEAU_EXPORTED")
+    if names or not exported:
+        exported = export(paths)
+    return read(exported, {p.name: p for p in paths})
+
+
+def export(paths):
+    """Exports the runs to a temporary directory, which is deleted at exit, and returns its path."""
+    out = tempfile.mkdtemp(prefix="fizeau-notebook-")
+    atexit.register(shutil.rmtree, out, ignore_errors=True)
+    process = _call("export", "--format", "csv", "--out", out, *paths)
+    if not (pathlib.Path(out) / "runs.csv").exists():
+        raise RuntimeError(_stderr_tail(process) or f"./fizeau export exited with {process.returncode}")
+    for line in process.stderr.splitlines():
+        if line.startswith("fizeau: "):
+            print(line)
+    return out
+
+
+def read(directory, paths=None):
+    """Reads the tables of an existing export."""
+    directory = pathlib.Path(directory)
+    colours_file = directory / "colours.json"
+    if colours_file.exists():
+        COLOURS.update(json.loads(colours_file.read_text()))
+
+    def table(name, **dtypes):
+        frame = pd.read_csv(directory / f"{name}.csv", dtype=dtypes, keep_default_na=False, na_values=[""])
+        if {"transport", "variant"} <= set(frame.columns):
+            # Charts group by transport, so each variant needs a distinct name.
+            frame["transport"] = frame.transport + (" [" + frame.variant + "]").fillna("")
+        return frame
+
+    text = {c: "string" for c in ("benchmark", "variant", "transport", "impair", "run")}
+    rows = table("rows", params="string", reasons="string", warnings="string", wait_strategy="string", **text)
+    rows = rows.rename(columns={"rate": "offered"})
+    rows["params"] = rows.params.map(json.loads)
+    rows["impair"] = rows.impair.fillna("")
+    rows["reasons"] = rows.reasons.fillna("")
+    forks = table("forks", metric="string", unit="string", **text)
+    return Data(
+        table("runs", run="string", label="string", incomplete_reason="string", commit="string", jdk="string"),
+        rows,
+        forks,
+        table("percentiles", latency="string", **text),
+        table("brackets", state="string", reason="string", **text),
+        paths or {},
+    )
+
+
+def compare(base, candidate, *options):
+    """Returns the records of ``./fizeau compare`` for two runs: one per row and metric."""
+    out = fizeau("compare", folders(base)[0], folders(candidate)[0], "--format", "csv", *options)
+    return pd.read_csv(io.StringIO(out), keep_default_na=False, na_values=[""])
+
+
+def show(run, *options):
+    """Returns the records of ``./fizeau show``: one per row and metric, with its baseline, ratio and verdict."""
+    out = fizeau("show", folders(run)[0], "--format", "csv", *options)
+    return pd.read_csv(io.StringIO(out), keep_default_na=False, na_values=[""])

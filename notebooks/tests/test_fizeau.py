@@ -1,0 +1,88 @@
+"""Tests the package on the reference runs. Needs a built launcher."""
+
+import html
+import pathlib
+import re
+import tempfile
+import types
+import unittest
+
+import matplotlib
+
+matplotlib.use("agg")
+
+import matplotlib.pyplot as plt
+import numpy as np
+
+import fizeau
+
+NS_PER_UNIT = {"ns": 1, "us": 1e3, "ms": 1e6}
+
+
+class AgreementTest(unittest.TestCase):
+    def test_terminal_csv_report_and_frames_agree(self):
+        run = fizeau.folders("overview")[0]
+        data = fizeau.load(run)
+        terminal = re.search(r"(?ms)^Round trip +wait.*?\n\n", fizeau.fizeau("show", run)).group()
+        with tempfile.TemporaryDirectory() as directory:
+            page = pathlib.Path(directory) / "report.html"
+            fizeau.fizeau("show", run, "--html", "--out", page)
+            report_rows = [
+                [html.unescape(cell) for cell in re.findall(r"<td[^>]*>(.*?)</td>", row)]
+                for row in re.findall(r"<tr.*?</tr>", page.read_text())
+            ]
+        records = fizeau.show(run)
+        records = records[records.benchmark.str.contains("RoundTrip") & (records.metric == "p50")]
+        records = records[records.transport != "inproc"]
+        self.assertGreaterEqual(len(records), 4)
+        for record in records.itertuples():
+            with self.subTest(record.transport):
+                forks = data.values(data.find_rows("overview", record.benchmark, record.params), "p50")
+                self.assertAlmostEqual(np.exp(np.log(forks.value).mean()) / record.value, 1, places=3)
+                line = re.search(rf"(?m)^{record.transport} +\w+ +(([\d.]+) (\w+)).* (\w+)$", terminal)
+                printed, number, unit, verdict = line.groups()
+                self.assertAlmostEqual(float(number) * NS_PER_UNIT[unit] / record.value, 1, delta=0.005)
+                self.assertEqual(verdict, record.verdict.lower())
+                cells = next(" ".join(row) for row in report_rows if row[:1] == [record.transport])
+                self.assertIn(printed, cells)
+                self.assertIn(verdict, cells)
+
+
+class TwoRunsTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.data = fizeau.load("overview", "quick")
+        rows = cls.data.rows
+        rows = rows[rows.benchmark.str.contains("RoundTrip") & (rows.transport == "tcp-nio")]
+        cls.rows = rows.drop_duplicates("run").sort_values("run")
+
+    def setUp(self):
+        figure, self.ax = plt.subplots()
+        self.addCleanup(plt.close, figure)
+
+    def test_percentile_curves_differ_in_colour_and_label(self):
+        fizeau.plot_percentiles(self.ax, self.data, self.rows, "service", "round-trip time")
+
+        lines, labels = self.ax.get_legend_handles_labels()
+        self.assertEqual([label.removesuffix(" (INVALID)") for label in labels], ["overview: tcp-nio", "quick: tcp-nio"])
+        self.assertNotEqual(lines[0].get_color(), lines[1].get_color())
+        self.assertEqual(self.ax.get_ylabel(), "round-trip time")
+
+    def test_a_large_ratio_is_drawn_at_its_value(self):
+        record = types.SimpleNamespace(ratio=0.07, ratio_low=0.06, ratio_high=0.08)
+
+        fizeau.plot_ratio(self.ax, 0, record, "black")
+        fizeau.ratio_axis(self.ax.xaxis, "ratio")
+
+        self.assertEqual(list(self.ax.lines[-1].get_xdata()), [0.07])
+        self.assertLess(self.ax.get_xlim()[0], 0.06)
+
+    def test_lines_do_not_join_runs(self):
+        fizeau.plot_lines(self.ax, self.data.summary(self.rows, "p50"), "message_bytes", "p50")
+
+        self.assertLessEqual({"overview: tcp-nio", "quick: tcp-nio"}, set(self.ax.get_legend_handles_labels()[1]))
+
+    def test_ranges_name_the_run(self):
+        fizeau.plot_ranges(self.ax, self.data.summary(self.rows, "p50"), "p50")
+
+        self.assertEqual({tick.get_text() for tick in self.ax.get_yticklabels()}, {"overview: tcp-nio", "quick: tcp-nio"})
