@@ -26,6 +26,20 @@ jobs:
       # Runs as root, because the tests create network namespaces. The script installs its prerequisites.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: ./mvnw -B -ntp -Dfast=tests test
+      - run: ./mvnw -B -ntp -Dfast -Prelease package
+      - run: .ci/check-archive bench/target/fizeau-*.tar.gz
+
   archive:
     if: github.event_name == 'release'
     needs: checks
