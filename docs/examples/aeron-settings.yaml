@@ -4,3 +4,4 @@ sizes: 4096
 variants:
   default: {transport: aeron-udp}
   jumbo: {transport: "aeron-udp?mtu=8192"}
+rounds: 6
