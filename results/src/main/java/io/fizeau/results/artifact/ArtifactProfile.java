@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ArtifactProfile {
     /** Sufficient for every claim, but few forks give wide confidence intervals. */
     SHORT,
-    /** Several hours: the same runs with the fork count of the standard profile. */
+    /** Several hours: the same runs with 15 rounds. */
     FULL;
 
     /** Returns the name used on the command line and in {@code plan.json}. */

@@ -31,7 +31,7 @@ public final class ArtifactCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "PROFILE",
-            description = "short (about 2.5 hours) or full (about 14 hours); default: ${DEFAULT-VALUE}")
+            description = "short (about 2 hours) or full (about 6 hours); default: ${DEFAULT-VALUE}")
     private ArtifactProfile profile = ArtifactProfile.SHORT;
 
     @Option(

@@ -17,10 +17,13 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a listener's directory is removed only by that listener or after its death, even under races. */
 @Timeout(60)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "shm needs Linux")
 class ListenerDirectoryIT {
     private static final int MAX_MESSAGE = ShmLayout.MIN_MESSAGE_LIMIT_BYTES;
     private static final int ROUNDS = 100;

@@ -13,9 +13,12 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests liveness detection of running, stopped, dead and zombie processes. */
 @Timeout(60)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "shm needs Linux")
 class ProcessMonitorIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -13,8 +13,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests a concurrent close at each stage of an accept. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "shm needs Linux")
 class ShmConnectionIT {
     private static final int MAX_MESSAGE = ShmLayout.MIN_MESSAGE_LIMIT_BYTES;
 

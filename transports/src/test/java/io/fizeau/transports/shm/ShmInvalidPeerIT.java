@@ -32,6 +32,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * other peers.
  */
 @Timeout(60)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "shm needs Linux")
 class ShmInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int OTHER_UID = 54_321;

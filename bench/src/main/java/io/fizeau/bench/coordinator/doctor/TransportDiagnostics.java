@@ -103,10 +103,8 @@ final class TransportDiagnostics {
     private static DiagnosticFinding featureFinding(
             final OptionalFeature feature, final ConfiguredTransport transport) {
         final Availability availability = transport.availability();
-        return DiagnosticFinding.ok(
-                feature.subject,
-                availability.isAvailable()
-                        ? "available: " + transport
-                        : "unavailable in " + transport + ": " + availability.reason());
+        return availability.isAvailable()
+                ? DiagnosticFinding.ok(feature.subject, "available: " + transport)
+                : DiagnosticFinding.warn(feature.subject, "unavailable in " + transport, availability.reason());
     }
 }

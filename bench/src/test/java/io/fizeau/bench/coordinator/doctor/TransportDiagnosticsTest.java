@@ -36,9 +36,10 @@ class TransportDiagnosticsTest {
     @Test
     void shouldReportAvailabilityOfVirtualThreadsAndConscrypt() {
         for (String subject : List.of("virtual threads", "Conscrypt")) {
-            assertThat(find(subject, OptionalLong.empty(), Availability.available())
-                            .text())
-                    .matches("(available: |unavailable in ).*");
+            DiagnosticFinding finding = find(subject, OptionalLong.empty(), Availability.available());
+
+            assertThat(finding.text())
+                    .startsWith(finding.level() == DiagnosticLevel.OK ? "available: " : "unavailable in ");
         }
     }
 
