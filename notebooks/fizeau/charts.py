@@ -18,23 +18,26 @@ _RUN_COLOURS = ["#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9"
 
 
 def _family(transport):
-    return str(transport).split(" [")[0].split("?")[0].split("+")[0]
+    """Returns the consensus protocol of a spec string, or else its transport's name."""
+    names = [part.split("?")[0] for part in str(transport).split(" [")[0].split("+")]
+    return names[-1] if names[-1] in COLOURS else names[0]
 
 
 def colour(transport):
-    """Returns the transport's colour, which is the same in every chart. Options and layers do not change it."""
+    """Returns the transport's colour, which is the same in every chart. Options and layers do not change it,
+    except that a consensus protocol has its own."""
     family = _family(transport)
     if family in COLOURS:
         return COLOURS[family]
-    fallback = COLOURS.get("*", _RUN_COLOURS)  # Same rule as the HTML report.
+    fallback = COLOURS.get("*", _RUN_COLOURS)
     return fallback[zlib.crc32(family.encode()) % len(fallback)]
 
 
 def series_style(transport, transports=()):
     """Returns the colour, dash pattern and marker of a transport. Series remain distinct in greyscale."""
     families = sorted({_family(t) for t in transports} | {_family(transport)})
-    same_family = {t for t in transports if _family(t) == _family(transport)} | {transport}
-    variants = sorted(same_family, key=lambda t: (len(t), t))
+    same_colour = {t for t in transports if colour(t) == colour(transport)} | {transport}
+    variants = sorted(same_colour, key=lambda t: (len(t), t))
     return {
         "color": colour(transport),
         "linestyle": _DASHES[variants.index(transport) % len(_DASHES)],
@@ -104,7 +107,9 @@ def _format_log_axis(axis, units):
     axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, units)))
     axis.set_minor_formatter(ticker.NullFormatter())
     low, high = axis.get_view_interval()
-    if high / low < 30:
+    if high / low < 5:
+        axis.set_major_locator(ticker.MaxNLocator(nbins=4))
+    elif high / low < 30:
         axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0, 2.0, 5.0)))
 
 

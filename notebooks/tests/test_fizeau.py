@@ -86,3 +86,12 @@ class TwoRunsTest(unittest.TestCase):
         fizeau.plot_ranges(self.ax, self.data.summary(self.rows, "p50"), "p50")
 
         self.assertEqual({tick.get_text() for tick in self.ax.get_yticklabels()}, {"overview: tcp-nio", "quick: tcp-nio"})
+
+
+class StyleTest(unittest.TestCase):
+    def test_transports_of_one_chart_are_distinguishable(self):
+        transports = ["tcp-nio", "tcp-nio+raft", "tcp-nio+multi-paxos", "http1", "http1?client=plain", "http2", "shm"]
+
+        styles = [fizeau.series_style(transport, transports) for transport in transports]
+
+        self.assertEqual(len({(style["color"], style["linestyle"]) for style in styles}), len(transports))
