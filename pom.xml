@@ -355,6 +355,7 @@
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${test.jit}</JAVA_TOOL_OPTIONS>
               <FIZEAU_KEYS>${project.build.directory}/test-keys</FIZEAU_KEYS>
+              <FIZEAU_AERON_FALLBACK_DIR>${java.io.tmpdir}</FIZEAU_AERON_FALLBACK_DIR>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
@@ -369,6 +370,7 @@
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${test.jit}</JAVA_TOOL_OPTIONS>
               <FIZEAU_KEYS>${project.build.directory}/test-keys</FIZEAU_KEYS>
+              <FIZEAU_AERON_FALLBACK_DIR>${java.io.tmpdir}</FIZEAU_AERON_FALLBACK_DIR>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <!-- Prevents the slowest test classes of bench, the suite tests, from starting last. -->

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.IoUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The default location and names of the directories of embedded drivers. A name contains the PID and the PID namespace,
@@ -20,15 +21,26 @@ import org.agrona.IoUtil;
  */
 public final class DriverDirectories {
     private static final Path SHARED_MEMORY_DIRECTORY = Path.of("/dev/shm");
+    private static final long MIN_SHARED_MEMORY_BYTES = 1L << 30;
     private static final String PREFIX = "fizeau-aeron-";
 
     private DriverDirectories() {}
 
     /**
      * Returns the parent of the driver directories: {@code /dev/shm} if it exists, otherwise the temporary directory.
-     * {@link #availability()} checks whether it is usable.
+     * The environment variable {@code FIZEAU_AERON_FALLBACK_DIR} names a substitute for a {@code /dev/shm} that is
+     * missing or smaller than 1 GiB. {@link #availability()} checks whether the result is usable.
      */
     public static Path parent() {
+        // Unlike the free space, the total size is constant, so all processes of a run choose the same directory.
+        return parent(SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace(), System.getenv("FIZEAU_AERON_FALLBACK_DIR"));
+    }
+
+    /** Chooses the parent. The fallback is opt-in, because writeback to a disk can add to Aeron's latency. */
+    static Path parent(final long sharedMemoryBytes, final @Nullable String fallback) {
+        if (sharedMemoryBytes < MIN_SHARED_MEMORY_BYTES && fallback != null && !fallback.isEmpty()) {
+            return Path.of(fallback);
+        }
         return Files.isDirectory(SHARED_MEMORY_DIRECTORY) ? SHARED_MEMORY_DIRECTORY : Path.of(IoUtil.tmpDirName());
     }
 

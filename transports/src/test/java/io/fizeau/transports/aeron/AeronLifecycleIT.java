@@ -171,7 +171,7 @@ class AeronLifecycleIT {
     @Tag("alone")
     @Test
     void shouldDeleteStaleDirectoryAndItsOwn() throws IOException {
-        final Path parent = Files.isDirectory(Path.of("/dev/shm")) ? Path.of("/dev/shm") : Path.of("/tmp");
+        final Path parent = DriverDirectories.parent();
         // This PID is above Linux's max.
         final Path stale = Files.createDirectories(parent.resolve("fizeau-aeron-999999999-1"));
         Files.writeString(stale.resolve("cnc.dat"), "left by a killed process");
