@@ -65,6 +65,8 @@ class ImpairedSuitesIT {
         assertThat(note("overLink")).contains("is reached at");
     }
 
+    /** Runs alone, because an Aeron client fails if other tests starve it for its liveness timeout. */
+    @Tag("alone")
     @Test
     void shouldMeasureAeronLossRecovery() throws Exception {
         run("LossRecoveryBenchmark.closed", 2_000, "transport=aeron-udp", "impair=loss=5%:delay=1ms:seed=42");
