@@ -102,9 +102,8 @@ def count_text(value):
     return _scaled(value, _COUNTS)
 
 
-def _format_log_axis(axis, units):
+def _set_log_ticks(axis):
     axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0,)))
-    axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, units)))
     axis.set_minor_formatter(ticker.NullFormatter())
     low, high = axis.get_view_interval()
     if high / low < 5:
@@ -113,24 +112,22 @@ def _format_log_axis(axis, units):
         axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0, 2.0, 5.0)))
 
 
-def time_axis(axis, label, log=True):
-    """Formats an axis of nanosecond values with a unit on each tick. Call it after plotting."""
+def _format_axis(axis, label, units, log):
     if log:
         axis.axes.set_yscale("log") if axis.axis_name == "y" else axis.axes.set_xscale("log")
-        _format_log_axis(axis, _TIMES)
-    else:
-        axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, _TIMES)))
+        _set_log_ticks(axis)
+    axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, units)))
     axis.set_label_text(label)
+
+
+def time_axis(axis, label, log=True):
+    """Formats an axis of nanosecond values with a unit on each tick. Call it after plotting."""
+    _format_axis(axis, label, _TIMES, log)
 
 
 def count_axis(axis, label, log=True):
     """Formats an axis of counts or rates with SI prefixes. Call it after plotting."""
-    if log:
-        axis.axes.set_yscale("log") if axis.axis_name == "y" else axis.axes.set_xscale("log")
-        _format_log_axis(axis, _COUNTS)
-    else:
-        axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: _scaled(v, _COUNTS)))
-    axis.set_label_text(label)
+    _format_axis(axis, label, _COUNTS, log)
 
 
 MAX_RATIO = 5.0  # A confidence interval is drawn up to this factor from its ratio.
