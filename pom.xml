@@ -52,6 +52,9 @@
       transport occupies a CPU.
     -->
     <test.forks>2</test.forks>
+    <!-- JUnit tag expressions that select the tests. CONTRIBUTING.md explains the tags. -->
+    <test.tags.default>!full &amp; (essential | !essential-only)</test.tags.default>
+    <test.tags>${test.tags.default}</test.tags>
 
     <!-- Versions that are used more than once, or recorded in the run manifest. -->
     <protobuf.version>4.36.2</protobuf.version>
@@ -358,6 +361,7 @@
               <FIZEAU_AERON_FALLBACK_DIR>${java.io.tmpdir}</FIZEAU_AERON_FALLBACK_DIR>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
+            <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -531,7 +535,7 @@
       </properties>
     </profile>
 
-    <!-- `-Dfast=tests`: compiles without checks and runs the unit tests, except those that take seconds. -->
+    <!-- `-Dfast=tests`: compiles without checks and runs the unit tests, except the simulations. -->
     <profile>
       <id>fast-tests</id>
       <activation>
@@ -543,9 +547,25 @@
       <properties>
         <skipTests>false</skipTests>
         <maven.test.skip>false</maven.test.skip>
-        <!-- The first pattern is Surefire's default exclusion. -->
-        <surefire.excludes>**/*$*,**/ArchitectureTest*,**/BuildQueryTest*,**/*CalibrationTest*,**/CurvesTest*,**/FlowTest*,**/FuzzTest*,
-          **/GoldenOutputTest*,**/ConsensusLatencyModelTest*,**/ExpectedValuesTest*,**/MutantsTest*,**/SpuriousRetransmissionsTest*,**/OpenLoopTest*,**/*SchedulesTest*</surefire.excludes>
+        <test.tags>!full &amp; !simulation</test.tags>
+      </properties>
+    </profile>
+
+    <!-- `-Pfull`: all tests. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <test.tags>full | !full</test.tags>
+      </properties>
+    </profile>
+
+    <!-- `-Prest`: what -Pfull adds, for use after a plain `verify`. -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <test.tags>!(${test.tags.default})</test.tags>
+        <checkstyle.skip>true</checkstyle.skip>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
 
@@ -667,7 +687,7 @@
                   <goal>integration-test</goal>
                 </goals>
                 <configuration>
-                  <excludedGroups>alone</excludedGroups>
+                  <groups>(${test.tags}) &amp; !alone</groups>
                 </configuration>
               </execution>
               <!-- Timing-sensitive or resource-intensive tests run serially: @Tag("alone"). -->
@@ -677,7 +697,7 @@
                   <goal>integration-test</goal>
                 </goals>
                 <configuration>
-                  <groups>alone</groups>
+                  <groups>(${test.tags}) &amp; alone</groups>
                   <forkCount>1</forkCount>
                   <!-- A class may have tagged and untagged tests, and therefore two reports. -->
                   <reportNameSuffix>alone</reportNameSuffix>

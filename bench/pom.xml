@@ -161,6 +161,10 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <directory>../config/profiles</directory>
+        <targetPath>io/fizeau/bench/coordinator/cli/profiles</targetPath>
+      </resource>
       <!-- For `fizeau new`: the project templates, the SPI sources and the Maven wrapper. -->
       <resource>
         <directory>src/main/project</directory>

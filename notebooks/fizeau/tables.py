@@ -98,6 +98,28 @@ class Data:
             out = out.merge(spread, on=["run", "row"], how="left")
         return out
 
+    def history(self, metric):
+        """Returns the ``summary`` of every row that has the metric, in chronological order.
+
+        Only rows with equal ``machine`` and ``scenario`` belong in one chart. ``machine`` describes the host and the
+        network, and ``scenario`` is the benchmark with all parameters except the transport and the variant.
+        ``uncertain`` is true if the value of any fork is.
+        """
+        runs = self.runs.assign(started_at=pd.to_datetime(self.runs.started_at.map(pd.Timestamp), utc=True))
+        runs["machine"] = [
+            ", ".join(str(part) for part in (r.host_name, r.cpu, f"{r.cpus:.0f} CPUs", r.topology, r.hosts, r.kernel)
+                      if pd.notna(part))
+            for r in runs.itertuples()
+        ]
+        uncertain = self.values(self.rows, metric).groupby(["run", "row"]).uncertain.any().reset_index()
+        rows = self.summary(self.rows, metric).merge(uncertain, on=["run", "row"])
+        rows = rows.merge(runs[["run", "started_at", "machine"]].dropna(), on="run")
+        rows["scenario"] = [
+            " ".join([r.benchmark, *(f"{k}={v}" for k, v in sorted(r.params.items()) if k not in ("transport", "variant"))])
+            for r in rows.itertuples()
+        ]
+        return rows.sort_values("started_at", kind="stable")
+
     def find_rows(self, run, benchmark, params):
         """Returns the rows of a run with this benchmark and these parameters, given as JSON."""
         rows = self.rows[(self.rows.run == run) & (self.rows.benchmark == benchmark)]

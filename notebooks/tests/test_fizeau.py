@@ -1,5 +1,6 @@
 """Tests the package on the reference runs. Needs a built launcher."""
 
+import dataclasses
 import html
 import pathlib
 import re
@@ -33,7 +34,6 @@ class AgreementTest(unittest.TestCase):
             ]
         records = fizeau.show(run)
         records = records[records.benchmark.str.contains("RoundTrip") & (records.metric == "p50")]
-        records = records[records.transport != "inproc"]
         self.assertGreaterEqual(len(records), 4)
         for record in records.itertuples():
             with self.subTest(record.transport):
@@ -81,6 +81,16 @@ class TwoRunsTest(unittest.TestCase):
         fizeau.plot_lines(self.ax, self.data.summary(self.rows, "p50"), "message_bytes", "p50")
 
         self.assertLessEqual({"overview: tcp-nio", "quick: tcp-nio"}, set(self.ax.get_legend_handles_labels()[1]))
+
+    def test_history_is_chronological_and_separates_hosts(self):
+        runs = self.data.runs.assign(cpu="A CPU", kernel="Linux", started_at=["2026-02-01T00:00:00Z", "2026-01-01T00:00:00.5Z"])
+
+        same = dataclasses.replace(self.data, runs=runs.assign(host_name="a")).history("p50")
+        different = dataclasses.replace(self.data, runs=runs.assign(host_name=["a", "b"])).history("p50")
+
+        self.assertEqual(list(same.run.unique()), list(reversed(runs.run.tolist())))
+        self.assertEqual(same.machine.nunique(), 1)
+        self.assertEqual(different.machine.nunique(), 2)
 
     def test_ranges_name_the_run(self):
         fizeau.plot_ranges(self.ax, self.data.summary(self.rows, "p50"), "p50")

@@ -3,7 +3,7 @@
  *
  *   cc -std=c99 -O2 -o clock_cost clock_cost.c && ./clock_cost
  *
- * Prints one line, the least of 21 batches, because interruptions only ever add:
+ * Prints one line, the least of 100 batches, because interruptions only ever add:
  *
  *   cost=23.81
  *
@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <time.h>
 
-enum { BATCHES = 21, READS = 100000 };
+enum { BATCHES = 100, READS = 20000 };
 
 static int64_t now_ns(void) {
     struct timespec t;

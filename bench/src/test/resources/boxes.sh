@@ -41,7 +41,7 @@ AuthorizedKeysFile $dir/key.pub
 PidFile $dir/pid$box
 StrictModes no
 UsePAM no
-SetEnv HOME=$dir/box$box JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true
+SetEnv HOME=$dir/box$box "JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1"
 EOF
             printf 'Host box%s\n HostName 10.77.0.%s\n' "$box" "$box" >>"$dir/config"
             [ -f "$dir/box$box.sh" ] || : >"$dir/box$box.sh"

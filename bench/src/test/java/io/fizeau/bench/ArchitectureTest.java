@@ -19,8 +19,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.layer.LayeredConnection;
-import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import java.util.List;
@@ -226,20 +224,6 @@ class ArchitectureTest {
                 CORE + name, Stream.of(others.split(" ")).map(CORE::concat).toArray(String[]::new));
     }
 
-    /** A fault that cooperates with the stall recorder, directly or through {@code IdleMode}, validates nothing. */
-    @Test
-    void shouldInjectFaultsThroughTheTransportSpiOnly() {
-        String faults = "io.fizeau.bench.coordinator.selftest.fault";
-        assertDependsOnlyOn(faults, CORE + "transport", CORE + "layer", CORE + "settings");
-        noClasses()
-                .that()
-                .resideInAPackage(faults)
-                .should()
-                .dependOnClassesThat(resideInAPackage(CORE + "settings")
-                        .and(not(type(Option.class).or(type(Settings.class)))))
-                .check(CLASSES);
-    }
-
     @Test
     void shouldCallSystemExitOnlyInMainClasses() {
         noClasses()
@@ -252,9 +236,9 @@ class ArchitectureTest {
     }
 
     /**
-     * Settings are passed as records. The exceptions are {@code host}, which only describes the machine; datagram
-     * tracing and the poll log, which do not affect behaviour; and the link and plug-in locations,
-     * which reach every process of a run as system properties.
+     * Settings are passed as records. The exceptions are {@code host}, which only describes the machine; the poll log,
+     * which does not affect behaviour; and the link and plug-in locations, which reach
+     * every process of a run as system properties.
      */
     @Test
     void shouldReadSystemPropertiesOnlyInBench() {
@@ -266,7 +250,6 @@ class ArchitectureTest {
                         "io.fizeau.core.host..",
                         "io.fizeau.core.poll",
                         "io.fizeau.core.registry",
-                        "io.fizeau.transports.datagram.trace..",
                         "io.fizeau.transports.link")
                 .should()
                 .callMethodWhere(READS_A_SYSTEM_PROPERTY)

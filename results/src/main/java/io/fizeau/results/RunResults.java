@@ -6,7 +6,6 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.document.OutputFormat;
-import io.fizeau.results.report.EarlierRuns;
 import io.fizeau.results.report.HtmlReport;
 import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
@@ -76,13 +75,12 @@ public final class RunResults {
     }
 
     /**
-     * Writes the HTML report into the run folder. Its history section uses the earlier runs in the parent folder.
+     * Writes the HTML report into the run folder.
      *
      * @throws ResultsException if the file cannot be written.
      */
     public WrittenReport writeReport() {
-        final HtmlReport report =
-                RunReport.of(RunEvaluation.of(run, "", options), EarlierRuns.of(run.location()), "fizeau");
+        final HtmlReport report = RunReport.of(RunEvaluation.of(run, "", options), "fizeau");
         final Path file = run.location().resolve(REPORT_FILE);
         try {
             OutputFile.writeNoFollow(file, report.html());

@@ -27,7 +27,6 @@ public final class RunFolderBuilder {
 
     private final Path folder;
     private final ObjectNode manifest = JSON.createObjectNode();
-    private final ObjectNode noise = JSON.createObjectNode();
     private int planned;
     private int finished;
     private int index;
@@ -54,11 +53,6 @@ public final class RunFolderBuilder {
         manifest.putObject("jvm").put("javaVersion", "17.0.15");
         manifest.putArray("transports");
         manifest.putArray("skipped");
-        manifest.putObject("probes")
-                .put("clockCostNs", 22.14)
-                .put("clockTickNs", 10.0)
-                .put("unixSocketRttNsBefore", 3500.0)
-                .put("unixSocketRttNsAfter", 3612.3);
         manifest.putArray("forks");
     }
 
@@ -85,7 +79,7 @@ public final class RunFolderBuilder {
         for (final String guarantee : guarantees) {
             array.add(guarantee);
         }
-        node.put("waitStrategy", waitStrategy).put("crossProcess", !spec.equals("inproc"));
+        node.put("waitStrategy", waitStrategy);
         node.put("available", true).put("reason", "");
         node.putObject("tck").put("verdict", "PASSED").put("detail", "");
         return this;
@@ -108,10 +102,10 @@ public final class RunFolderBuilder {
 
     /** Marks the run as a two-host run. */
     public RunFolderBuilder hosts(final String client, final String server) {
-        manifest.put("topology", "NETWORK")
-                .putObject("probeNotes")
-                .put("network.client", client + " 192.0.2.1, eth0, A Processor, JDK 17")
-                .put("network.server", server + " 192.0.2.2, eth0, A Processor, JDK 17");
+        final ArrayNode hosts = manifest.put("topology", "NETWORK").putArray("hosts");
+        hosts.addObject().put("role", "client").put("host", client).put("address", "192.0.2.1");
+        hosts.addObject().put("role", "server").put("host", server).put("address", "192.0.2.2");
+        hosts.forEach(host -> ((ObjectNode) host).put("description", "eth0, A Processor, JDK 17"));
         return this;
     }
 
@@ -119,15 +113,6 @@ public final class RunFolderBuilder {
         manifest.get("transports").forEach(node -> {
             if (node.get("spec").asText().equals(spec)) {
                 ((ObjectNode) node).put("baseSpec", bare);
-            }
-        });
-        return this;
-    }
-
-    public RunFolderBuilder datagrams(final String spec, final boolean datagrams) {
-        manifest.get("transports").forEach(node -> {
-            if (node.get("spec").asText().equals(spec)) {
-                ((ObjectNode) node).put("datagrams", datagrams);
             }
         });
         return this;
@@ -264,7 +249,7 @@ public final class RunFolderBuilder {
                         "{\"score\": 1000, \"scoreError\": \"NaN\", \"scoreUnit\": \"ops/s\", \"rawData\": [[1000]]}",
                         metrics)
                 .note("link", "tun")
-                .note("link.verdict", "ok")
+                .note("link.status", "OK")
                 .note("impairment", params.getOrDefault("impair", "none"));
     }
 
@@ -342,20 +327,6 @@ public final class RunFolderBuilder {
         finished = Math.max(finished, manifest.get("complete").asBoolean() ? round + 1 : 0);
     }
 
-    /** Adds a one-second noise sample to the most recent fork. Each argument is a JSON object. */
-    public RunFolderBuilder noise(final String fork, final String server, final String host) {
-        final ObjectNode node = noise.withArray("forks").addObject().put("index", index - 1);
-        try {
-            node.set(
-                    "iterations",
-                    JSON.readTree("[{\"iteration\": 1, \"durationMs\": 1000.0, \"fork\": " + fork + ", \"server\": "
-                            + server + ", \"host\": " + host + "}]"));
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return this;
-    }
-
     /** Adds a note to the most recent fork. */
     public RunFolderBuilder note(final String name, final String text) {
         ((ObjectNode) manifest.get("forks").get(index - 1)).withObject("/notes").put(name, text);
@@ -364,9 +335,6 @@ public final class RunFolderBuilder {
 
     /** Writes the manifest and returns the run folder. */
     public Path write() {
-        if (noise.has("forks")) {
-            write("noise.json", noise.put("schema", "fizeau.noise/1").toPrettyString());
-        }
         manifest.putObject("rounds")
                 .put("planned", planned)
                 .put("finished", finished)

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class StoredRuns {
     private StoredRuns() {}
 
-    /** Returns the runs of earlier versions, followed by the reference runs. */
+    /** Returns the test fixtures, followed by the reference runs. */
     public static List<Path> all() throws IOException {
         try (Stream<Path> fixtures = Files.list(Path.of("src/test/runs"));
                 Stream<Path> references = Files.list(Path.of("reference"))) {

@@ -91,7 +91,7 @@ public final class SuiteRunBuilder {
                 primary.toString(),
                 secondary.toString());
         if (params.containsKey("impair")) {
-            builder.note("link", "tun").note("link.verdict", "ok");
+            builder.note("link", "tun").note("link.status", "OK");
         }
     }
 

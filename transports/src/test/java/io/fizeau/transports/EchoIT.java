@@ -23,12 +23,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A smoke test of each transport and threading mode: echoes a stream of messages, then closes. */
 @Timeout(90)
+@Tag("full")
 class EchoIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

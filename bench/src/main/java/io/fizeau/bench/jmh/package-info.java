@@ -1,4 +1,4 @@
-/** JMH profilers and secondary results: latencies, allocation, noise and server costs. */
+/** JMH profilers and secondary results: latencies, allocation, JVM pauses and server costs. */
 @NullMarked
 package io.fizeau.bench.jmh;
 

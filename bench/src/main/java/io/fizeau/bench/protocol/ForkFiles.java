@@ -13,11 +13,6 @@ public final class ForkFiles {
 
     private ForkFiles() {}
 
-    /** Returns the sibling file with the noise of each measurement iteration. */
-    public static Path noiseFile(final Path notesFile) {
-        return notesFile.resolveSibling(String.valueOf(notesFile.getFileName()).replace("notes", "noise"));
-    }
-
     /** Returns the sibling file with the profiles of a fork of {@code --flamegraph}. */
     public static Path profileFile(final Path notesFile) {
         return notesFile.resolveSibling("profile.json");

@@ -1,13 +1,12 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.datagram.trace.Trace;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -42,19 +41,11 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
     }
 
     /**
-     * Starts measuring system noise in the server process, until {@link #stopNoiseMeasurement()}.
-     *
-     * @implSpec Does nothing if the server has no separate process.
+     * Returns the pauses of the server process since its start, or empty if there is no separate process or it does not
+     * respond. May block.
      */
-    default void startNoiseMeasurement() {}
-
-    /**
-     * Stops the measurement started by {@link #startNoiseMeasurement()}.
-     *
-     * @return a line for {@link ServerNoise#parse}, or {@code unavailable: reason}.
-     */
-    default String stopNoiseMeasurement() {
-        return "unavailable: the server shares the fork's process";
+    default Optional<JvmPauses> pauses() {
+        return Optional.empty();
     }
 
     /**
@@ -87,14 +78,6 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
      */
     default Map<String, Long> datagramCounters() {
         return Map.of();
-    }
-
-    /**
-     * Returns a snapshot of the traces of all open nodes in the server process. Takes a few milliseconds. The list is
-     * empty if there is no separate process or tracing is off.
-     */
-    default List<Trace> traces() {
-        return List.of();
     }
 
     /**

@@ -24,11 +24,6 @@ public record ExternalServer(Address address) implements BenchmarkServer {
     }
 
     @Override
-    public String stopNoiseMeasurement() {
-        return UNAVAILABLE;
-    }
-
-    @Override
     public Map<String, String> manifest() {
         return Map.of("server", UNAVAILABLE);
     }

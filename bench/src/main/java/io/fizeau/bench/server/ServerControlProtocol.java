@@ -2,12 +2,12 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
-import io.fizeau.transports.datagram.trace.NodeTraces;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,11 +35,9 @@ public final class ServerControlProtocol {
     /** Commands from the parent. Each response starts with its command. */
     static final String STATS = "stats";
 
-    static final String NOISE_BEGIN = "noise-begin";
-    static final String NOISE_END = "noise-end";
+    static final String PAUSES = "pauses";
     static final String MANIFEST = "manifest";
     static final String COUNTERS = "counters";
-    static final String TRACES = "traces";
     static final String STALLS = "stalls";
     static final String GC_PAUSES = "gc-pauses";
     static final String NOTES = "notes";
@@ -67,25 +65,17 @@ public final class ServerControlProtocol {
         writeLine(out, LISTENING + server.address().text());
         server.notes().forEach((name, value) -> writeLine(out, NOTE + name + '=' + value));
         writeLine(out, READY);
-        final ServerNoise noise = new ServerNoise();
         final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String command = reader.readLine(); command != null; command = reader.readLine()) {
-            writeLine(out, command + ' ' + respond(command, server, noise, profiler));
+            writeLine(out, command + ' ' + respond(command, server, profiler));
         }
     }
 
     private static String respond(
-            final String command,
-            final BenchmarkServer server,
-            final ServerNoise noise,
-            final Optional<ProcessProfiler> profiler) {
+            final String command, final BenchmarkServer server, final Optional<ProcessProfiler> profiler) {
         return switch (command) {
             case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
-            case NOISE_BEGIN -> {
-                noise.begin();
-                yield "";
-            }
-            case NOISE_END -> noise.end();
+            case PAUSES -> JvmPauses.read().format();
             case NOTES -> JsonLine.format(server.notes());
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());
@@ -97,7 +87,6 @@ public final class ServerControlProtocol {
             case GC_PAUSES ->
                 LongStream.of(GcPauseLog.drain()).mapToObj(Long::toString).collect(Collectors.joining(" "));
             case MEMORY -> format(ProcessMemory.afterCollection());
-            case TRACES -> TraceTransfer.write(NodeTraces.snapshotAll());
             case PROFILE_RESUME, PROFILE_PAUSE -> {
                 profiler.ifPresent(command.equals(PROFILE_RESUME) ? ProcessProfiler::resume : ProcessProfiler::pause);
                 yield "";

@@ -36,10 +36,6 @@ final class ServerCosts {
         retiredCounter.add(counter.polls(), counter.usefulPolls());
     }
 
-    boolean isPaused() {
-        return isPaused;
-    }
-
     /** Pauses or resumes counting. Allocations made by this call on a serving thread are not counted. */
     synchronized void setPaused(final boolean shouldPause) {
         if (shouldPause && !isPaused) {

@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.profile.ProcessProfile;
@@ -8,7 +9,6 @@ import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.datagram.trace.Trace;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.LaunchRole;
@@ -20,9 +20,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -140,14 +138,8 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
-    public synchronized void startNoiseMeasurement() {
-        // Waits for the response, so that the initial sample is taken before timing starts.
-        request(ServerControlProtocol.NOISE_BEGIN);
-    }
-
-    @Override
-    public synchronized String stopNoiseMeasurement() {
-        return request(ServerControlProtocol.NOISE_END).orElse("unavailable: the server process did not respond");
+    public synchronized Optional<JvmPauses> pauses() {
+        return request(ServerControlProtocol.PAUSES).map(JvmPauses::parse);
     }
 
     @Override
@@ -180,17 +172,6 @@ public final class ServerProcess implements BenchmarkServer {
     @Override
     public synchronized Map<String, Long> datagramCounters() {
         return request(ServerControlProtocol.COUNTERS).map(CounterLine::parse).orElse(Map.of());
-    }
-
-    @Override
-    public synchronized List<Trace> traces() {
-        final List<Trace> traces = new ArrayList<>();
-        // A remote server must not name a local directory to read and delete.
-        final String directory = isLocal ? request(ServerControlProtocol.TRACES).orElse("") : "";
-        if (!directory.isEmpty()) {
-            TraceTransfer.readAndDelete(Path.of(directory), traces::add);
-        }
-        return traces;
     }
 
     @Override

@@ -120,7 +120,7 @@ public final class ServerThread implements BenchmarkServer {
                 usesInternalThreads || isPolledPerConnection,
                 ServiceTime.parse(settings.serviceTime()),
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
-        echoHandler.setPauseListener(this::setPaused);
+        echoHandler.setPauseListener(costs::setPaused);
         this.isConfined = transport.guarantees().has(Guarantee.THREAD_CONFINED);
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
@@ -177,15 +177,6 @@ public final class ServerThread implements BenchmarkServer {
                 counts.bytes(),
                 counts.corrupt(),
                 errorCount.get() + listener.rejectedCount() + listener.droppedCount()));
-    }
-
-    private void setPaused(final boolean isPaused) {
-        if (costs.isPaused() != isPaused) {
-            // The detector allocates, so it runs while the counters are paused.
-            costs.setPaused(true);
-            stallDetector.setPaused(isPaused);
-            costs.setPaused(isPaused);
-        }
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.noise.ClockProbe;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.suite.baseline.BaselineTrial;
 import io.fizeau.bench.suite.baseline.BaselineType;

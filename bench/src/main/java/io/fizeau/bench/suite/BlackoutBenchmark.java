@@ -2,8 +2,8 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.BlackoutRecovery;
 import io.fizeau.bench.fork.fixture.BlackoutScheduler;
+import io.fizeau.bench.fork.fixture.BlackoutTrial;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
-import io.fizeau.bench.fork.fixture.TracedOpenLoopTrial;
 import io.fizeau.bench.jmh.Disturbances;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
@@ -72,7 +72,7 @@ public class BlackoutBenchmark extends ImpairedParams {
     @Param("10s")
     public String deadline;
 
-    private TracedOpenLoopTrial trial;
+    private BlackoutTrial trial;
     private BlackoutScheduler blackoutScheduler;
 
     /**
@@ -83,7 +83,7 @@ public class BlackoutBenchmark extends ImpairedParams {
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
         final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
-        trial = TracedOpenLoopTrial.open(
+        trial = BlackoutTrial.open(
                 impairedSettings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes),
                 openLoopParams,
                 OpenLoopParams.maxIterationSeconds(params));

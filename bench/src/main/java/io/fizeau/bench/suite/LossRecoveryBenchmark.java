@@ -1,7 +1,6 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.LossAffectedEstimate;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
@@ -44,23 +42,10 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * configuration with {@code loss} 0.
  *
  * <p>Secondary results: the percentiles of all messages; {@code affected.estimated}, the estimated percentiles of
- * loss-affected messages ({@link LossAffectedEstimate}); {@code affected.traced}, their exact percentiles from client
- * and server traces of the built-in protocols ({@link io.fizeau.bench.fork.fixture.LossAffectedTraces}); the protocol
- * counters ({@link io.fizeau.bench.fork.counters.TransportCounters}); and the model predictions {@code model:*}
+ * loss-affected messages ({@link LossAffectedEstimate}); the protocol counters
+ * ({@link io.fizeau.bench.fork.counters.TransportCounters}); and the model predictions {@code model:*}
  * ({@link ModelMetrics}).
  */
-@Fork(
-        value = 2,
-        jvmArgs = {
-            BenchmarkJvm.ADD_OPENS,
-            BenchmarkJvm.NATIVE_ACCESS,
-            BenchmarkJvm.COLLECTOR,
-            BenchmarkJvm.HEAP_MIN,
-            BenchmarkJvm.HEAP_MAX,
-            BenchmarkJvm.COMPILE_QUIETLY,
-            BenchmarkJvm.COMPILE_STUBS_EARLY,
-            BenchmarkJvm.ENABLE_TRACING
-        })
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 2, time = 5)
 public class LossRecoveryBenchmark extends BaseBenchmark {
@@ -165,8 +150,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                                     report, fixture.costMetrics(sentCount, loop.usefulPollFraction())),
                             loop),
                     report.responseTime(),
-                    sendIntervalNs,
-                    sentCount);
+                    sendIntervalNs);
         }
     }
 
@@ -210,15 +194,13 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                                     serviceTimes, fixture.costMetrics(counts.received(), loop.usefulPollFraction())),
                             loop),
                     serviceTimes,
-                    Double.POSITIVE_INFINITY,
-                    counts.received());
+                    Double.POSITIVE_INFINITY);
         }
     }
 
     /** Resets the counters. Call after the loop's phase has begun. */
     private static void startCounters(final BenchmarkFixture fixture) {
         fixture.protocolCounters().begin();
-        fixture.lossTraces().begin();
         fixture.beginIteration();
     }
 
@@ -227,14 +209,12 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
      *
      * @param latencies the latencies of all messages.
      * @param sendIntervalNs the interval between sends; infinite for a closed loop.
-     * @param messageCount the number of messages with an in-order response.
      */
     private static void publishMetrics(
             final BenchmarkFixture fixture,
             final IterationMetrics metrics,
             final LatencyDistribution latencies,
-            final double sendIntervalNs,
-            final long messageCount) {
+            final double sendIntervalNs) {
         final TrialImpairment impairment = fixture.impairment();
         final List<SecondaryMetric> modelMetrics =
                 ModelMetrics.recovery(fixture.protocolCounters().protocol(), impairment, sendIntervalNs);
@@ -252,9 +232,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                 .with(workload.sizes().isEmpty() ? modelMetrics : List.of());
         final LossAffectedEstimate estimate =
                 LossAffectedEstimate.of(latencies, impairment, rtoMs * TimeUnit.MILLISECONDS.toNanos(1));
-        fixture.lossTraces()
-                .addTo(isEstimated ? estimate.addTo(combinedMetrics) : combinedMetrics, messageCount)
-                .publish();
+        (isEstimated ? estimate.addTo(combinedMetrics) : combinedMetrics).publish();
         fixture.endIteration();
     }
 

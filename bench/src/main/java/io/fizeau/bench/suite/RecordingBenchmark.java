@@ -1,7 +1,6 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.PacedSender;
@@ -29,7 +28,7 @@ import org.openjdk.jmh.annotations.State;
  * baseline is {@link #baseline}, which makes the same clock and sink calls without bookkeeping. {@link #recordLatencies}
  * measures only the recording: five histograms, episodes and the timeline. {@link #receive} measures the
  * receive side: the response tracker and three histograms. {@link #send} measures the send side: schedule, pacing, the
- * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall correction.
+ * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall detection.
  * Each message also needs four reads of the real clock; see {@link BaselineBenchmark#clockCost}.
  */
 @State(Scope.Thread)
@@ -100,34 +99,27 @@ public class RecordingBenchmark extends BaseBenchmark {
         return responseNs;
     }
 
-    /**
-     * Emits a heartbeat and logs the message. Reads the clock once, as the real loop does. Returns the last timestamp.
-     */
+    /** Emits a heartbeat. Reads the clock once, as the real loop does. Returns the last timestamp. */
     @Benchmark
     @OperationsPerInvocation(BATCH_SIZE)
     public long stallDetection(final StallRecordingState state) {
-        state.messageLog.clear();
         long nowNs = 0;
         for (int i = 0; i < BATCH_SIZE; i++) {
-            final long intendedNs = nowNs;
             nowNs = System.nanoTime();
             state.stallDetector.heartbeat(nowNs);
-            state.messageLog.onResponse(state.messageLog.onSend(intendedNs), nowNs);
         }
         return nowNs;
     }
 
-    /** The stall detector and message log of the benchmark thread. */
+    /** The stall detector of the benchmark thread. */
     @State(Scope.Thread)
     public static class StallRecordingState {
-        private final MessageLog messageLog = new MessageLog();
         private StallDetector stallDetector;
 
         /** Starts stall detection. */
         @Setup
         public void setUp() {
             stallDetector = StallDetector.open();
-            messageLog.reserve(BATCH_SIZE);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
@@ -50,12 +51,11 @@ class ServerProcessIT {
     }
 
     @Test
-    void shouldReportNoiseAndJvmManifest() {
+    void shouldReportPausesAndJvmManifest() {
         try (ServerProcess server = ServerProcess.start("tcp-nio", "auto", UNPINNED)) {
-            assertThat(ServerNoise.parse(server.stopNoiseMeasurement())).isEmpty();
-            server.startNoiseMeasurement();
-            assertThat(ServerNoise.parse(server.stopNoiseMeasurement()))
-                    .hasValueSatisfying(noise -> assertThat(noise.durationNs()).isPositive());
+            final JvmPauses before = server.pauses().orElseThrow();
+            assertThat(server.memory()).as("forces a GC").isPresent();
+            assertThat(server.pauses().orElseThrow().since(before).gcCount()).isPositive();
             assertThat(server.manifest())
                     .containsEntry("collector", JvmManifest.read().get("collector"))
                     .containsKeys("javaVersion", "flag.MaxHeapSize");
@@ -93,7 +93,7 @@ class ServerProcessIT {
         server.close();
         assertThat(server.handle().isAlive()).isFalse();
         assertThat(server.statistics()).isEmpty();
-        assertThat(server.stopNoiseMeasurement()).startsWith("unavailable: ");
+        assertThat(server.pauses()).isEmpty();
         assertThat(server.manifest()).containsKey("server");
     }
 

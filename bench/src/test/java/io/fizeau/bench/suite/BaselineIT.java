@@ -6,6 +6,7 @@ import io.fizeau.bench.jmh.ServerProfiler;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs each baseline briefly through JMH, as a smoke test. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class BaselineIT {
     @ParameterizedTest
     @ValueSource(strings = {"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})

@@ -1,12 +1,10 @@
 package io.fizeau.bench.suite;
 
+import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.core.transport.Availability;
-import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class ImpairedSuitesIT {
     private static final String LINK = "tun";
 
@@ -35,12 +34,7 @@ class ImpairedSuitesIT {
 
     @BeforeAll
     static void assumeLinkAvailable() {
-        final Availability availability = Links.named(LINK).availability();
-        if (!availability.isAvailable()) {
-            System.err.println("SKIPPED: the impaired-link suites, because link=" + LINK + " is unavailable: "
-                    + availability.reason());
-        }
-        assumeTrue(availability.isAvailable(), availability::reason);
+        assumeTun();
     }
 
     @Test
@@ -83,7 +77,7 @@ class ImpairedSuitesIT {
     }
 
     @Test
-    void shouldIdentifyLossAffectedMessagesFromTraces() throws Exception {
+    void shouldReportArqCountersAndLossAffectedMessages() throws Exception {
         run("LossRecoveryBenchmark.offered", 2_000, "transport=arq-selective", "impair=loss=5%:delay=1ms:seed=42");
 
         assertThat(linkLosses()).isPositive();
@@ -91,15 +85,7 @@ class ImpairedSuitesIT {
         assertThat(rows.get("datagrams.client:retransmitted") + rows.get("datagrams.server:retransmitted"))
                 .isPositive();
         assertThat(rows.get("datagrams.client:corrupt")).isZero();
-        assertThat(rows).containsKeys("affected.traced", "affected.estimated:count");
-        // A lost ACK affects no message. Affected messages cannot outnumber lost packets plus spurious retransmissions.
-        assertThat(rows.get("affected.traced:count"))
-                .isBetween(
-                        linkLosses() / 4.0,
-                        linkLosses()
-                                + rows.get("datagrams.client:duplicate")
-                                + rows.get("datagrams.server:duplicate")
-                                + 2);
+        assertThat(rows.get("affected.estimated:count")).isPositive();
         assertThat(note("protocolCountersServer")).isEqualTo("the server's nodes");
     }
 
@@ -169,7 +155,7 @@ class ImpairedSuitesIT {
         assertThat(rows.get("blackout:duration")).isBetween(199.0, 260.0);
         assertThat(priorRate).isBetween(500.0, 1100.0);
         assertThat(rows.get("blackout:unrecovered")).isZero();
-        assertThat(rows.get("untraced")).isZero();
+        assertThat(rows.get("blackout:unlogged")).isZero();
         assertThat(rows.get("blackout:first")).isBetween(0.0, 5_000.0);
         assertThat(rows.get("blackout:recovered")).isGreaterThanOrEqualTo(rows.get("blackout:first"));
     }

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.jmh.LatencyProfiler;
-import io.fizeau.bench.jmh.NoiseProfiler;
+import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs shortened suites through JMH. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class SuitesIT {
     /** Runs the client in this JVM, which halves the startup time. The server still has its own process. */
     private static final int NO_FORKS = 0;
@@ -48,12 +51,10 @@ class SuitesIT {
     private Path directory;
 
     static Stream<String> transports() {
-        return Transports.installed().transports().values().stream()
-                .filter(transport -> Transports.installed()
-                        .resolve(transport.name())
-                        .availability()
-                        .isAvailable())
-                .map(transport -> transport.name());
+        // Every built-in transport must be available on Linux.
+        return Transports.installed().transports().keySet().stream()
+                .filter(name -> HostPlatform.isLinux()
+                        || Transports.installed().resolve(name).availability().isAvailable());
     }
 
     /** One transport of each kind. A suite sees only what a transport guarantees. */
@@ -95,13 +96,10 @@ class SuitesIT {
         assertThat(secondary(result, "server:cpu.norm")).isPositive();
         assertThat(Files.readString(notes)).contains("\"clientCpu\":", "\"serverCpu\":");
         assertThat(secondary(result, "stalls:fraction")).isFinite();
-        assertThat(secondary(result, "noise:gc.count")).isFinite();
-        assertThat(Files.readString(directory.resolve("noise.json")))
-                .contains("\"iteration\":1", "\"fork\":{", "\"server\":", "\"host\":{");
+        assertThat(secondary(result, "client:gc.count")).isFinite();
         final boolean hasProcess =
                 Transports.installed().resolve(transport).guarantees().has(Guarantee.CROSSES_PROCESSES);
-        assertThat(result.getSecondaryResults().containsKey("noise:server.gc.count"))
-                .isEqualTo(hasProcess);
+        assertThat(result.getSecondaryResults().containsKey("server:gc.count")).isEqualTo(hasProcess);
         assertThat(Files.exists(directory.resolve("server.json"))).isEqualTo(hasProcess);
     }
 
@@ -338,7 +336,7 @@ class SuitesIT {
     private static ChainedOptionsBuilder options(final String benchmark) {
         return new OptionsBuilder()
                 .include(benchmark)
-                .addProfiler(NoiseProfiler.class)
+                .addProfiler(PauseProfiler.class)
                 .addProfiler(ServerProfiler.class)
                 .addProfiler(LatencyProfiler.class)
                 .forks(1)

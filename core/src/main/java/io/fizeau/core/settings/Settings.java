@@ -70,7 +70,7 @@ public final class Settings {
 
     /**
      * Returns these settings with a derived value for an option, unless the option was set explicitly. The derived value
-     * then counts as explicit: {@link #isExplicit} and {@link #explicitValues} report it.
+     * then counts as {@linkplain #isExplicit explicit}.
      *
      * @param <T> the option's type.
      * @throws TransportException if the value is outside the option's limits.
@@ -84,21 +84,11 @@ public final class Settings {
         return explicitValues.containsKey(option.name());
     }
 
-    /** Returns an unmodifiable map of the explicit, unparsed values by name, in spec order. */
-    public Map<String, String> explicitValues() {
-        return explicitValues;
-    }
-
     /** Returns the value of every option, including defaults, in spec syntax and in declaration order. */
     public Map<String, String> formattedValues() {
         final Map<String, String> formattedValues = new LinkedHashMap<>();
         values.forEach((name, value) -> formattedValues.put(name, Option.format(value)));
         return Collections.unmodifiableMap(formattedValues);
-    }
-
-    /** Returns an unmodifiable list of the declared options. */
-    public List<Option<?>> declaredOptions() {
-        return declaredOptions;
     }
 
     @Override

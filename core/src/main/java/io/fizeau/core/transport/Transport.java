@@ -83,7 +83,7 @@ public interface Transport {
 
     /**
      * Returns whether the transport sends UDP datagrams, which the kernel drops silently when a buffer is full. The
-     * harness flags runs in which such drops occur. The default is false.
+     * default is false.
      */
     default boolean sendsDatagrams() {
         return false;

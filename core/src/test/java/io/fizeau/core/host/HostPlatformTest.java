@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,7 +19,7 @@ class HostPlatformTest {
     @ParameterizedTest
     @EnumSource(HostPlatform.class)
     void shouldIdentifyTheOwnerOfNewFiles(HostPlatform platform) throws IOException {
-        assumeTrue(platform == HostPlatform.PORTABLE || HostPlatform.isLinux(), "needs Linux");
+        assumeTrue(platform == HostPlatform.PORTABLE || OS.LINUX.isCurrentOs(), "needs Linux");
 
         assertThat(platform.currentUser()).isEqualTo(Files.getOwner(Files.createFile(directory.resolve("file"))));
     }

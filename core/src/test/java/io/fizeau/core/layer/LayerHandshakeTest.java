@@ -52,21 +52,32 @@ final class LayerHandshakeTest {
 
     @ParameterizedTest
     @EnumSource(ThreadingMode.class)
-    void shouldOpenOnlyAfterHandshakeCompletes(final ThreadingMode mode) {
+    void shouldNotOpenWhileHandshakeIsPending(final ThreadingMode mode) {
+        final ConfiguredTransport plain = transports.resolve("memory");
+        final Listener listener = open(plain).listen(plain.loopbackAddress(), serverHandler);
+        final Connection connection =
+                open(transport("memory", mode, "+password?timeout=20s")).connect(listener.address(), clientHandler);
+
+        // The server has no layer, so it receives the first handshake message and never responds.
+        pollUntil(() -> !serverHandler.lengths.isEmpty());
+
+        assertThat(connection.state()).isEqualTo(ConnectionState.CONNECTING);
+        assertThat(connection.send(message, 0, 10)).isEqualTo(SendStatus.NOT_CONNECTED);
+        assertThat(clientHandler.isOpened).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(ThreadingMode.class)
+    void shouldOpenWhenHandshakeCompletes(final ThreadingMode mode) {
         final ConfiguredTransport transport = transport("memory", mode, "+password");
         final Listener listener = open(transport).listen(transport.loopbackAddress(), serverHandler);
         final Connection connection = open(transport).connect(listener.address(), clientHandler);
 
-        final SendStatus early = connection.send(message, 0, 10);
-        assertThat(connection.state() == ConnectionState.CONNECTING || clientHandler.isOpened)
-                .isTrue();
-        assertThat(early).isIn(SendStatus.NOT_CONNECTED, SendStatus.ACCEPTED);
         pollUntil(() -> clientHandler.isOpened && serverHandler.isOpened);
-        final int before = serverHandler.lengths.size();
         assertThat(connection.send(message, 0, 20)).isEqualTo(SendStatus.ACCEPTED);
-        pollUntil(() -> serverHandler.lengths.size() > before);
+        pollUntil(() -> !serverHandler.lengths.isEmpty());
 
-        assertThat(serverHandler.lengths).endsWith(20);
+        assertThat(serverHandler.lengths).containsExactly(20);
         assertThat(errors).isEmpty();
         assertThat(listener.rejectedCount()).isZero();
     }

@@ -5,8 +5,10 @@ import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK on a stateful transform, with both in-place and copying decodes. */
+@Tag("essential-only")
 final class NumberedLayerConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -20,8 +20,6 @@ final class SettingsTest {
         assertThat(settings.get(FLAG)).isFalse();
         assertThat(settings.isExplicit(COUNT)).isTrue();
         assertThat(settings.isExplicit(FLAG)).isFalse();
-        assertThat(settings.explicitValues()).containsExactly(Map.entry("count", "7"));
-        assertThat(settings.declaredOptions()).containsExactly(COUNT, FLAG);
         assertThat(settings).hasToString("here{count=7}");
     }
 

@@ -4,8 +4,10 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK with blocking sends and polls, to verify that it never blocks on a message that will not arrive. */
+@Tag("full")
 final class BlockingMemoryConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

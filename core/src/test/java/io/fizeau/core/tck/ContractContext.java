@@ -34,6 +34,9 @@ interface ContractContext {
      */
     long SEND_TIME_BUDGET_NS = TimeUnit.SECONDS.toNanos(3);
 
+    /** The tag of the tests that a transport must pass on this host for its benchmark results to be meaningful. */
+    String ESSENTIAL = "essential";
+
     /** The display name pattern of parameterised tests. */
     String DISPLAY_NAME = "{0}";
 

@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,6 +43,7 @@ interface FlowControlContract extends ContractContext {
         assertTrue(server.stats().retries() > 0, "the handler never returned RETRY");
     }
 
+    @Tag(ESSENTIAL)
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES_WITH_REMOTE)
     default void shouldNeitherDropNorDeadlockAnEchoUnderBackPressure(final TckConfig config) {

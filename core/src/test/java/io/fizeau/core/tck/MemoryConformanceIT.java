@@ -4,8 +4,10 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Verifies that the fault-free transport passes, so that failures of its faulty variants are due to their faults. */
+@Tag("essential-only")
 final class MemoryConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

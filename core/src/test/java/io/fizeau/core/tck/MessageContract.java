@@ -19,6 +19,7 @@ import io.fizeau.core.transport.SendStatus;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,7 @@ interface MessageContract extends ContractContext {
     /** The reduced message count for slow transports. */
     int MIN_MESSAGES = 1_000;
 
+    @Tag(ESSENTIAL)
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES_WITH_REMOTE)
     default void shouldEchoEverySizeUpToTheMax(final TckConfig config) {
@@ -67,6 +69,7 @@ interface MessageContract extends ContractContext {
         assertNull(endpoint.reason(), "an oversized message closed the connection");
     }
 
+    @Tag(ESSENTIAL)
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES_WITH_REMOTE)
     default void shouldKeepOrderAndContentOverTenThousandMessages(final TckConfig config) {

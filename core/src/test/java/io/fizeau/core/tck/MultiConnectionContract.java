@@ -1,6 +1,7 @@
 package io.fizeau.core.tck;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.tck.rig.TckClient;
@@ -83,7 +84,9 @@ interface MultiConnectionContract extends ContractContext {
         long rejected = 0;
         for (final byte[] garbage : List.of(negative, huge, http)) {
             try (Socket socket = new Socket()) {
-                Assumptions.assumeTrue(isConnected(socket, address), "no TCP listener at " + address.text());
+                final boolean isConnected = isConnected(socket, address);
+                Assumptions.assumeTrue(isConnected || rejected > 0, "no TCP listener at " + address.text());
+                assertTrue(isConnected, "the listener stopped accepting after it had received garbage");
                 socket.setSoTimeout(10_000);
                 socket.getOutputStream().write(garbage);
                 final long expectedCount = ++rejected;

@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verifies the TCK itself: each injected fault fails its test, and each test has a fault that it detects. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("full")
 final class TckFaultDetectionIT {
     /** Short, because most faults are detected by a timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -21,6 +20,7 @@ import org.junit.platform.engine.support.store.Namespace;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
@@ -35,12 +35,6 @@ import org.opentest4j.IncompleteExecutionException;
 public final class TckRunner {
     /** The test name of a result that applies to the whole run, such as an unavailable transport. */
     static final String WHOLE_TCK = "the whole TCK";
-
-    /** The tests that a transport must pass on this host for its benchmark results to be meaningful. */
-    private static final Set<String> ESSENTIAL_TESTS = Set.of(
-            "shouldEchoEverySizeUpToTheMax",
-            "shouldKeepOrderAndContentOverTenThousandMessages",
-            "shouldNeitherDropNorDeadlockAnEchoUnderBackPressure");
 
     private TckRunner() {}
 
@@ -71,7 +65,8 @@ public final class TckRunner {
             final String nameFilter,
             final Consumer<TckTestResult> onResult) {
         final String lowerCaseFilter = nameFilter.toLowerCase(Locale.ROOT);
-        return run(spec, loader, test -> test.toLowerCase(Locale.ROOT).contains(lowerCaseFilter), onResult);
+        return run(
+                spec, loader, methodFilter(test -> test.toLowerCase(Locale.ROOT).contains(lowerCaseFilter)), onResult);
     }
 
     /**
@@ -84,19 +79,19 @@ public final class TckRunner {
      */
     public static TckReport runEssential(
             final String spec, final ClassLoader loader, final Consumer<TckTestResult> onResult) {
-        return run(spec, loader, ESSENTIAL_TESTS::contains, onResult);
+        return run(spec, loader, TagFilter.includeTags(ContractContext.ESSENTIAL), onResult);
     }
 
     private static TckReport run(
             final String spec,
             final ClassLoader loader,
-            final Predicate<String> isSelected,
+            final PostDiscoveryFilter filter,
             final Consumer<TckTestResult> onResult) {
         final Thread current = Thread.currentThread();
         final ClassLoader previous = current.getContextClassLoader();
         current.setContextClassLoader(loader);
         try {
-            return run(spec, Transports.load(loader), isSelected, TransportConformance.DEFAULT_TIMEOUT, onResult);
+            return run(spec, Transports.load(loader), filter, TransportConformance.DEFAULT_TIMEOUT, onResult);
         } finally {
             current.setContextClassLoader(previous);
         }
@@ -117,13 +112,13 @@ public final class TckRunner {
             final String test,
             final Duration timeout,
             final Consumer<TckTestResult> onResult) {
-        return run(spec, transports, name -> test.isEmpty() || name.equals(test), timeout, onResult);
+        return run(spec, transports, methodFilter(name -> test.isEmpty() || name.equals(test)), timeout, onResult);
     }
 
     private static TckReport run(
             final String spec,
             final Transports transports,
-            final Predicate<String> isSelected,
+            final PostDiscoveryFilter filter,
             final Duration timeout,
             final Consumer<TckTestResult> onResult) {
         transports.resolve(spec);
@@ -137,7 +132,7 @@ public final class TckRunner {
                 .build();
         final LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClass(SpecConformance.class))
-                .filters(methodFilter(isSelected))
+                .filters(filter)
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
                 .build();
         final ResultCollector collector = new ResultCollector(onResult);

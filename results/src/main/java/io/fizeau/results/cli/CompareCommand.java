@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         name = "compare",
         description = {
             "Compares two runs: run folders, or JMH JSON files of any project.",
-            "A verdict needs interleaved runs, or at least two sessions (separate runs) each of baseline and candidate. To compare the variants of one run, use 'fizeau show'."
+            "A verdict needs at least two sessions (separate runs) each of baseline and candidate. To compare the variants of one run, use 'fizeau show'."
         },
         footer = {
             "",

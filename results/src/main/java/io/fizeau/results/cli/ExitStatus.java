@@ -14,7 +14,7 @@ public final class ExitStatus {
     /** The command line or an input file cannot be used. */
     public static final int BAD_INPUT = 2;
 
-    /** A row is invalid and the user passed {@code --strict}, or the regression gate is undecided. */
+    /** A row is invalid and the user passed {@code --strict}, or a gate or a requirement is undecided. */
     public static final int INVALID = 3;
 
     /** An I/O error, such as a full disk, stopped the command. Earlier results are kept. */

@@ -4,7 +4,6 @@ import io.fizeau.results.compare.RunComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.report.ComparisonReport;
-import io.fizeau.results.report.EarlierRuns;
 import io.fizeau.results.report.HtmlReport;
 import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.PackedRun;
@@ -48,7 +47,7 @@ final class ReportOptions {
     /** Writes the report of a run, and returns one error for each input that could not be read. */
     List<String> writeRun(final RunEvaluation evaluation) {
         final Run run = evaluation.run();
-        final HtmlReport report = RunReport.of(evaluation, EarlierRuns.of(run.location()), GENERATOR);
+        final HtmlReport report = RunReport.of(evaluation, GENERATOR);
         write(report.html(), "report.html", List.of(run.location()));
         return report.problems();
     }

@@ -7,14 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "fizeau",
         description = "Reads run folders and JMH JSON files.",
-        subcommands = {
-            ShowCommand.class,
-            CompareCommand.class,
-            HistoryCommand.class,
-            ChooseCommand.class,
-            ExportCommand.class,
-            QueryCommand.class
-        },
+        subcommands = {ShowCommand.class, CompareCommand.class, ExportCommand.class, QueryCommand.class},
         mixinStandardHelpOptions = true)
 public final class ResultsCommand {
     private ResultsCommand() {}

@@ -20,10 +20,6 @@ final class RunListParameter {
     @Mixin
     private RunsDirectoryOption runsDirectory = new RunsDirectoryOption();
 
-    boolean hasExplicitRuns() {
-        return !arguments.isEmpty();
-    }
-
     /** Reads the only named run, or the latest if none is named. */
     Run readOne(final String option) {
         if (arguments.size() > 1) {

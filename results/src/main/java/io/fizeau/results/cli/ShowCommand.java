@@ -8,12 +8,14 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunParts;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.table.RowDetails;
 import io.fizeau.results.table.RunTable;
+import io.fizeau.results.table.SloTable;
 import io.fizeau.results.table.SweepTable;
 import io.fizeau.results.validity.Validity;
 import java.io.PrintWriter;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +35,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Exit status: 0 on success; 1 for a regression, or with --progress until all parts are complete; 2 for bad input or an"
-                    + " incomplete report; 3 if the regression gate is undecided, or with --strict if a row is invalid."
+                    + " incomplete report; 3 if the regression gate is undecided, or with --strict if a row is invalid.",
+            "With --slo: 0 if in every scenario a transport meets the requirements; 1 if in one scenario all fail; otherwise 3."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -73,6 +76,21 @@ public final class ShowCommand implements Callable<Integer> {
     @Mixin
     private ComparisonFlags comparisonFlags = new ComparisonFlags();
 
+    @Option(
+            names = "--slo",
+            split = ",",
+            paramLabel = "LIMIT",
+            description =
+                    "report which transports meet these latency limits, such as p50=20us,p99=5ms; each applies to p50, p90, p99, p99.9, p99.99 or max")
+    private List<String> slo = new ArrayList<>();
+
+    @Option(
+            names = "--needs",
+            split = ",",
+            paramLabel = "GUARANTEE",
+            description = "with --slo: the required guarantees, such as ordered,reliable; 'fizeau list' shows them")
+    private List<String> needs = new ArrayList<>();
+
     @Option(names = "--strict", description = "exit with 3 if any row is invalid")
     private boolean isStrict;
 
@@ -88,16 +106,12 @@ public final class ShowCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** Returns the path of the selected run, which may not exist. */
-    public Path location() {
-        return runsDirectory.resolve(runArgument);
-    }
-
     @Override
     public Integer call() {
         checkOptions();
         final ComparisonOptions options = comparisonFlags.options();
-        final RunFiles files = RunFiles.open(location());
+        final List<SloLimit> limits = SloLimit.parse(slo);
+        final RunFiles files = RunFiles.open(runsDirectory.resolve(runArgument));
         if (isProgressOnly) {
             return showProgress(files);
         }
@@ -108,6 +122,7 @@ public final class ShowCommand implements Callable<Integer> {
                     && parts.startedCount() == 0
                     && parts.problems().isEmpty()
                     && !isStrict
+                    && limits.isEmpty()
                     && !comparisonFlags.isGated()) {
                 showProgress(files);
                 return ExitStatus.OK;
@@ -119,16 +134,24 @@ public final class ShowCommand implements Callable<Integer> {
         final Run loadedRun = runsDirectory.read(runArgument);
         if (loadedRun.manifest().sweep().isPresent()) {
             OptionRules.exclude(spec, "a sweep", COMPARISON_OPTIONS);
+            OptionRules.exclude(
+                    spec, "a sweep: 'fizeau sweep --slo' finds the highest rate within the limits", "--slo");
         }
         return ResultsException.isolate(loadedRun.location(), () -> {
             final RunEvaluation evaluation = RunEvaluation.of(loadedRun, baseline, options);
+            if (!limits.isEmpty()) {
+                return showRequirements(new SloTable(evaluation, limits, needs));
+            }
             return isSvg || reportOptions.isHtml() ? write(evaluation) : show(evaluation);
         });
     }
 
     private void checkOptions() {
         OptionRules.rejectUnless(spec, isSvg || reportOptions.isHtml(), "--html or --svg", "--out", "--open");
-        if (isProgressOnly) {
+        OptionRules.rejectUnless(spec, !slo.isEmpty(), "--slo", "--needs");
+        if (!slo.isEmpty()) {
+            OptionRules.allowOnly(spec, "--slo", "--needs", "--format", "--full");
+        } else if (isProgressOnly) {
             OptionRules.allowOnly(spec, "--progress");
         } else if (isSvg || reportOptions.isHtml()) {
             OptionRules.allowOnly(
@@ -163,6 +186,15 @@ public final class ShowCommand implements Callable<Integer> {
         final List<String> errors = reportOptions.writeRun(evaluation);
         ConsoleMessages.printErrors(spec.commandLine().getErr(), errors);
         return errors.isEmpty() ? ExitStatus.OK : ExitStatus.BAD_INPUT;
+    }
+
+    private int showRequirements(final SloTable table) {
+        formatOption.print(table, !isFull);
+        return switch (table.verdict()) {
+            case MEETS -> ExitStatus.OK;
+            case FAILS -> ExitStatus.FAILED;
+            case UNDECIDED -> ExitStatus.INVALID;
+        };
     }
 
     private int show(final RunEvaluation evaluation) {

@@ -5,7 +5,6 @@ import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.Basis;
 import io.fizeau.results.run.RowKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,13 +109,10 @@ final class ComparisonDocument {
     }
 
     private String design() {
-        return switch (comparison.design()) {
-            case PAIRED, SEQUENTIAL -> "interleaved, paired by round";
-            case SESSIONS ->
-                comparison.base().sessions().size() + " and "
-                        + comparison.candidate().sessions().size() + " sessions, the session is the sample";
-            case SESSION_CONFOUNDED -> "measured at different times";
-        };
+        return comparison.design() == ComparisonDesign.SESSIONS
+                ? comparison.base().sessions().size() + " and "
+                        + comparison.candidate().sessions().size() + " sessions, the session is the sample"
+                : "measured at different times";
     }
 
     /** Returns the number of each verdict, and a sentence for each of the largest significant differences. */
@@ -147,14 +143,12 @@ final class ComparisonDocument {
     }
 
     private List<String> legend() {
-        final String testDescription = switch (comparison.design()) {
-            case PAIRED, SEQUENTIAL -> "the paired t test on the logarithms of the rounds";
-            case SESSIONS -> "Welch's t test on the log means of the sessions";
-            case SESSION_CONFOUNDED -> "Welch's t test on the logarithms of the forks, within these sessions only";
-        };
+        final String testDescription = comparison.design() == ComparisonDesign.SESSIONS
+                ? "Welch's t test on the log means of the sessions"
+                : "Welch's t test on the logarithms of the forks, within these sessions only";
         return List.of(
                 "baseline, candidate: geometric means over forks; ratio: candidate over baseline; CI: from "
-                        + testDescription + ". " + ComparisonTable.LEGEND + ' ' + Basis.LEGEND,
+                        + testDescription + ". " + ComparisonTable.LEGEND,
                 ComparisonTable.verdictLegend(comparison.comparisons()));
     }
 

@@ -1,19 +1,20 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.StallRule;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.stats.HolmCorrection;
 import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
-import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,8 +100,8 @@ final class ComparisonEngine {
      * for the test.
      */
     private MetricComparison estimate(final RowPairing pairing, final Metric metric) {
-        final SideValues baseline = new SideValues(usableSessions(pairing.baseline(), pairing.candidate()), metric);
-        final SideValues candidate = new SideValues(usableSessions(pairing.candidate(), pairing.baseline()), metric);
+        final SideValues baseline = new SideValues(usableSessions(pairing.baseline()), metric);
+        final SideValues candidate = new SideValues(usableSessions(pairing.candidate()), metric);
         final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
@@ -145,8 +146,11 @@ final class ComparisonEngine {
         if (rounds < Verdict.MIN_ROUNDS) {
             return Verdict.TOO_FEW_ROUNDS;
         }
-        return baseline.value.isUncertain()
-                        || candidate.value.isUncertain()
+        if (baseline.canStallsExplain(candidate) || candidate.canStallsExplain(baseline)) {
+            return Verdict.HOST_STALLS;
+        }
+        return baseline.isUncertainWithoutStalls()
+                        || candidate.isUncertainWithoutStalls()
                         || (baseline.isCensored() && candidate.isCensored())
                 ? Verdict.UNCERTAIN
                 : Verdict.INCONCLUSIVE;
@@ -173,17 +177,8 @@ final class ComparisonEngine {
      * Returns the sessions whose forks are used. An invalid side keeps all of its sessions, so that its value can be
      * shown.
      */
-    private List<SessionRow> usableSessions(final List<SessionRow> sessions, final List<SessionRow> otherSideSessions) {
-        if (isInvalid(sessions)) {
-            return sessions;
-        }
-        final Set<String> otherSideIds = validSessions(otherSideSessions).stream()
-                .map(SessionRow::interleavedId)
-                .collect(Collectors.toSet());
-        final List<SessionRow> pairedSessions = validSessions(sessions).stream()
-                .filter(session -> otherSideIds.contains(session.interleavedId()))
-                .toList();
-        return isPaired() && !pairedSessions.isEmpty() ? pairedSessions : validSessions(sessions);
+    private List<SessionRow> usableSessions(final List<SessionRow> sessions) {
+        return isInvalid(sessions) ? sessions : validSessions(sessions);
     }
 
     private static List<SessionRow> validSessions(final List<SessionRow> sessions) {
@@ -259,9 +254,8 @@ final class ComparisonEngine {
                         .mapToDouble(fork -> rowMetric.clampForRatio(rowMetric.valueIn(fork)))
                         .toArray();
                 for (int i = 0; i < values.length; i++) {
-                    final String round = session.interleavedId()
-                            + ' '
-                            + sessionForks.get(i).entry().round();
+                    final String round =
+                            Integer.toString(sessionForks.get(i).entry().round());
                     // Plain JMH files and separate sessions repeat round numbers.
                     valuesByRound.put(
                             valuesByRound.containsKey(round) ? round + '#' + valuesByRound.size() : round, values[i]);
@@ -280,6 +274,32 @@ final class ComparisonEngine {
 
         boolean isPositive() {
             return rowMetric.clampForRatio(value.forks().min()) > 0;
+        }
+
+        /**
+         * Returns whether stalls determine this side's value, and are long enough to explain the other side's too.
+         * Stalls only add latency, so a side whose value is beyond their reach is slower with or without them.
+         */
+        boolean canStallsExplain(final SideValues other) {
+            return isDeterminedByStalls()
+                    && other.value.value()
+                            <= ForkMetrics.summarize(forks, StallRule::maxDelayNs)
+                                    .median();
+        }
+
+        boolean isUncertainWithoutStalls() {
+            return value.isUncertain() && !isDeterminedByStalls();
+        }
+
+        /** Returns whether stalls can determine the value of the median fork. */
+        private boolean isDeterminedByStalls() {
+            final double[] values = new double[forks.size()];
+            final boolean[] isDetermined = new boolean[forks.size()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = rowMetric.valueIn(forks.get(i));
+                isDetermined[i] = rowMetric.forkMetric().isDeterminedByStalls(forks.get(i));
+            }
+            return Summary.of(values, isDetermined).isMedianUncertain();
         }
 
         boolean isCensored() {
@@ -302,14 +322,13 @@ final class ComparisonEngine {
                 warnings.add(absentCount + " of " + NumberFormats.pluralize(forks.size(), "fork") + " without "
                         + rowMetric.id());
             }
-            WarmUpMetrics.warning(forks).ifPresent(warnings::add);
-            if (forks.stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
-                warnings.add(Finding.warning(FindingKind.LEGACY_CORRECTION).text());
+            if (WarmUpMetrics.isUnsettled(forks)) {
+                warnings.add(FindingKind.WARM_UP_UNSETTLED.label());
             }
             if (value.forks().uncertainCount() > 0) {
                 warnings.add(rowMetric.id() + " is uncertain in "
                         + value.forks().uncertainCount() + " of " + NumberFormats.pluralize(forks.size(), "fork")
-                        + ": too few messages or episodes, schedule lag, or (beyond p99) time slices");
+                        + ": host stalls, too few messages or episodes, schedule lag, or (beyond p99) time slices");
             }
             return warnings.stream();
         }

@@ -1,9 +1,7 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -23,7 +21,6 @@ final class ComparisonMetricSelector {
     private final List<RowPairing> pairings;
     private final ComparisonOptions options;
     private final boolean shouldIncludeAllocation;
-    private final Set<RowKey> rawOnlyScenarios;
     private final List<String> errors = new ArrayList<>();
 
     /**
@@ -36,13 +33,6 @@ final class ComparisonMetricSelector {
         this.pairings = pairings;
         this.options = options;
         this.shouldIncludeAllocation = shouldIncludeAllocation;
-        rawOnlyScenarios = pairings.stream()
-                .filter(pairing -> pairing.sessions()
-                        .filter(session -> session.validity().isValid())
-                        .anyMatch(session ->
-                                find(session, Metrics.CORRECTED_P99_ID).isEmpty()))
-                .map(RowPairing::scenario)
-                .collect(Collectors.toSet());
     }
 
     static boolean isAllocation(final Metric metric) {
@@ -55,8 +45,8 @@ final class ComparisonMetricSelector {
      */
     List<Metric> select(final RowPairing pairing) {
         final List<Metric> selected = new ArrayList<>();
-        for (final String id : withCorrectedP99(
-                pairing, options.metrics().isEmpty() ? defaultMetricIds(pairing) : options.metrics())) {
+        for (final String id :
+                new LinkedHashSet<>(options.metrics().isEmpty() ? defaultMetricIds(pairing) : options.metrics())) {
             final List<Metric> foundMetrics = pairing.sessions()
                     .flatMap(session -> find(session, id).stream())
                     .toList();
@@ -100,31 +90,6 @@ final class ComparisonMetricSelector {
                 .toList();
     }
 
-    /**
-     * Inserts the stall-corrected p99 before the raw p99 if every valid row of the scenario has a corrected p99. By
-     * default this applies only to open loops, because in a closed loop the corrected point estimate equals the raw
-     * value.
-     */
-    private Set<String> withCorrectedP99(final RowPairing pairing, final List<String> ids) {
-        final boolean isCorrectionRequested = options.metrics().isEmpty()
-                ? pairing.sessions().allMatch(session -> OpenLoopMetrics.isOpenLoop(session.row()))
-                : ids.contains(Metrics.CORRECTED_P99_ID);
-        final Set<String> result = new LinkedHashSet<>();
-        for (final String id : ids) {
-            if (isCorrectionRequested
-                    && rawId(id).equals(Metrics.P99.id())
-                    && !rawOnlyScenarios.contains(pairing.scenario())) {
-                result.add(Metrics.CORRECTED_P99_ID);
-            }
-            result.add(rawId(id));
-        }
-        return result;
-    }
-
-    private static String rawId(final String id) {
-        return id.equals(Metrics.CORRECTED_P99_ID) ? Metrics.P99.id() : id;
-    }
-
     private static Optional<Metric> find(final SessionRow session, final String id) {
         return RowMetrics.find(session.row(), id).map(RowMetric::metric);
     }
@@ -157,7 +122,7 @@ final class ComparisonMetricSelector {
     List<String> errors() {
         final List<String> allErrors = new ArrayList<>(errors);
         for (final String id : options.metrics()) {
-            if (sessions().allMatch(session -> find(session, rawId(id)).isEmpty())) {
+            if (sessions().allMatch(session -> find(session, id).isEmpty())) {
                 allErrors.add("metric " + id + ": no compared row has it; known metrics: "
                         + sessions()
                                 .flatMap(session -> RowMetrics.of(session.row()).stream())

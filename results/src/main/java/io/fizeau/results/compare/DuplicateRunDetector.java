@@ -30,7 +30,7 @@ final class DuplicateRunDetector {
                     final Path second = runs.get(i).location();
                     throw new ResultsException(second + ": is the same run"
                             + (first.equals(second) ? " given twice" : " as " + first)
-                            + "; 'fizeau run --against self' measures the false-positive rate");
+                            + "; 'fizeau run --against self' compares a build with itself");
                 }
             }
         }

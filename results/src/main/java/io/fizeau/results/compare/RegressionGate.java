@@ -1,7 +1,6 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -30,7 +29,7 @@ public record RegressionGate(GateOutcome outcome, List<String> details, int test
                 .toList();
         final List<String> undecidedReasons = new ArrayList<>();
         comparisons.stream()
-                .filter(comparison -> isUndecided(comparison, comparisons))
+                .filter(RegressionGate::isUndecided)
                 .map(comparison -> nameFunction.apply(comparison) + ": "
                         + comparison.metric().label() + ": "
                         + comparison.verdict().explanation())
@@ -71,17 +70,10 @@ public record RegressionGate(GateOutcome outcome, List<String> details, int test
                 : this;
     }
 
-    private static boolean isUndecided(final MetricComparison comparison, final List<MetricComparison> comparisons) {
+    private static boolean isUndecided(final MetricComparison comparison) {
         return switch (comparison.verdict()) {
             // A new row cannot have regressed.
             case WORSE, BETTER, EQUIVALENT, INCONCLUSIVE, NO_BASELINE -> false;
-            // Host stalls make a raw p99 uncertain. Its stall-corrected counterpart then decides.
-            case UNCERTAIN ->
-                !comparison.metric().id().equals(Metrics.P99.id())
-                        || comparisons.stream()
-                                .noneMatch(other -> other.row().equals(comparison.row())
-                                        && other.metric().id().equals(Metrics.CORRECTED_P99.id())
-                                        && other.verdict().isTested());
             default -> true;
         };
     }

@@ -121,17 +121,15 @@ final class RowMatcher {
             final RowKey matchingKey = unmatched.remove(matchKey.apply(key));
             pairings.add(
                     matchingKey == null
-                            ? new RowPairing(key, base.getOrDefault(key, List.of()), List.of(), "")
+                            ? new RowPairing(base.getOrDefault(key, List.of()), List.of(), "")
                             : new RowPairing(
-                                    matchingKey,
                                     base.getOrDefault(key, List.of()),
                                     candidate.getOrDefault(matchingKey, List.of()),
                                     note));
         }
         unmatched
                 .values()
-                .forEach(key ->
-                        pairings.add(new RowPairing(key, List.of(), candidate.getOrDefault(key, List.of()), "")));
+                .forEach(key -> pairings.add(new RowPairing(List.of(), candidate.getOrDefault(key, List.of()), "")));
     }
 
     /** Returns the parameters that are constant within each side but differ between the sides. */

@@ -7,12 +7,11 @@ import java.util.stream.Stream;
 /**
  * A row and its baseline: the input of the {@link ComparisonEngine}.
  *
- * @param scenario the key of the scenario; either all or none of its pairings are compared by the stall-corrected p99.
  * @param baseline the baseline row of each session that has it; may be empty.
  * @param candidate the compared row of each session that has it; may be empty.
  * @param warning a warning about how the rows were matched; usually empty.
  */
-record RowPairing(RowKey scenario, List<SessionRow> baseline, List<SessionRow> candidate, String warning) {
+record RowPairing(List<SessionRow> baseline, List<SessionRow> candidate, String warning) {
     /** Returns the key of the compared row, or the baseline's key if the row is absent. */
     RowKey key() {
         return (candidate.isEmpty() ? baseline : candidate).get(0).key();

@@ -4,7 +4,6 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.metric.Basis;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.suite.Metric;
@@ -31,7 +30,7 @@ public record RunComparison(
         implements CommandOutput {
     private static final String CSV_HEADER =
             "run_base,run_candidate,benchmark,variant,transport,message_bytes,rate,impair,"
-                    + "params,metric,unit,better,basis,value,min,max,baseline_value,baseline_min,baseline_max,ratio,ratio_low,"
+                    + "params,metric,unit,better,value,min,max,baseline_value,baseline_min,baseline_max,ratio,ratio_low,"
                     + "ratio_high,confidence,pairs,p,p_holm,threshold,detectable,verdict,rank_p,cliffs_delta,n_base,n_candidate,design,"
                     + "notes,benchmark_full";
 
@@ -99,7 +98,6 @@ public record RunComparison(
                 .with("metric", metric.id())
                 .with("unit", metric.unit())
                 .with("better", metric.better().label())
-                .with("basis", Basis.of(metric.id()).label())
                 .with("value", comparison.value().value())
                 .with("min", comparison.value().forks().min())
                 .with("max", comparison.value().forks().max())

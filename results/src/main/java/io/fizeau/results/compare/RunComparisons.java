@@ -1,13 +1,11 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.run.InterleavedPair;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +30,8 @@ public final class RunComparisons {
      * @param options the metrics and the equivalence margin.
      * @param isForced whether to compare despite different topologies, machines or parameter values.
      * @return the comparisons of all rows of either side, and an error for each row that could not be compared.
-     * @throws ResultsException if a run is given twice, a side contains both halves of an interleaved run, the
-     *     topologies or machines differ and the comparison is not forced, or there is nothing to compare.
+     * @throws ResultsException if a run is given twice, the topologies or machines differ and the comparison is not
+     *     forced, or there is nothing to compare.
      */
     public static RunComparison of(
             final ComparisonSide base,
@@ -61,8 +59,6 @@ public final class RunComparisons {
         final List<Run> runs = Stream.concat(base.sessions().stream(), candidate.sessions().stream())
                 .toList();
         DuplicateRunDetector.check(runs);
-        checkInterleavedPairs(base, "base");
-        checkInterleavedPairs(candidate, "candidate");
         checkTopology(base, candidate, isForced);
         final List<String> errors = new ArrayList<>();
         runs.forEach(run -> run.problems().forEach(error -> errors.add(run.location() + ": " + error)));
@@ -85,51 +81,9 @@ public final class RunComparisons {
     }
 
     private static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {
-        final Set<String> baseIds = interleavedIds(base);
-        if (baseIds.size() == base.sessions().size()
-                && baseIds.size() == candidate.sessions().size()
-                && baseIds.equals(interleavedIds(candidate))) {
-            return ComparisonDesign.PAIRED;
-        }
-        return Math.min(countIndependentSessions(base), countIndependentSessions(candidate)) >= Verdict.MIN_SESSIONS
+        return Math.min(base.sessions().size(), candidate.sessions().size()) >= Verdict.MIN_SESSIONS
                 ? ComparisonDesign.SESSIONS
                 : ComparisonDesign.SESSION_CONFOUNDED;
-    }
-
-    /** Counts sessions. The two folders of an interleaved run count as one. */
-    private static long countIndependentSessions(final ComparisonSide side) {
-        return side.sessions().stream()
-                .map(run -> run.manifest()
-                        .interleaved()
-                        .<Object>map(InterleavedPair::id)
-                        .orElseGet(run::identity))
-                .distinct()
-                .count();
-    }
-
-    /** Rejects a side that contains both halves of an interleaved run, which would average baseline and candidate. */
-    private static void checkInterleavedPairs(final ComparisonSide side, final String sideName) {
-        final Map<String, Run> byId = new HashMap<>();
-        for (final Run run : side.sessions()) {
-            final String id =
-                    run.manifest().interleaved().map(InterleavedPair::id).orElse("");
-            final Run other = byId.put(id, run);
-            if (!id.isEmpty() && other != null) {
-                throw new ResultsException(run.location() + ": and " + other.location()
-                        + " are both sides of one interleaved run, and both given as the " + sideName
-                        + ": give one as a session of the base and the other as one of the candidate");
-            }
-        }
-    }
-
-    /**
-     * Returns the IDs of the side's interleaved runs. Their recorded roles are ignored, because the user may swap them.
-     */
-    private static Set<String> interleavedIds(final ComparisonSide side) {
-        return side.sessions().stream()
-                .flatMap(run -> run.manifest().interleaved().stream())
-                .map(interleaved -> interleaved.id())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static void checkTopology(

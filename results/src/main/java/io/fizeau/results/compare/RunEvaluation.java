@@ -38,8 +38,8 @@ public final class RunEvaluation {
             for (final ScenarioMember member : scenario.members()) {
                 scenarioByRow.put(member.key(), scenario);
                 member.baseline()
-                        .ifPresent(key -> pairings.add(new RowPairing(
-                                scenario.key(), List.of(sessionRow(key)), List.of(sessionRow(member.key())), "")));
+                        .ifPresent(key -> pairings.add(
+                                new RowPairing(List.of(sessionRow(key)), List.of(sessionRow(member.key())), "")));
             }
         }
         final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(pairings, options, hasVariants());

@@ -53,11 +53,4 @@ public record Scenario(
                         members.stream().anyMatch(other -> other.baseline().equals(Optional.of(member.key()))))
                 .toList();
     }
-
-    /** Returns the members without the in-process harness baseline, unless there are no others. */
-    public List<ScenarioMember> withoutNoiseFloor() {
-        final List<ScenarioMember> ranked =
-                members.stream().filter(member -> !member.isNoiseFloor()).toList();
-        return ranked.isEmpty() ? members : ranked;
-    }
 }

@@ -36,9 +36,6 @@ final class ScenarioGrouper {
     private static final String RATE_PARAM = "rate";
     private static final String IMPAIR_PARAM = "impair";
 
-    /** The baselines of runs whose manifest names none, in order of preference. */
-    private static final List<String> LEGACY_BASELINES = List.of("tcp-nio", "tcp-blocking");
-
     /** The value of a qualifier that leaves the setting to the operating system. */
     private static final String HOST_DEFAULT = "host";
 
@@ -50,7 +47,7 @@ final class ScenarioGrouper {
     private ScenarioGrouper(final Run run, final String baseline) {
         this.run = run;
         plan = run.manifest().comparison();
-        selectedBaseline = baseline.isEmpty() ? plan.baseline().orElse("") : baseline;
+        selectedBaseline = baseline.isEmpty() ? plan.baseline() : baseline;
         rowNames = new RowNames(run.rows().stream().map(Row::key).toList());
     }
 
@@ -163,8 +160,7 @@ final class ScenarioGrouper {
                     .map(row -> new ScenarioMember(
                             row,
                             memberName(suite, row),
-                            baseline(suite, row, rows).map(Row::key),
-                            isNoiseFloor(suite, row)))
+                            baseline(suite, row, rows).map(Row::key)))
                     .toList();
             final Map<String, String> labels = new LinkedHashMap<>();
             titleParameters.stream()
@@ -237,25 +233,14 @@ final class ScenarioGrouper {
         return value.equals(HOST_DEFAULT) ? "" : value;
     }
 
-    /** Returns whether a row only measures the harness. Such a row is compared only if it is the selected baseline. */
-    private boolean isNoiseFloor(final Suite suite, final Row row) {
-        return comparedParameter(suite).equals(Suite.TRANSPORT)
-                && suite.effectParameters().isEmpty()
-                && !comparedValue(suite, row).equals(selectedBaseline)
-                && run.transport(row.key())
-                        .filter(transport -> !transport.isRanked())
-                        .isPresent();
-    }
-
     /** Returns the row's baseline, or empty if it has none or is itself the baseline. */
     private Optional<Row> baseline(final Suite suite, final Row row, final List<Row> scenario) {
         // Without a manifest it is unknown which forks belong to one round.
-        if (!run.hasManifest() || comparedValue(suite, row).isEmpty() || isNoiseFloor(suite, row)) {
+        if (!run.hasManifest() || comparedValue(suite, row).isEmpty()) {
             return Optional.empty();
         }
-        final List<Row> rows = scenario.stream()
-                .filter(other -> !isNoiseFloor(suite, other) && !showsEffect(suite, other))
-                .toList();
+        final List<Row> rows =
+                scenario.stream().filter(other -> !showsEffect(suite, other)).toList();
         if (showsEffect(suite, row)) {
             return rows.stream()
                     .filter(other -> comparedValue(suite, other).equals(comparedValue(suite, row)))
@@ -300,10 +285,6 @@ final class ScenarioGrouper {
                     .ifPresent(transport ->
                             rules.add(other -> comparedValue(suite, other).equals(transport.baseSpec())));
         } else {
-            for (final String legacyBaseline : plan.baseline().isEmpty() ? LEGACY_BASELINES : List.<String>of()) {
-                rules.add(other -> comparedValue(suite, other).equals(legacyBaseline));
-                rules.add(other -> comparedValue(suite, other).startsWith(legacyBaseline + '?'));
-            }
             rules.add(other -> comparedValue(suite, other).equals(comparedValue(suite, firstRow)));
         }
         return rules.stream();

@@ -9,9 +9,8 @@ import java.util.Optional;
  *
  * @param name the name that distinguishes the row within the scenario.
  * @param baseline the key of the row's baseline; empty if the row is itself a baseline or is not compared.
- * @param isNoiseFloor whether the row measures only the harness.
  */
-public record ScenarioMember(Row row, String name, Optional<RowKey> baseline, boolean isNoiseFloor) {
+public record ScenarioMember(Row row, String name, Optional<RowKey> baseline) {
     /** Returns the key of the row. */
     public RowKey key() {
         return row.key();

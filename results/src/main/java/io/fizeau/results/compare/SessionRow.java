@@ -1,6 +1,5 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.run.InterleavedPair;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -11,9 +10,4 @@ import io.fizeau.results.validity.Validity;
  *
  * @param key the row's key, with the JMH conditions that distinguish it in any session.
  */
-record SessionRow(RowKey key, Run run, Row row, Validity validity) {
-    /** Returns the ID that both folders of a legacy interleaved run share; empty for any other run. */
-    String interleavedId() {
-        return run.manifest().interleaved().map(InterleavedPair::id).orElse("");
-    }
-}
+record SessionRow(RowKey key, Run run, Row row, Validity validity) {}

@@ -25,6 +25,8 @@ public enum Verdict {
     TOO_FEW_ROUNDS("too few rounds", "a verdict needs " + Verdict.MIN_ROUNDS + " rounds"),
     /** The percentile is uncertain on one side, or censored on both. */
     UNCERTAIN("uncertain", "the percentile is uncertain"),
+    /** The percentile is uncertain on one side because of host stalls, which can explain the other side's value too. */
+    HOST_STALLS("host stalls", "host stalls can determine the percentile"),
     /** The sides were not interleaved, and a side has only one session. */
     SESSION_CONFOUNDED("session-confounded", "the difference may be due to the sessions"),
     /** There is no ratio, because a value is zero or neither side has one. */

@@ -1,4 +1,4 @@
-/** Statistical comparison of rows: within one run, and between interleaved or separate runs. */
+/** Statistical comparison of rows: within one run, and between separate runs. */
 @NullMarked
 package io.fizeau.results.compare;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /** The Jackson mapper of this module. */
 public final class Json {
-    /** Ignores unknown properties, so that files of newer builds stay readable. Thread-safe; do not reconfigure it. */
+    /** Ignores unknown properties. Thread-safe; do not reconfigure it. */
     public static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();

@@ -66,20 +66,6 @@ public final class ScratchDirectory {
         }
     }
 
-    /**
-     * Deletes a file or subtree of a scratch directory. Does nothing if the entry does not exist.
-     *
-     * @throws IOException if the entry resolves to a path outside the scratch directory, or cannot be deleted.
-     */
-    public static void deleteEntry(final Path directory, final Path entry) throws IOException {
-        if (Files.exists(entry)) {
-            if (!exists(directory) || !entry.toRealPath().startsWith(directory.toRealPath())) {
-                throw notScratchDirectoryError(entry);
-            }
-            deleteWithRetries(entry);
-        }
-    }
-
     private static Path createMarker(final Path directory) throws IOException {
         Files.createFile(directory.resolve(MARKER));
         return directory;

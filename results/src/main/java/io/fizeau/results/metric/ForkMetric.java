@@ -9,10 +9,15 @@ import java.util.function.ToDoubleFunction;
 @FunctionalInterface
 public interface ForkMetric extends ToDoubleFunction<ForkResult> {
     /**
-     * Returns whether the value is a percentile with too few samples beyond it. Such a fork is not excluded, because in
+     * Returns whether the value is a percentile that the data does not support. Such a fork is not excluded, because in
      * a closed loop the slow forks are the ones with few samples.
      */
     default boolean isUncertain(final ForkResult fork) {
+        return false;
+    }
+
+    /** Returns whether the value is a percentile that is uncertain by the {@link StallRule}. */
+    default boolean isDeterminedByStalls(final ForkResult fork) {
         return false;
     }
 
@@ -44,6 +49,11 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
             @Override
             public boolean isUncertain(final ForkResult fork) {
                 return filter.test(fork) && delegate.isUncertain(fork);
+            }
+
+            @Override
+            public boolean isDeterminedByStalls(final ForkResult fork) {
+                return filter.test(fork) && delegate.isDeterminedByStalls(fork);
             }
 
             @Override

@@ -28,8 +28,6 @@ public final class MetricReaders {
             return Percentile.of(row, id);
         }
         return switch (id) {
-            case Metrics.CORRECTED_P99_ID ->
-                CorrectedLatency.comparisonMetric(row, "p99").orElse(fork -> Double.NaN);
             case "mean" -> ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
             case "time" -> ForkMetrics::timeNs;

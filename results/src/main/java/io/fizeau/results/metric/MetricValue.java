@@ -50,7 +50,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         return forks.isPresent();
     }
 
-    /** Returns whether the median fork has too few messages for the percentile, or too much schedule lag. */
+    /** Returns whether the median fork has an uncertain {@link Percentile}. */
     public boolean isUncertain() {
         return forks.isMedianUncertain();
     }

@@ -10,8 +10,9 @@ import java.util.Optional;
 
 /**
  * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes
- * (clusters of consecutive slow messages) lie beyond it. A raw response time is also uncertain if schedule lag is a
- * significant part of it. In a time-sliced fork, every percentile above p99 is uncertain.
+ * (clusters of consecutive slow messages) lie beyond it. A response time is also uncertain if schedule lag is a
+ * significant part of it. In a time-sliced fork, every percentile above p99 is uncertain. So is a percentile of the
+ * message latencies that host stalls can determine ({@link StallRule}).
  *
  * @param latencyName the name of the distribution, such as {@code response}; {@link #CLOSED_LOOP} for the round-trip times
  *     of a closed loop.
@@ -53,12 +54,26 @@ public record Percentile(String latencyName, String percentileName) implements F
         if (Saturation.isSaturated(fork)) {
             return false; // the queue is a single episode, but the percentile is a valid lower bound
         }
+        if (isDeterminedByStalls(fork)) {
+            return true;
+        }
         if (percent() > MAX_SLICED_PERCENT && Slices.isSliced(fork)) {
             return !Double.isNaN(applyAsDouble(fork));
         }
         return Double.isNaN(reportedNs(fork))
                 ? !Double.isNaN(fromSamplesNs(fork))
                 : latencyName.equals(RESPONSE) && OpenLoopMetrics.isDistortedByScheduleLag(fork, percentileName);
+    }
+
+    @Override
+    public boolean isDeterminedByStalls(final ForkResult fork) {
+        final boolean isMessageLatency = latencyName.equals(CLOSED_LOOP)
+                || latencyName.equals(RESPONSE)
+                || latencyName.equals(SERVICE)
+                || SizeClass.ofMetric(latencyName).isPresent();
+        return isMessageLatency
+                && !Saturation.isSaturated(fork)
+                && StallRule.canDetermine(fork, percent(), applyAsDouble(fork));
     }
 
     @Override
@@ -70,9 +85,8 @@ public record Percentile(String latencyName, String percentileName) implements F
                             > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100
                     || Saturation.isLatencyUnbounded(fork);
         }
-        final boolean isFromIntendedTime = latencyName.equals(RESPONSE)
-                || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER)
-                || Basis.of(latencyName) == Basis.CORRECTED;
+        final boolean isFromIntendedTime =
+                latencyName.equals(RESPONSE) || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER);
         return isFromIntendedTime
                 && (OpenLoopMetrics.isCensored(fork, percentileName) || Saturation.isLatencyUnbounded(fork));
     }

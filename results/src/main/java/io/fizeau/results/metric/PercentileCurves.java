@@ -58,7 +58,6 @@ public final class PercentileCurves {
             final Map<String, RunFile> logs = new TreeMap<>(BY_DISPLAY_ORDER);
             if (run.hasManifest()) {
                 logs.putAll(fork.latencies().logs());
-                logs.keySet().removeIf(StallMetrics::isObsolete);
             }
             if (logs.isEmpty() && latencyFilter.test(SAMPLED)) {
                 addSampledCurve(fork, curves);

@@ -1,6 +1,5 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.document.Fields;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
@@ -34,19 +33,5 @@ public record RowMetric(Metric metric, ForkMetric forkMetric) {
     /** Returns the value to use in a ratio. Allocation below one byte per message is background noise and counts as 1. */
     public double clampForRatio(final double value) {
         return unit().equals("B/op") && value < 1 ? 1 : value;
-    }
-
-    /** Returns the basis of this metric: {@link Basis#RAW} or {@link Basis#CORRECTED}. */
-    public Basis basis() {
-        return Basis.of(id());
-    }
-
-    /** Returns the id, basis, unit and direction as fields of CSV or JSON. */
-    public Fields fields() {
-        return new Fields()
-                .with("metric", id())
-                .with("basis", basis().label())
-                .with("unit", unit())
-                .with("better", direction().label());
     }
 }

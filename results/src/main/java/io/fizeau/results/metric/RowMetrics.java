@@ -20,18 +20,14 @@ import java.util.stream.Stream;
  * is descriptive: neither lower nor higher values are better. Stateless.
  */
 public final class RowMetrics {
-    private static final Set<String> CORRECTED_P99_BOUNDS =
-            Set.of(StallMetrics.CORRECTED + ":p99", StallMetrics.CORRECTED_LOW + ":p99");
-
     private RowMetrics() {}
 
     /** Returns the metrics that at least one fork has a value for, starting with the primary metrics. */
     public static List<RowMetric> of(final Row row) {
         final Map<String, Metric> metrics = new LinkedHashMap<>();
-        Stream.of(primaryMetrics(row).stream(), ofJmhMode(row).stream(), Stream.of(Metrics.CORRECTED_P99))
-                .flatMap(stream -> stream)
+        Stream.concat(primaryMetrics(row).stream(), ofJmhMode(row).stream())
                 .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));
-        final Set<String> labels = new TreeSet<>(CORRECTED_P99_BOUNDS);
+        final Set<String> labels = new TreeSet<>();
         results(row).forEach(result -> labels.addAll(result.secondary().keySet()));
         labels.forEach(label -> findDeclaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
         return filterWithValues(row, metrics.values().stream()).toList();
@@ -122,7 +118,7 @@ public final class RowMetrics {
 
     private static Optional<Metric> findDeclaration(final Row row, final String id) {
         // JMH repeats the percentiles of its samples as secondary results named p0.50 and so on.
-        if (id.matches("p\\d\\.\\d+") || StallMetrics.isObsolete(id)) {
+        if (id.matches("p\\d\\.\\d+")) {
             return Optional.empty();
         }
         // If a fork has a load generator, the generator's histograms account for most of the JVM's allocation.
@@ -131,10 +127,8 @@ public final class RowMetrics {
         return Stream.of(
                         row.suite().stream().flatMap(suite -> suite.metrics().stream()),
                         ofJmhMode(row).stream(),
-                        Stream.of(Metrics.CORRECTED_P99),
                         Metrics.PERCENTILES.stream().map(Metrics::percentile),
-                        Metrics.common(id).filter(metric -> !isHarnessAllocation).stream(),
-                        CORRECTED_P99_BOUNDS.stream().map(bound -> Metric.descriptive(bound, "ns")))
+                        Metrics.common(id).filter(metric -> !isHarnessAllocation).stream())
                 .flatMap(stream -> stream)
                 .filter(metric -> metric.id().equals(id))
                 .findFirst()

@@ -1,10 +1,7 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.Row;
 import java.util.List;
-import java.util.Optional;
 
 /** The secondary results that describe a fork's warm-up. Stateless. */
 public final class WarmUpMetrics {
@@ -22,21 +19,13 @@ public final class WarmUpMetrics {
     private WarmUpMetrics() {}
 
     /**
-     * Returns the number of forks that were measured before their warm-up reached a steady state. Forks without warm-up
-     * metrics are not counted.
+     * Returns whether at least half of the forks were measured before their warm-up reached a steady state. Fewer such
+     * forks mostly widen the confidence interval. A fork without warm-up metrics counts as settled.
      */
-    public static long unsettledForkCount(final Row row) {
-        return row.successfulForks().stream().filter(WarmUpMetrics::isUnsettled).count();
-    }
-
-    /** Returns the warning for a group of successful forks, or empty if all of them reached a steady state. */
-    public static Optional<String> warning(final List<ForkResult> forks) {
+    public static boolean isUnsettled(final List<ForkResult> forks) {
         final long unsettledCount =
                 forks.stream().filter(WarmUpMetrics::isUnsettled).count();
-        return unsettledCount == 0
-                ? Optional.empty()
-                : Optional.of("warm-up had not settled in " + unsettledCount + " of "
-                        + NumberFormats.pluralize(forks.size(), "fork"));
+        return unsettledCount > 0 && 2 * unsettledCount >= forks.size();
     }
 
     private static boolean isUnsettled(final ForkResult fork) {

@@ -24,9 +24,8 @@ import java.util.stream.Stream;
 /** Builds percentile charts: the median over a row's forks at each percentile, with a min-max band. Not thread-safe. */
 final class CurveCharts {
     private static final double MIN_TAIL_PERCENTILE = 90;
-    static final String DESCRIPTION =
-            "Raw latency. Line: median over forks at each percentile; band: min to max over all forks."
-                    + " A line ends where fewer than half of the forks have ten samples beyond the percentile.";
+    static final String DESCRIPTION = "Line: median over forks at each percentile; band: min to max over all forks."
+            + " A line ends where fewer than half of the forks have ten samples beyond the percentile.";
 
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -62,7 +61,7 @@ final class CurveCharts {
                 title.isEmpty() ? "Percentiles." : title + ": percentiles.",
                 DESCRIPTION,
                 new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),
-                new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
+                new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
                 series);
     }

@@ -153,7 +153,7 @@ final class LinkCharts {
                     "A message is estimated to be loss-affected if it exceeds the median by half an RTT. Dotted: a single loss"
                             + " recovered by SACK or NAK (sack, nak), the retransmission timeout (rto) or the tail loss timer (tail).",
                     new ChartAxis("percentile of loss-affected messages", AxisUnit.PERCENT, AxisScale.PERCENTILE),
-                    new ChartAxis("raw extra delay", AxisUnit.TIME, AxisScale.LOG),
+                    new ChartAxis("extra delay", AxisUnit.TIME, AxisScale.LOG),
                     List.of(),
                     series));
         }

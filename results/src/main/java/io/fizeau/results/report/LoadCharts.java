@@ -113,7 +113,7 @@ final class LoadCharts {
                 title,
                 DESCRIPTION,
                 offeredAxis(),
-                new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
+                new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
                 toSeries(loadPoints, metric, palette));
     }
@@ -143,7 +143,7 @@ final class LoadCharts {
     }
 
     private static ChartPoint chartPoint(final LoadPoint load, final Summary metric) {
-        final String uncertaintyNote = metric.isMedianUncertain() ? "uncertain: too few messages" : "";
+        final String uncertaintyNote = metric.isMedianUncertain() ? "uncertain (~)" : "";
         return new ChartPoint(
                 load.offeredPerSecond(),
                 metric,

@@ -49,7 +49,7 @@ final class RatioPlot {
         this.evaluation = table.evaluation();
         this.palette = palette;
         final int nameLength = scenarios.stream()
-                .flatMap(scenario -> scenario.withoutNoiseFloor().stream())
+                .flatMap(scenario -> scenario.members().stream())
                 .mapToInt(member -> member.name().length())
                 .max()
                 .orElse(0);
@@ -84,7 +84,7 @@ final class RatioPlot {
 
     private void drawScenario(final Scenario scenario) {
         final Metric metric = evaluation.leadMetric(scenario);
-        final List<ScenarioMember> members = scenario.withoutNoiseFloor();
+        final List<ScenarioMember> members = scenario.members();
         final double[] values = members.stream()
                 .flatMapToDouble(member -> forkValues(member, metric))
                 .toArray();

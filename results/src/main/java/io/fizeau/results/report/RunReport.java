@@ -1,6 +1,5 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.aa.AaFindings;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.CommandOutput;
@@ -11,7 +10,6 @@ import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepTable;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,10 +25,9 @@ public final class RunReport {
     /**
      * Builds the report. The run may be incomplete.
      *
-     * @param earlierRuns the runs for the history section; unreadable ones are skipped.
      * @param generator the name and version of the generating program.
      */
-    public static HtmlReport of(final RunEvaluation evaluation, final List<Path> earlierRuns, final String generator) {
+    public static HtmlReport of(final RunEvaluation evaluation, final String generator) {
         final Run run = evaluation.run();
         final PageBuilder page = new PageBuilder();
         final Palette palette = new Palette(List.of(evaluation));
@@ -70,7 +67,6 @@ public final class RunReport {
         section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(evaluation, palette));
         section(page, "recovery", "Loss recovery", LinkCharts.recoveryCharts(evaluation, curves, palette));
         FlameGraphSection.write(page, evaluation);
-        HistorySection.write(page, evaluation, earlierRuns, palette);
 
         page.section("order", "Round order");
         OrderSection.write(page, evaluation, palette);
@@ -87,7 +83,6 @@ public final class RunReport {
     /** Writes each suite's conclusion, the charts that fit its scenarios, and its ratios. */
     private static void writeSummary(final PageBuilder page, final RunTable table, final Palette palette) {
         final RunEvaluation evaluation = table.evaluation();
-        AaFindings.of(evaluation).ifPresent(findings -> findings.sentences().forEach(page::paragraph));
         evaluation.scenarios().stream()
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .forEach((suite, scenarios) -> {

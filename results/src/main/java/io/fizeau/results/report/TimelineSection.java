@@ -50,7 +50,7 @@ final class TimelineSection {
     static List<String> write(
             final PageBuilder page, final RunEvaluation evaluation, final List<Row> rows, final Palette palette) {
         final Collection<List<ScenarioMember>> membersBySuite = evaluation.scenarios().stream()
-                .flatMap(scenario -> scenario.withoutNoiseFloor().stream())
+                .flatMap(scenario -> scenario.members().stream())
                 .filter(member -> rows.contains(member.row())
                         && !forksWithTimeline(member).isEmpty())
                 .collect(Collectors.groupingBy(
@@ -157,7 +157,7 @@ final class TimelineSection {
                 title,
                 description,
                 new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR),
-                new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
+                new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
                 series);
     }

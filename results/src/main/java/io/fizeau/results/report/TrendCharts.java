@@ -102,7 +102,7 @@ final class TrendCharts {
         for (final Scenario scenario : scenarios) {
             final double position = position(scenario, parameter);
             final double x = scale == AxisScale.NAMES ? positions.indexOf(position) : position;
-            for (final ScenarioMember member : scenario.withoutNoiseFloor()) {
+            for (final ScenarioMember member : scenario.members()) {
                 pointsByName
                         .computeIfAbsent(member.name(), name -> new TreeMap<>())
                         .put(

@@ -8,11 +8,11 @@ import java.util.Optional;
  * The comparisons that a run makes, as its manifest describes them.
  *
  * @param baseline the variant or parameter value that the user selected as the baseline, or an empty string for the
- *     default. It is absent in runs that predate selectable baselines.
+ *     default.
  * @param variants the compared variants; empty if the run compares only the parameters that its suites declare.
  * @param order the planned values of each compared parameter.
  */
-public record ComparisonPlan(Optional<String> baseline, List<Variant> variants, Map<String, List<String>> order) {
+public record ComparisonPlan(String baseline, List<Variant> variants, Map<String, List<String>> order) {
     /** Returns the variant with the given name, if there is one. */
     public Optional<Variant> variant(final String name) {
         return variants.stream().filter(variant -> variant.name().equals(name)).findFirst();

@@ -27,7 +27,7 @@ final class DirectoryRunSource implements RunSource {
 
     /** Returns whether a directory has one of the top-level entries of a run. */
     static boolean isRun(final Path directory) {
-        return Stream.of("manifest.json", "job.json", "jmh.json", "jmh", "traces")
+        return Stream.of("manifest.json", "job.json", "jmh.json", "jmh")
                 .anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
     }
 

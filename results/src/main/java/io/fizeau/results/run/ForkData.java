@@ -28,19 +28,4 @@ public record ForkData(List<Double> iterations, List<Samples> samples) {
         return Summary.of(iterations.stream().mapToDouble(Double::doubleValue).toArray())
                 .median();
     }
-
-    /**
-     * Returns the median of the second half of the iterations divided by the median of the first half. With an odd
-     * count, the middle iteration is ignored.
-     *
-     * @return 1 if there is no drift; NaN if a half has no usable value.
-     */
-    public double driftRatio() {
-        final int halfCount = iterations.size() / 2;
-        final double firstHalfMedian =
-                ofValues(iterations.subList(0, halfCount)).median();
-        final double secondHalfMedian = ofValues(iterations.subList(iterations.size() - halfCount, iterations.size()))
-                .median();
-        return firstHalfMedian > 0 ? secondHalfMedian / firstHalfMedian : Double.NaN;
-    }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
  *
  * @param entry the manifest entry; its {@code ok} is also false if the result file is unusable.
  * @param result JMH's result; empty for a failed fork.
- * @param noise the host noise during the fork.
  * @param indexInResult the index of this fork in {@code result}; 0 in a run folder, where each file holds one fork.
  * @param latencies the recorded histograms; available only in a run folder.
  * @param slicedMedianNs the p50 of a time-sliced fork, adjusted for changes in host speed that affected all forks of
@@ -16,18 +15,16 @@ import java.util.Optional;
 public record ForkResult(
         ForkEntry entry,
         Optional<JmhResult> result,
-        ForkNoise noise,
         int indexInResult,
         RecordedLatencies latencies,
         double slicedMedianNs) {
     /** Creates a fork without histogram logs. */
-    public ForkResult(
-            final ForkEntry entry, final Optional<JmhResult> result, final ForkNoise noise, final int indexInResult) {
-        this(entry, result, noise, indexInResult, RecordedLatencies.NONE, Double.NaN);
+    public ForkResult(final ForkEntry entry, final Optional<JmhResult> result, final int indexInResult) {
+        this(entry, result, indexInResult, RecordedLatencies.NONE, Double.NaN);
     }
 
     ForkResult withSlicedMedian(final double medianNs) {
-        return new ForkResult(entry, result, noise, indexInResult, latencies, medianNs);
+        return new ForkResult(entry, result, indexInResult, latencies, medianNs);
     }
 
     /** Returns the data of the primary result; empty for a failed fork. */

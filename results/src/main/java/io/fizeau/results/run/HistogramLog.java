@@ -63,8 +63,7 @@ public final class HistogramLog {
                 .lines()
                 .findFirst()
                 .orElse("");
-        if (firstLine.contains("benchmark=")
-                && !LegacyNames.benchmark(firstLine).contains("benchmark=" + benchmark)) {
+        if (firstLine.contains("benchmark=") && !firstLine.contains("benchmark=" + benchmark)) {
             throw new CorruptLogException("belongs to a different benchmark than its fork: " + firstLine);
         }
         final Histogram sum = new Histogram(SIGNIFICANT_DIGITS);

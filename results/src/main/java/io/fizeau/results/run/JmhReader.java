@@ -4,13 +4,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +33,10 @@ public final class JmhReader {
     /** Far above any real count, and low enough that sums do not overflow in practice. */
     private static final long MAX_SAMPLE_COUNT = 1L << 40;
 
-    private static final String FIZEAU_PACKAGE_PREFIX = "io.fizeau.";
-
     private final RunFile file;
-    private final Predicate<String> hasLegacyNames;
     private final RunMemoryBudget budget;
 
-    private JmhReader(final RunFile file, final Predicate<String> hasLegacyNames) {
-        this.hasLegacyNames = hasLegacyNames;
+    private JmhReader(final RunFile file) {
         this.file = file;
         this.budget = file.budget();
     }
@@ -53,15 +47,8 @@ public final class JmhReader {
      * @throws ResultsException if the file is unreadable, not JSON, or not a JMH result.
      */
     public static List<JmhResult> read(final RunFile file) {
-        // Without a manifest the build is unknown. The mapping leaves the current names of built-in suites unchanged.
-        return read(file, benchmark -> benchmark.startsWith(FIZEAU_PACKAGE_PREFIX));
-    }
-
-    /** Reads a file, and maps the old names of the benchmarks that the predicate selects. */
-    static List<JmhResult> read(final RunFile file, final Predicate<String> hasLegacyNames) {
         // Syntax errors are reported before content errors.
-        final Optional<List<JmhResult>> results =
-                JsonFile.parse(file, json -> new JmhReader(file, hasLegacyNames).readResults(json));
+        final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).readResults(json));
         if (results.isEmpty()) {
             throw file.invalid("is not a JMH result: a JSON array was expected");
         }
@@ -127,13 +114,6 @@ public final class JmhReader {
         if (benchmark.isEmpty() || primary == null) {
             throw file.invalid("is not a JMH result: entry " + index + " lacks \"benchmark\" or \"primaryMetric\"");
         }
-        if (hasLegacyNames.test(benchmark)) {
-            benchmark = LegacyNames.benchmark(benchmark);
-            params = Collections.unmodifiableMap(LegacyNames.params(params));
-            final Map<String, JmhMetric> originalSecondary = Map.copyOf(secondary);
-            secondary.clear();
-            originalSecondary.forEach((label, metric) -> secondary.put(LegacyNames.metric(label), metric));
-        }
         return new JmhResult(
                 benchmark,
                 mode,
@@ -183,7 +163,7 @@ public final class JmhReader {
                 case "score" -> score = readDouble(json);
                 case "scoreError" -> scoreError = readDouble(json);
                 case "scorePercentiles" -> median = readMedian(json);
-                case "scoreUnit" -> unit = LegacyNames.value("unit", readText(json));
+                case "scoreUnit" -> unit = readText(json);
                 case "rawData" -> forEachElement(json, () -> values.add(readForkValues(json)));
                 case "rawDataHistogram" -> forEachElement(json, () -> histograms.add(readForkSamples(json)));
                 default -> json.skipChildren();

@@ -24,8 +24,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON files and reports each failure as a one-line {@link ResultsException}. */
@@ -75,24 +73,15 @@ final class JsonFile {
         return tree == null ? MissingNode.getInstance() : tree;
     }
 
-    /**
-     * Reads a file with a schema of the form {@code name/major} or {@code name/major.minor}. Any minor version is
-     * accepted, because it only adds fields. Another major version throws a {@link ResultsException}.
-     */
-    static JsonNode read(final RunFile file, final String expectedSchema, final String... olderSchemas) {
+    /** Reads a file, and throws a {@link ResultsException} if it has another schema. */
+    static JsonNode read(final RunFile file, final String expectedSchema) {
         final JsonNode root = read(file);
         final String schema = text(root, "schema");
-        if (!isVersionOf(schema, expectedSchema)
-                && Stream.of(olderSchemas).noneMatch(older -> isVersionOf(schema, older))) {
+        if (!schema.equals(expectedSchema)) {
             throw file.invalid((schema.isEmpty() ? "names no schema" : "has schema \"" + schema + "\"")
                     + "; this version reads \"" + expectedSchema + "\"");
         }
         return root;
-    }
-
-    /** Returns whether a schema is the given major version or one of its minor versions. */
-    static boolean isVersionOf(final String schema, final String majorSchema) {
-        return schema.matches(Pattern.quote(majorSchema) + "(\\.\\d+)?");
     }
 
     static <T> T parse(final RunFile file, final JsonContentReader<T> reader) {

@@ -34,14 +34,6 @@ public record JvmDescription(String version, String collector, List<String> opti
                         .toList());
     }
 
-    /**
-     * Returns the JVM options that the user specified for a run without variants. Returns an empty list for a run with
-     * variants, because each variant has its own options.
-     */
-    public static List<String> runOptions(final Manifest manifest) {
-        return manifest.comparison().variants().isEmpty() ? of(manifest.jvm()).options() : List.of();
-    }
-
     /** Returns a text such as {@code JDK 21.0.2, ZGC, -XX:+UseZGC}; empty if nothing is known. */
     public String text() {
         return Document.joinNonEmpty(

@@ -9,7 +9,6 @@ import java.util.Optional;
  * The content of {@code manifest.json}, schema {@value #SCHEMA}. Only the schema is mandatory; an absent field is an
  * empty string, an empty collection or NaN.
  *
- * @param hasLegacyNames whether the files of the run use the names of earlier builds, which the readers map.
  * @param label the user-defined name of the run.
  * @param complete false if the run was interrupted or had a failure.
  * @param incompleteReason the reason why the run is incomplete; empty for a complete run.
@@ -24,18 +23,16 @@ import java.util.Optional;
  * @param rounds the planned and finished rounds.
  * @param transports the requested transports.
  * @param skipped the transports that were skipped, with the reason.
- * @param probes the results of the host probes.
+ * @param hosts the hosts of a multi-host run, the client's first; otherwise empty.
  * @param forks the forks in execution order.
  * @param stopping the stopping rule of a sequential run; empty for a fixed number of rounds.
  * @param sweep the goal and result of a sweep; empty for any other run.
- * @param interleaved the run that this run was interleaved with, if any.
  * @param suites the suites of plug-ins, excluding the built-in suites.
  * @param server the server's JVM, in the same form as {@code jvm}.
  * @param impairment the emulated links and the emulation method; {@code none} or empty if there were none.
  * @param comparison the baseline and the variants that the run compares.
  */
 public record Manifest(
-        boolean hasLegacyNames,
         String label,
         boolean complete,
         String incompleteReason,
@@ -50,16 +47,15 @@ public record Manifest(
         RoundCounts rounds,
         List<ManifestTransport> transports,
         List<SkippedTransport> skipped,
-        HostProbeResults probes,
+        List<ManifestHost> hosts,
         List<ForkEntry> forks,
         Optional<StoppingStatus> stopping,
         Optional<SweepResult> sweep,
-        Optional<InterleavedPair> interleaved,
         List<Suite> suites,
         Map<String, String> server,
         String impairment,
         ComparisonPlan comparison) {
-    /** The supported schema; its minor versions are accepted too. */
+    /** The only supported schema. */
     public static final String SCHEMA = "fizeau.manifest/2";
 
     /**

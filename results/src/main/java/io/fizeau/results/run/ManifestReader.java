@@ -26,7 +26,6 @@ final class ManifestReader {
 
     static Manifest read(final JsonNode root, final RunFiles files) {
         files.budget().reserve(RunMemoryBudget.FORK_BYTES * root.path("forks").size());
-        LegacyManifest.upgrade(root);
         return manifest(
                 root,
                 text(root, "label"),
@@ -47,7 +46,6 @@ final class ManifestReader {
             final String incompleteReason,
             final List<Suite> suites) {
         return new Manifest(
-                LegacyNames.appliesTo(root),
                 label,
                 complete,
                 incompleteReason,
@@ -69,18 +67,10 @@ final class ManifestReader {
                         .valueStream()
                         .map(node -> new SkippedTransport(text(node, "spec"), text(node, "reason")))
                         .toList(),
-                new HostProbeResults(
-                        number(root.path("probes"), "clockCostNs"),
-                        number(root.path("probes"), "clockTickNs"),
-                        number(root.path("probes"), "unixSocketRttNsBefore"),
-                        number(root.path("probes"), "unixSocketRttNsAfter"),
-                        number(root.path("probes"), "connectNsBefore"),
-                        number(root.path("probes"), "connectNsAfter"),
-                        textMap(root.path("probeNotes"))),
+                root.path("hosts").valueStream().map(ManifestReader::host).toList(),
                 forks(root.path("forks")),
                 stopping(root.path("stopping")),
                 sweep(root.path("sweep")),
-                interleaved(root.path("interleaved")),
                 suites,
                 textMap(root.path("server")),
                 text(root, "impairment"),
@@ -91,7 +81,7 @@ final class ManifestReader {
         final Map<String, List<String>> order = new HashMap<>();
         root.path("order").properties().forEach(entry -> order.put(entry.getKey(), texts(entry.getValue())));
         return new ComparisonPlan(
-                root.has("baseline") ? Optional.of(text(root, "baseline")) : Optional.empty(),
+                text(root, "baseline"),
                 root.path("variants").valueStream().map(ManifestReader::variant).toList(),
                 order);
     }
@@ -113,6 +103,11 @@ final class ManifestReader {
                         .toList());
     }
 
+    private static ManifestHost host(final JsonNode node) {
+        return new ManifestHost(
+                text(node, "role"), text(node, "host"), text(node, "address"), text(node, "description"));
+    }
+
     private static ManifestTransport transport(final JsonNode node) {
         final String waitStrategy = text(node, "waitStrategy");
         final String verdict = text(node.path("tck"), "verdict");
@@ -121,23 +116,13 @@ final class ManifestReader {
                 text(node, "name"),
                 texts(node.path("guarantees")),
                 waitStrategy.isEmpty() ? "spinning" : waitStrategy,
-                flag(node, "crossProcess", true),
-                flag(node, "datagrams", isNamedUdp(text(node, "name"))),
                 flag(node, "available", true),
                 text(node, "reason"),
                 new TckOutcome(verdict.isEmpty() ? "NOT_RUN" : verdict, text(node.path("tck"), "detail")),
-                integer(node, "maxMessageBytes", 0),
                 text(node, "baseSpec"));
     }
 
-    /** The fallback for manifests that predate the {@code datagrams} field. */
-    private static boolean isNamedUdp(final String transport) {
-        return List.of(transport.split("-", -1)).contains("udp");
-    }
-
-    /**
-     * Skips suites that cannot be parsed, such as those of a newer version. Their rows are treated as having no suite.
-     */
+    /** Skips suites that cannot be parsed. Their rows are treated as having no suite. */
     private static List<Suite> suites(final JsonNode array, final RunFiles files) {
         final List<Suite> suites = new ArrayList<>();
         for (final JsonNode node : array) {
@@ -147,8 +132,7 @@ final class ManifestReader {
             try {
                 suites.add(Json.MAPPER.treeToValue(node, Suite.class));
             } catch (final JsonProcessingException e) {
-                files.ignored()
-                        .add("suite '" + text(node, "label") + "'", "invalid definition, or from a newer version");
+                files.ignored().add("suite '" + text(node, "label") + "'", "invalid definition");
             }
         }
         return List.copyOf(suites);
@@ -182,12 +166,6 @@ final class ManifestReader {
                 .toList();
         return Optional.of(new SweepResult(
                 texts(node.path("slo")), number(node, "precision"), integer(node, "repeats", 0), brackets));
-    }
-
-    private static Optional<InterleavedPair> interleaved(final JsonNode node) {
-        return text(node, "id").isEmpty()
-                ? Optional.empty()
-                : Optional.of(new InterleavedPair(text(node, "id"), text(node, "side"), text(node, "other")));
     }
 
     private static List<ForkEntry> forks(final JsonNode array) {

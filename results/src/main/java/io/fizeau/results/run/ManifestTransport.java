@@ -10,12 +10,9 @@ import java.util.List;
  * @param guarantees the guarantees that the transport gives with these settings.
  * @param waitStrategy {@code spinning}, {@code blocking}, or {@code library threads} (the library's own threads block
  *     while the caller polls). Only transports with the same wait strategy are compared.
- * @param isRanked whether the transport takes part in rankings; false for the harness baseline, {@code inproc}.
- * @param datagrams whether the transport sends datagrams, which a host may drop.
  * @param available false if the transport cannot run on this host.
  * @param reason the reason why the transport is unavailable, otherwise empty.
  * @param tck the TCK result.
- * @param maxMessageBytes the maximum message size; 0 if unknown.
  * @param baseSpec the spec without layers and built-in security; empty if the spec has neither.
  */
 public record ManifestTransport(
@@ -23,10 +20,7 @@ public record ManifestTransport(
         String name,
         List<String> guarantees,
         String waitStrategy,
-        boolean isRanked,
-        boolean datagrams,
         boolean available,
         String reason,
         TckOutcome tck,
-        int maxMessageBytes,
         String baseSpec) {}

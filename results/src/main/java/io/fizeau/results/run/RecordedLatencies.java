@@ -50,8 +50,7 @@ public final class RecordedLatencies {
      *
      * @param intervalCount the number of intervals in a complete log.
      */
-    static RecordedLatencies of(
-            final RunFiles files, final ForkEntry fork, final int intervalCount, final boolean hasLegacyNames) {
+    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final int intervalCount) {
         final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
         final Map<String, RunFile> logs = new HashMap<>();
         for (final RunFile log : files.list(prefix)) {
@@ -59,7 +58,7 @@ public final class RecordedLatencies {
             if (fileSuffix.endsWith(SUFFIX)) {
                 files.budget().reserve(HANDLE_BYTES + log.toString().length());
                 final String label = fileSuffix.substring(0, fileSuffix.length() - SUFFIX.length());
-                logs.put(hasLegacyNames ? LegacyNames.metric(label) : label, log);
+                logs.put(label, log);
             }
         }
         return new RecordedLatencies(

@@ -53,13 +53,10 @@ public record Run(
                 .findFirst();
     }
 
-    /**
-     * Returns a key that is equal only for a run and its copies. The key includes the interleaving role, because the
-     * two runs of an interleaved pair share their start and end times. A JMH JSON file is identified by its path.
-     */
+    /** Returns a key that is equal only for a run and its copies. A JMH JSON file is identified by its path. */
     public Object identity() {
         return manifest.startedAt().isEmpty()
                 ? location.toAbsolutePath().normalize()
-                : List.of(manifest.startedAt(), manifest.endedAt(), manifest.label(), manifest.interleaved());
+                : List.of(manifest.startedAt(), manifest.endedAt(), manifest.label());
     }
 }

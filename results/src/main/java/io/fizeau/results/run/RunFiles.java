@@ -81,7 +81,7 @@ public final class RunFiles {
         return new RunFile(source, budget, name, isSingleFile() ? location.toString() : location + "/" + name);
     }
 
-    /** Returns the files whose relative names start with a prefix such as {@code traces/}, sorted by name. */
+    /** Returns the files whose relative names start with a prefix such as {@code jmh/}, sorted by name. */
     public List<RunFile> list(final String prefix) {
         return names.subSet(prefix, prefix + Character.MAX_VALUE).stream()
                 .map(this::file)

@@ -6,10 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +21,6 @@ import java.util.stream.Stream;
 public final class RunParts {
     private static final String JOB = "job.json";
     private static final String MANIFEST = "manifest.json";
-    private static final String NOISE = "noise.json";
     private static final String PARTS = "parts";
     private static final String FORKS = "forks";
     private static final String INDEX = "index";
@@ -79,11 +76,10 @@ public final class RunParts {
 
     private void readPart(final RunFile file, final int number, final String directory) {
         try {
-            final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA, LegacyNames.SCHEMA);
+            final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA);
             if (!manifest.path(FORKS).valueStream().allMatch(JsonNode::isObject)) {
                 throw file.invalid("is damaged: each entry of \"forks\" must be an object");
             }
-            LegacyNames.upgrade(manifest);
             startedParts.add(new Part(number, directory, manifest));
         } catch (final ResultsException e) {
             problems.add(e.messageRelativeTo(files.location()));
@@ -200,35 +196,6 @@ public final class RunParts {
                 merged.set(SWEEP, shallowCopy(sweep).set("brackets", brackets));
             }
         }
-    }
-
-    /** Returns the merged {@code noise.json}, with the fork indexes of {@link #manifest}. */
-    JsonNode noise() {
-        final ObjectNode noise = JSON.objectNode();
-        final ArrayNode forks = noise.putArray(FORKS);
-        int nextIndex = 0;
-        for (final Part part : startedParts) {
-            // The indexes of a part can have gaps.
-            final Map<Integer, Integer> mergedIndexes = new HashMap<>();
-            for (final JsonNode fork : part.manifest().path(FORKS)) {
-                mergedIndexes.put(fork.path(INDEX).asInt(), nextIndex++);
-            }
-            if (files.contains(part.directory() + NOISE)) {
-                try {
-                    for (final JsonNode fork :
-                            JsonFile.read(files.file(part.directory() + NOISE)).path(FORKS)) {
-                        forks.add(shallowCopy(fork)
-                                .put(
-                                        INDEX,
-                                        mergedIndexes.getOrDefault(
-                                                fork.path(INDEX).asInt(), -1)));
-                    }
-                } catch (final ResultsException e) {
-                    problems.add(e.messageRelativeTo(files.location()));
-                }
-            }
-        }
-        return noise;
     }
 
     /** Returns a shallow copy of an object node, or an empty object if the node is not an object. */

@@ -4,20 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +21,6 @@ import java.util.stream.Stream;
  */
 public final class RunReader {
     private static final String MANIFEST = "manifest.json";
-    private static final String NOISE = "noise.json";
 
     private RunReader() {}
 
@@ -53,7 +47,7 @@ public final class RunReader {
         final RunFiles files = RunFiles.open(folder);
         final JsonNode manifest = manifestJson(files);
         ((ObjectNode) manifest).put("complete", true);
-        return readWithManifest(files, ManifestReader.read(manifest, files), Map.of(), new ArrayList<>());
+        return readWithManifest(files, ManifestReader.read(manifest, files), new ArrayList<>());
     }
 
     /**
@@ -64,65 +58,22 @@ public final class RunReader {
     public static JsonNode manifestJson(final RunFiles files) {
         return RunParts.isSubmitted(files)
                 ? new RunParts(files).manifest()
-                : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA, LegacyNames.SCHEMA);
-    }
-
-    /**
-     * Reads runs one at a time. Partially readable runs are delivered last, so that deduplication keeps an intact copy.
-     *
-     * @param locations run folders and JMH JSON files.
-     * @param runConsumer receives each run that is at least partially readable.
-     * @param errorHandler receives the error of each unusable run.
-     * @param progress receives the number of runs processed so far.
-     */
-    public static void readEach(
-            final List<Path> locations,
-            final Consumer<Run> runConsumer,
-            final Consumer<ResultsException> errorHandler,
-            final IntConsumer progress) {
-        int processedCount = 0;
-        final Set<Path> damagedRuns = new LinkedHashSet<>();
-        final Deque<Path> pendingRuns = new ArrayDeque<>(locations);
-        while (!pendingRuns.isEmpty()) {
-            final Path location = pendingRuns.remove();
-            try {
-                final Run run = read(location);
-                if (run.hasManifest() && !run.problems().isEmpty() && damagedRuns.add(location)) {
-                    // Read again later: all damaged runs together may not fit into memory.
-                    pendingRuns.add(location);
-                    continue;
-                }
-                ResultsException.isolate(location, () -> {
-                    runConsumer.accept(run);
-                    return run;
-                });
-            } catch (final ResultsException e) {
-                errorHandler.accept(e);
-            }
-            progress.accept(++processedCount);
-        }
+                : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA);
     }
 
     private static Run parse(final RunFiles files) {
         if (RunParts.isSubmitted(files)) {
             final RunParts parts = new RunParts(files);
             final Manifest manifest = ManifestReader.read(parts.manifest(), files);
-            final Map<Integer, ForkNoise> noiseByFork = noise(parts.noise());
-            return readWithManifest(files, manifest, noiseByFork, new ArrayList<>(parts.problems()));
+            return readWithManifest(files, manifest, new ArrayList<>(parts.problems()));
         }
         if (files.isSingleFile() || !files.contains(MANIFEST)) {
             return readWithoutManifest(files);
         }
-        final List<String> problems = new ArrayList<>();
-        return readWithManifest(
-                files, ManifestReader.read(manifestJson(files), files), noise(files, problems), problems);
+        return readWithManifest(files, ManifestReader.read(manifestJson(files), files), new ArrayList<>());
     }
 
-    private static Run readWithManifest(
-            final RunFiles files,
-            final Manifest manifest,
-            final Map<Integer, ForkNoise> noiseByFork,
-            final List<String> problems) {
+    private static Run readWithManifest(final RunFiles files, final Manifest manifest, final List<String> problems) {
         if (manifest.forks().isEmpty()) {
             throw ResultsException.emptyRun(
                     files.location().resolve(MANIFEST),
@@ -132,11 +83,7 @@ public final class RunReader {
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // Parsing the fork files dominates the read time, and there may be thousands.
         final List<ForkResult> forks = Slices.withFittedMedians(manifest.forks().parallelStream()
-                .map(entry -> readFork(
-                        files,
-                        entry,
-                        noiseByFork.getOrDefault(entry.index(), ForkNoise.NONE),
-                        manifest.hasLegacyNames()))
+                .map(entry -> readFork(files, entry))
                 .toList());
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
@@ -148,23 +95,9 @@ public final class RunReader {
         return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems);
     }
 
-    /** Reads the noise counters, which older runs lack. A read error is reported but affects no result. */
-    private static Map<Integer, ForkNoise> noise(final RunFiles files, final List<String> problems) {
-        if (!files.contains(NOISE)) {
-            return Map.of();
-        }
-        try {
-            return noise(JsonFile.read(files.file(NOISE), "fizeau.noise/1"));
-        } catch (final ResultsException e) {
-            problems.add(e.messageRelativeTo(files.location()));
-            return Map.of();
-        }
-    }
-
-    private static ForkResult readFork(
-            final RunFiles files, final ForkEntry entry, final ForkNoise noise, final boolean hasLegacyNames) {
+    private static ForkResult readFork(final RunFiles files, final ForkEntry entry) {
         if (!entry.ok()) {
-            return new ForkResult(entry, Optional.empty(), noise, 0);
+            return new ForkResult(entry, Optional.empty(), 0);
         }
         try {
             if (entry.file().isEmpty()) {
@@ -175,7 +108,7 @@ public final class RunReader {
                         .invalid("fork " + entry.index() + " names a file outside the run: " + entry.file());
             }
             final RunFile file = files.file(entry.file());
-            final JmhResult result = JmhReader.read(file, benchmark -> hasLegacyNames).stream()
+            final JmhResult result = JmhReader.read(file).stream()
                     .filter(r -> r.benchmark().equals(entry.key().benchmark()))
                     .findFirst()
                     .orElseThrow(() -> file.invalid(
@@ -183,15 +116,14 @@ public final class RunReader {
             return new ForkResult(
                     entry,
                     Optional.of(result),
-                    noise,
                     0,
-                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result), hasLegacyNames),
+                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result)),
                     Double.NaN);
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());
             final ForkEntry failedEntry = new ForkEntry(
                     entry.index(), entry.round(), entry.file(), entry.key(), false, problem, entry.notes());
-            return new ForkResult(failedEntry, Optional.empty(), noise, 0);
+            return new ForkResult(failedEntry, Optional.empty(), 0);
         }
     }
 
@@ -235,7 +167,7 @@ public final class RunReader {
                     final ForkEntry entry =
                             new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
-                            .add(new ForkResult(entry, Optional.of(result), ForkNoise.NONE, forkIndex));
+                            .add(new ForkResult(entry, Optional.of(result), forkIndex));
                 }
             }
         }
@@ -279,34 +211,5 @@ public final class RunReader {
                                         suite.containsBenchmark(e.getKey().benchmark()))
                                 .findFirst()))
                 .toList();
-    }
-
-    /** Parses {@code noise.json} into counters by fork index. Tolerates absent fields. */
-    private static Map<Integer, ForkNoise> noise(final JsonNode root) {
-        final Map<Integer, ForkNoise> forks = new HashMap<>();
-        for (final JsonNode fork : root.path("forks")) {
-            forks.put(
-                    JsonFile.integer(fork, "index", -1),
-                    new ForkNoise(fork.path("iterations")
-                            .valueStream()
-                            .map(node -> new IterationNoise(
-                                    JsonFile.number(node, "durationMs"),
-                                    counters(node.path("fork")),
-                                    counters(node.path("server")),
-                                    counters(node.path("host"))))
-                            .toList()));
-        }
-        return forks;
-    }
-
-    /** Returns the numeric fields. A text value is the reason why a counter is unavailable. */
-    private static Map<String, Double> counters(final JsonNode object) {
-        final Map<String, Double> counters = new HashMap<>();
-        object.properties().forEach(entry -> {
-            if (entry.getValue().isNumber()) {
-                counters.put(entry.getKey(), entry.getValue().doubleValue());
-            }
-        });
-        return counters;
     }
 }

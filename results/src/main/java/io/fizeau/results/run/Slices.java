@@ -23,9 +23,6 @@ public final class Slices {
     /** The secondary result with the time from the end of the group's previous slice to the start of a slice's lead-in. */
     public static final String BOUNDARY = "slice:boundary";
 
-    /** The secondary result with the core-to-core round trip at the start of a slice's cycle. */
-    public static final String CORE_TO_CORE = "slice:coreToCore";
-
     /** The note that identifies the forks that ran together. */
     public static final String GROUP_NOTE = "sliceGroup";
 
@@ -48,11 +45,6 @@ public final class Slices {
                 .flatMap(data -> data.iterations().stream())
                 .mapToDouble(Double::doubleValue)
                 .toArray();
-    }
-
-    /** Returns whether two forks were sliced together. */
-    public static boolean isSameGroup(final ForkResult first, final ForkResult second) {
-        return isSliced(first) && isSliced(second) && groupKey(first).equals(groupKey(second));
     }
 
     /**

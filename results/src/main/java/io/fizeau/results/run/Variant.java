@@ -1,6 +1,5 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.document.Document;
 import java.util.List;
 import java.util.Map;
 
@@ -31,16 +30,6 @@ public record Variant(
         List<ManifestTransport> transports) {
     /** The key of a row's parameters that holds the name of its variant. */
     public static final String PARAMETER = "variant";
-
-    /** Returns how build, plug-ins and JVM differ from the defaults, or an empty string if they do not. */
-    public String definition() {
-        return Document.joinNonEmpty(
-                " ",
-                against.isEmpty() ? "" : "against=" + against,
-                plugins.isEmpty() ? "" : "plugins=" + String.join(",", plugins),
-                java.isEmpty() ? "" : "java=" + java,
-                String.join(" ", jvmArgs));
-    }
 
     /** Returns whether both variants have the same definition, as in an A/A run. */
     public boolean isIdenticalTo(final Variant other) {

@@ -34,8 +34,7 @@ final class ZipRunSource implements RunSource {
 
     private static final long MIN_EXPANSION_LIMIT_BYTES = 64L << 20;
     /** Matches a file that identifies a run; the unmatched prefix is the run folder. */
-    private static final Pattern RUN_MARKER =
-            Pattern.compile("(?<=^|/)((manifest|job|jmh|jmh/[^/]+)\\.json|traces/[^/]+/[^/]+\\.trace)$");
+    private static final Pattern RUN_MARKER = Pattern.compile("(?<=^|/)(manifest|job|jmh|jmh/[^/]+)\\.json$");
 
     private final Path file;
     private final long maxExpandedBytes;

@@ -12,35 +12,12 @@ public final class DetectableEffect {
     private DetectableEffect() {}
 
     /**
-     * Returns the minimum detectable effect of the paired t test: exp((t(0.975, n-1) + t(0.80, n-1)) · s / sqrt(n)) -
-     * 1.
+     * Returns the minimum detectable effect of any t test: exp((t(1 - 0.025/m, &nu;) + t(0.80, &nu;)) &middot; e) - 1.
+     * It uses the Bonferroni level, which is the first and strictest step of Holm's procedure.
      *
      * <p>Source: H. S. Bloom, "Minimum detectable effects: a simple way to report the statistical power of experimental
      * designs", Evaluation Review 19 (1995). The sum of two central t quantiles approximates the noncentral t quantile,
      * within 5% for six or more pairs.
-     *
-     * @param logRatioStdDev s, the standard deviation of the log ratios.
-     * @param pairCount n.
-     * @return the effect as a fraction of the smaller side; NaN for fewer than two pairs.
-     */
-    public static double relative(final double logRatioStdDev, final int pairCount) {
-        return relative(logRatioStdDev, pairCount, 1);
-    }
-
-    /**
-     * Like {@link #relative(double, int)}, for one of a family of comparisons with a multiplicity correction.
-     *
-     * @param comparisonCount the size of the family.
-     */
-    public static double relative(final double logRatioStdDev, final int pairCount, final int comparisonCount) {
-        return pairCount < 2
-                ? Double.NaN
-                : ofStandardError(logRatioStdDev / Math.sqrt(pairCount), pairCount - 1, comparisonCount);
-    }
-
-    /**
-     * Returns the minimum detectable effect of any t test: exp((t(1 - 0.025/m, &nu;) + t(0.80, &nu;)) &middot; e) - 1.
-     * It uses the Bonferroni level, which is the first and strictest step of Holm's procedure.
      *
      * @param standardError e, the standard error of the log ratio.
      * @param degreesOfFreedom &nu;.

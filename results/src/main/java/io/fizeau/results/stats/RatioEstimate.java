@@ -187,11 +187,6 @@ public record RatioEstimate(
         return high / ratio - 1;
     }
 
-    /** Returns the standard deviation of the log ratio of one round, or NaN for fewer than two pairs. */
-    public double logRatioStdDev() {
-        return pairs < 2 ? Double.NaN : standardError * Math.sqrt(pairs);
-    }
-
     /**
      * Returns whether the whole interval lies between 1 / (1 + margin) and 1 + margin. This is stricter than two one-sided
      * tests at 5% (D. J. Schuirmann, Journal of Pharmacokinetics and Biopharmaceutics 15, 1987).

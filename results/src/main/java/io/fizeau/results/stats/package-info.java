@@ -1,7 +1,4 @@
-/**
- * Statistics: ratio estimates with confidence intervals, multiple-testing correction, power, and change-point
- * detection.
- */
+/** Statistics: ratio estimates with confidence intervals, multiple-testing correction, and power. */
 @NullMarked
 package io.fizeau.results.stats;
 

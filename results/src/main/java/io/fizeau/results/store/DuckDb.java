@@ -83,11 +83,7 @@ final class DuckDb implements AutoCloseable {
         return files.stream()
                 .map(file -> sqlLiteral(file.toString()))
                 .collect(Collectors.joining(
-                        ", ",
-                        "read_parquet([",
-                        "], hive_partitioning = true, hive_types_autocast = false,"
-                                // Older parts may lack columns that were added later.
-                                + " union_by_name = true)"));
+                        ", ", "read_parquet([", "], hive_partitioning = true, hive_types_autocast = false)"));
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * thread-safe or reusable.
  */
 final class Ingestion {
-    private static final List<String> MUTABLE_FILES = List.of("manifest.json", "jmh.json", "noise.json");
+    private static final List<String> MUTABLE_FILES = List.of("manifest.json", "jmh.json");
 
     private final RunTarget target;
     private final ExportProgress progress;

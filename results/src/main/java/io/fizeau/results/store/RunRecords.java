@@ -1,6 +1,5 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
 import io.fizeau.results.metric.PercentileCurves;
@@ -9,10 +8,8 @@ import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.InterleavedPair;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
-import io.fizeau.results.run.Network;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -27,6 +24,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a run to table records, using the same metrics and validity rules as all other commands. */
@@ -62,7 +60,10 @@ final class RunRecords {
     private void addRun() {
         final Manifest manifest = run.manifest();
         final Map<String, String> build = manifest.build();
-        final Network network = Network.of(manifest);
+        final String hosts = manifest.hosts().stream()
+                .limit(2)
+                .map(host -> host.name() + '=' + host.address())
+                .collect(Collectors.joining(","));
         sink.add(
                 StoreTable.RUNS,
                 runName,
@@ -75,14 +76,13 @@ final class RunRecords {
                 textOrNull(manifest.topology()),
                 textOrNull(build.getOrDefault("version", "")),
                 textOrNull(Manifest.commit(build)),
+                textOrNull(manifest.host().getOrDefault("hostName", "")),
                 textOrNull(manifest.host().getOrDefault("cpuModel", "")),
                 roundedOrNull(new RowKey("", manifest.host()).number("availableProcessors")),
                 textOrNull(manifest.host().getOrDefault("kernel", "")),
                 textOrNull(manifest.jvm().getOrDefault("javaVersion", "")),
                 textOrNull(String.join(" ", manifest.commandLine())),
-                textOrNull(manifest.interleaved().map(InterleavedPair::id).orElse("")),
-                textOrNull(manifest.interleaved().map(InterleavedPair::side).orElse("")),
-                network.hosts().isEmpty() ? null : network.toString());
+                textOrNull(hosts));
     }
 
     private void addVariant(final Variant variant) {
@@ -91,9 +91,8 @@ final class RunRecords {
                 StoreTable.VARIANTS,
                 runName,
                 textOrNull(variant.name()),
-                variant.equals(plan.baseline()
-                        .flatMap(plan::variant)
-                        .orElse(plan.variants().get(0))),
+                variant.equals(
+                        plan.variant(plan.baseline()).orElse(plan.variants().get(0))),
                 textOrNull(variant.transport()),
                 textOrNull(variant.against()),
                 textOrNull(String.join(" ", variant.plugins())),
@@ -166,8 +165,7 @@ final class RunRecords {
                 rowMetric.direction().label(),
                 value,
                 isValid,
-                rowMetric.forkMetric().isUncertain(fork),
-                rowMetric.basis().label());
+                rowMetric.forkMetric().isUncertain(fork));
     }
 
     private void addPercentile(
@@ -181,8 +179,7 @@ final class RunRecords {
                 point.percentile(),
                 finiteOrNull(point.valueNs()),
                 point.tailCount(),
-                isValid,
-                Basis.of(curve.latencyName()).label());
+                isValid);
     }
 
     private void addFinding(final long rowIndex, final Row row, final Finding finding) {

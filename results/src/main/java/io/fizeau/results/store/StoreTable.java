@@ -13,8 +13,8 @@ import java.util.Locale;
 public enum StoreTable {
     /** One record per run. */
     RUNS("label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
-            + " profile VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, cpu VARCHAR, cpus BIGINT,"
-            + " kernel VARCHAR, jdk VARCHAR, command VARCHAR, interleaved_id VARCHAR, side VARCHAR, hosts VARCHAR"),
+            + " profile VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, host_name VARCHAR,"
+            + " cpu VARCHAR, cpus BIGINT, kernel VARCHAR, jdk VARCHAR, command VARCHAR, hosts VARCHAR"),
     /** One record per variant of a run. */
     VARIANTS("variant VARCHAR, baseline BOOLEAN, transport VARCHAR, against VARCHAR, plugins VARCHAR, java VARCHAR,"
             + " jvm_args VARCHAR, version VARCHAR, commit VARCHAR, jdk VARCHAR, collector VARCHAR,"
@@ -29,11 +29,11 @@ public enum StoreTable {
     /** One record per fork and metric. */
     FORKS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE,"
-            + " valid BOOLEAN, uncertain BOOLEAN, basis VARCHAR"),
+            + " valid BOOLEAN, uncertain BOOLEAN"),
     /** One record per point of a fork's percentile curve. */
     PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT,"
-            + " valid BOOLEAN, basis VARCHAR"),
+            + " valid BOOLEAN"),
     /** One record per sweep result: the maximum sustainable rate that a sweep, or one Slurm part of a sweep, found. */
     BRACKETS(
             "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"

@@ -13,9 +13,6 @@ import java.util.stream.Stream;
  * id of any other metric is the label of a secondary result.
  */
 public final class Metrics {
-    /** The id of {@link #CORRECTED_P99}, as a compile-time constant. */
-    public static final String CORRECTED_P99_ID = "p99.corrected";
-
     private static final String NS = "ns";
     private static final String MBIT = "Mbit/s";
     private static final String FRACTION = "fraction";
@@ -34,10 +31,6 @@ public final class Metrics {
 
     /** Derived: the highest latency of all forks. */
     public static final Metric MAX = percentile("max");
-
-    /** Derived: the stall-corrected p99. A row has it only if its two bounds agree. */
-    public static final Metric CORRECTED_P99 =
-            lowerIsBetter(CORRECTED_P99_ID, "stall-corrected p99", NS).withThreshold(TAIL_THRESHOLD);
 
     /** Derived: the mean of JMH's samples, if JMH kept no histogram. */
     public static final Metric SAMPLE_MEAN = lowerIsBetter("mean", "mean time", NS);
@@ -143,7 +136,7 @@ public final class Metrics {
 
     /** The latency distributions that benchmarks write as {@code distribution:percentile}. */
     private static final List<String> DISTRIBUTIONS =
-            List.of("response", "service", "send", "flight", "opened", "copy", "affected.estimated", "affected.traced");
+            List.of("response", "service", "send", "flight", "opened", "copy", "affected.estimated");
 
     private static final List<Metric> COMMON = Stream.concat(
                     Stream.of(

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @param benchmark the class, or the class and the method, without the package.
  * @param title the name of the measurement in sentences, tables and charts.
  * @param loop the load model: closed loop or open loop.
- * @param messageLatency whether the percentiles describe single messages on an open connection, as
- *     {@code fizeau choose} requires.
+ * @param messageLatency whether the percentiles describe single messages on an open connection. Only such suites are
+ *     checked against the limits of {@code show --slo}.
  * @param comparedParameter the JMH parameter whose values are compared in a run without variants.
  * @param qualifiers the parameters that apply to only some values of the compared parameter, such as TCP's congestion
  *     control. They are part of a row's name and do not separate scenarios.

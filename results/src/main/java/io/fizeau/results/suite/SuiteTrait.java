@@ -2,10 +2,6 @@ package io.fizeau.results.suite;
 
 /** A property of a suite that affects planning. */
 public enum SuiteTrait {
-    /** The default transports, sizes and send modes come from the benchmark's parameters instead of the profile. */
-    OWN_DEFAULTS,
-    /** The default transports include the in-process transport, which shows the noise floor of the harness. */
-    NOISE_FLOOR,
     /** The benchmark runs a {@code SliceableTrial}, so that the compared forks can alternate in time slices. */
     SLICEABLE,
     /** The suite needs a transport that guarantees delivery. */
@@ -17,8 +13,8 @@ public enum SuiteTrait {
      * the ARQ protocols.
      */
     NEEDS_KERNEL_PROTOCOL,
-    /** The suite keeps many messages in flight, so the default transports exclude stop-and-wait. */
-    PIPELINED,
+    /** The suite measures an impaired link: an emulated one on a single host, or the network between hosts. */
+    NEEDS_LINK,
     /** The suite changes the emulated link during the measurement, so it cannot run between hosts. */
     CONTROLS_LINK,
     /** The suite replaces the impairment during the measurement, so {@code --impair} would have no effect. */
@@ -27,7 +23,7 @@ public enum SuiteTrait {
     PLACES_SERVERS,
     /**
      * The suite measures consensus protocols on a cluster of processes, which no other suite can. The cluster's traffic crosses
-     * the emulated link. Its forks are slow, so the quick profile runs only the rounds that a verdict needs.
+     * the emulated link.
      */
     CLUSTER
 }

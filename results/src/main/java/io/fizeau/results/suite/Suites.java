@@ -45,17 +45,29 @@ public final class Suites {
     private static final SuiteColumn MODEL_RATIO = SuiteColumn.of("/model", Metrics.MODEL_RATIO);
     private static final String[] TCP_SETTINGS = {"congestion", "rtoMin"};
 
+    private static final SuitePlan SLICED = SuitePlan.of(SuiteTrait.SLICEABLE);
+    private static final SuitePlan LINK = SuitePlan.of(SuiteTrait.NEEDS_LINK);
+    private static final SuitePlan RELIABLE = SuitePlan.of(SuiteTrait.NEEDS_RELIABLE);
+    private static final SuitePlan SERVER_POOL = SuitePlan.of(SuiteTrait.PLACES_SERVERS);
+    private static final SuitePlan CLUSTER =
+            new SuitePlan(List.of(SuiteTrait.CLUSTER, SuiteTrait.PLACES_SERVERS), List.of("raft", "multi-paxos"));
+    private static final SuitePlan COMPRESSED_LINK = new SuitePlan(
+            List.of(
+                    SuiteTrait.NEEDS_LINK,
+                    SuiteTrait.CONTROLS_LINK,
+                    SuiteTrait.REPLACES_IMPAIRMENT,
+                    SuiteTrait.NEEDS_KERNEL_PROTOCOL),
+            List.of("lz4", "zstd"));
+
     /** One message in flight; each round trip is timed. */
-    public static final Suite ROUND_TRIP = Suite.builder(
-                    "roundtrip", "RoundTripBenchmark.closed", "Round trip", SuitePlan.LATENCY)
+    public static final Suite ROUND_TRIP = Suite.builder("roundtrip", "RoundTripBenchmark.closed", "Round trip", SLICED)
             .messageLatency()
             .primary(LATENCY)
             .table("Round trip: a closed loop with one message in flight.", CPU, ALLOCATION)
             .build();
 
     /** Messages in one direction, counted at the receiver. */
-    public static final Suite ONE_WAY = Suite.builder(
-                    "throughput", "ThroughputBenchmark.oneWay", "Throughput", SuitePlan.THROUGHPUT)
+    public static final Suite ONE_WAY = Suite.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput", SLICED)
             .primary(THROUGHPUT)
             .table(
                     "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload.",
@@ -66,8 +78,7 @@ public final class Suites {
             .build();
 
     /** Messages on a schedule; latency is measured from the intended send time. */
-    public static final Suite OPEN_LOOP = Suite.builder(
-                    "openloop", "OpenLoopBenchmark.offered", "Open loop", SuitePlan.LATENCY)
+    public static final Suite OPEN_LOOP = Suite.builder("openloop", "OpenLoopBenchmark.offered", "Open loop", SLICED)
             .messageLatency()
             .loop(LoadModel.OPEN)
             .primary(P99, P50)
@@ -90,7 +101,7 @@ public final class Suites {
 
     private static final List<Suite> BUILT_IN = List.of(
             ROUND_TRIP,
-            Suite.builder("batch", "RoundTripBenchmark.closedBatch", "Batched round trips", SuitePlan.SLICED)
+            Suite.builder("batch", "RoundTripBenchmark.closedBatch", "Batched round trips", SLICED)
                     .primary(TIME)
                     .table("Batched round trips: the clock is read once per batch.", CPU, ALLOCATION)
                     .build(),
@@ -103,7 +114,7 @@ public final class Suites {
             handWrittenSuite("oneWay", "Hand-written throughput", THROUGHPUT),
             lossRecoverySuite("LossRecoveryBenchmark.offered", "Loss recovery, open loop", LoadModel.OPEN),
             lossRecoverySuite("LossRecoveryBenchmark.closed", "Loss recovery, closed loop", LoadModel.CLOSED),
-            Suite.builder(GOODPUT, "GoodputBenchmark", "Goodput", SuitePlan.GOODPUT)
+            Suite.builder(GOODPUT, "GoodputBenchmark", "Goodput", LINK)
                     .compares(Suite.TRANSPORT, TCP_SETTINGS)
                     .primary(Metrics.GOODPUT)
                     .table(
@@ -115,7 +126,11 @@ public final class Suites {
                             RETRANSMISSIONS,
                             SuiteColumn.of("spurious", descriptive("goodput:spurious", "#")))
                     .build(),
-            Suite.builder(BLACKOUT, "BlackoutBenchmark", "Blackout", SuitePlan.BLACKOUT)
+            Suite.builder(
+                            BLACKOUT,
+                            "BlackoutBenchmark",
+                            "Blackout",
+                            SuitePlan.of(SuiteTrait.NEEDS_LINK, SuiteTrait.CONTROLS_LINK))
                     .compares(Suite.TRANSPORT, TCP_SETTINGS)
                     .scenario("blackout")
                     .primary(Metrics.RECOVERY_TIME, Metrics.FIRST_DELIVERY)
@@ -123,7 +138,7 @@ public final class Suites {
                             "Blackout: times are measured from the end of the blackout; recovery: until 90 % of the earlier rate.",
                             RETRANSMISSIONS)
                     .build(),
-            Suite.builder(CONNECTIONS, "ConnectionBenchmark.setUp", "New connection", SuitePlan.CONNECTIONS)
+            Suite.builder(CONNECTIONS, "ConnectionBenchmark.setUp", "New connection", RELIABLE)
                     .primary(LATENCY)
                     .table(
                             "New connection: from connect to the response to a first message; open: until the client side is open.",
@@ -131,7 +146,7 @@ public final class Suites {
                             CPU,
                             ALLOCATION)
                     .build(),
-            Suite.builder(CONNECTIONS, "ConnectionBenchmark.handshakes", "Concurrent handshakes", SuitePlan.CONNECTIONS)
+            Suite.builder(CONNECTIONS, "ConnectionBenchmark.handshakes", "Concurrent handshakes", RELIABLE)
                     .scenario("inFlight")
                     .primary(THROUGHPUT, P50)
                     .table(
@@ -140,7 +155,7 @@ public final class Suites {
                             CPU,
                             ALLOCATION)
                     .build(),
-            Suite.builder(CONNECTIONS, "ConnectionBenchmark.echoed", "Echoing connections", SuitePlan.CONNECTIONS)
+            Suite.builder(CONNECTIONS, "ConnectionBenchmark.echoed", "Echoing connections", RELIABLE)
                     .scenario("connections")
                     .primary(THROUGHPUT, P50)
                     .table(
@@ -150,7 +165,8 @@ public final class Suites {
                             SuiteColumn.of("client memory", Metrics.CLIENT_HEAP, Metrics.CLIENT_OFF_HEAP),
                             SuiteColumn.of("server memory", Metrics.SERVER_HEAP, Metrics.SERVER_OFF_HEAP))
                     .build(),
-            Suite.builder("fanout", "FanOutBenchmark.published", "Fan-out", SuitePlan.FAN_OUT)
+            Suite.builder("fanout", "FanOutBenchmark.published", "Fan-out", SuitePlan.of(SuiteTrait.NEEDS_DUPLEX))
+                    .messageLatency()
                     .loop(LoadModel.OPEN)
                     .compares(Suite.TRANSPORT, "slowSubscriber")
                     .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)
@@ -167,18 +183,18 @@ public final class Suites {
                             SuiteColumn.of("slow", FanOutMetrics.SLOW_RATE),
                             SuiteColumn.of("backlog/lost", FanOutMetrics.SLOW_BACKLOG, FanOutMetrics.SLOW_LOST))
                     .build(),
-            Suite.builder("security", "SecurityBenchmark.closed", "Security, round trip", SuitePlan.SECURITY)
+            Suite.builder("security", "SecurityBenchmark.closed", "Security, round trip", SLICED)
                     .messageLatency()
                     .baseline(WITHOUT_LAYERS)
                     .primary(LATENCY)
                     .table(SECURITY_LEGEND, ALLOCATION)
                     .build(),
-            Suite.builder("security", "SecurityBenchmark.oneWay", "Security, throughput", SuitePlan.SECURITY)
+            Suite.builder("security", "SecurityBenchmark.oneWay", "Security, throughput", SLICED)
                     .baseline(WITHOUT_LAYERS)
                     .primary(THROUGHPUT)
                     .table(SECURITY_LEGEND, SuiteColumn.of(Metrics.BANDWIDTH), BATCH, ALLOCATION)
                     .build(),
-            Suite.builder("codecs", "CodecBenchmark", "Codecs", SuitePlan.CODECS)
+            Suite.builder("codecs", "CodecBenchmark", "Codecs", SuitePlan.STANDARD)
                     .compares("codec")
                     .primary(Metrics.CODEC_ROUND_TRIP, Metrics.ENCODE_TIME, Metrics.DECODE_TIME)
                     .table(
@@ -188,7 +204,7 @@ public final class Suites {
                             SuiteColumn.of("size", descriptive("codec:bytes", "B")),
                             ALLOCATION)
                     .build(),
-            Suite.builder(COMPRESSION, "CompressionBenchmark", "Compression", SuitePlan.COMPRESSION)
+            Suite.builder(COMPRESSION, "CompressionBenchmark", "Compression", COMPRESSED_LINK)
                     .scenario("data")
                     .primary(
                             Metrics.BREAK_EVEN,
@@ -206,7 +222,7 @@ public final class Suites {
                             SuiteColumn.of("model (stream)", descriptive("compression:predictedBreakEven", "Mbit/s")),
                             SuiteColumn.of("model (latency)", descriptive("compression:latencyBreakEven", "Mbit/s")))
                     .build(),
-            Suite.builder("consensus", "ConsensusBenchmark.commit", "Commit", SuitePlan.CONSENSUS)
+            Suite.builder("consensus", "ConsensusBenchmark.commit", "Commit", CLUSTER)
                     .scenario(CLUSTER_SETTINGS)
                     .primary(P50, ClusterMetrics.MEAN_COMMIT_TIME, P99)
                     .table(
@@ -217,7 +233,7 @@ public final class Suites {
                             SuiteColumn.of(P99),
                             SuiteColumn.of("retries", ClusterMetrics.RETRIES))
                     .build(),
-            Suite.builder("consensus", "ConsensusBenchmark.commits", "Pipelined commits", SuitePlan.CONSENSUS)
+            Suite.builder("consensus", "ConsensusBenchmark.commits", "Pipelined commits", CLUSTER)
                     .scenario(CLUSTER_SETTINGS)
                     .primary(THROUGHPUT)
                     .table(
@@ -228,7 +244,7 @@ public final class Suites {
                                     .asEssential(),
                             SuiteColumn.of("retries", ClusterMetrics.RETRIES))
                     .build(),
-            Suite.builder("failover", "FailoverBenchmark", "Failover", SuitePlan.FAILOVER)
+            Suite.builder("failover", "FailoverBenchmark", "Failover", CLUSTER)
                     .scenario("fault", "nodes", "electionTimeout", "fsync")
                     .primary(ClusterMetrics.UNAVAILABILITY, ClusterMetrics.CATCH_UP)
                     .table(
@@ -247,7 +263,7 @@ public final class Suites {
                             SuiteColumn.of("faults", ClusterMetrics.FAULTS),
                             SuiteColumn.of("linearizable", ClusterMetrics.CHECKED_COMMANDS))
                     .build(),
-            Suite.builder("balancing", "BalancingBenchmark", "Balancing", SuitePlan.BALANCING)
+            Suite.builder("balancing", "BalancingBenchmark", "Balancing", SERVER_POOL)
                     .compares("policy")
                     .scenario("load")
                     .primary(MEAN_RESPONSE_TIME, P99)
@@ -266,7 +282,7 @@ public final class Suites {
                             SuiteColumn.of("moved", descriptive("balancing:moved", "#")),
                             SuiteColumn.of("lost", Metrics.total("balancing:lost")))
                     .build(),
-            Suite.builder("caching", "CachingBenchmark", "Caching", SuitePlan.BALANCING)
+            Suite.builder("caching", "CachingBenchmark", "Caching", SERVER_POOL)
                     .compares("cache", "expiry")
                     .primary(MEAN_RESPONSE_TIME, P99)
                     .table(
@@ -283,7 +299,7 @@ public final class Suites {
     private Suites() {}
 
     private static Suite handWrittenSuite(final String method, final String title, final Metric... primary) {
-        return Suite.builder("baseline", "BaselineBenchmark." + method, title, SuitePlan.BASELINE)
+        return Suite.builder("baseline", "BaselineBenchmark." + method, title, SuitePlan.STANDARD)
                 .compares("loop")
                 .primary(primary)
                 .build();
@@ -294,7 +310,9 @@ public final class Suites {
                         LOSSES,
                         benchmark,
                         title,
-                        loadModel == LoadModel.OPEN ? SuitePlan.OPEN_LOOP_LOSSES : SuitePlan.CLOSED_LOOP_LOSSES)
+                        loadModel == LoadModel.OPEN
+                                ? LINK
+                                : SuitePlan.of(SuiteTrait.NEEDS_LINK, SuiteTrait.NEEDS_RELIABLE))
                 .messageLatency()
                 .loop(loadModel)
                 .compares(Suite.TRANSPORT, TCP_SETTINGS)

@@ -44,8 +44,7 @@ final class JvmSummary {
                     .filter(row -> row.key().variant().equals(variant.name()))
                     .flatMap(row -> row.successfulForks().stream())
                     .toList();
-            final String text = Document.joinNonEmpty(
-                    "; ", gcActivity(forks, "client", "noise:"), gcActivity(forks, "server", "noise:server."));
+            final String text = Document.joinNonEmpty("; ", gcActivity(forks, "client"), gcActivity(forks, "server"));
             if (!text.isEmpty()) {
                 lines.add(variant.name() + " (" + NumberFormats.pluralize(forks.size(), "fork") + "): " + text);
             }
@@ -60,7 +59,8 @@ final class JvmSummary {
         return LabeledText.of("gc", lines).toList();
     }
 
-    private static String gcActivity(final List<ForkResult> forks, final String side, final String prefix) {
+    private static String gcActivity(final List<ForkResult> forks, final String side) {
+        final String prefix = side + ':';
         if (!isRecorded(forks, prefix + "gc.count")) {
             return "";
         }
@@ -68,9 +68,9 @@ final class JvmSummary {
         return side
                 + ' '
                 + NumberFormats.pluralize(count, "GC")
-                + (count == 0 ? "" : " in " + duration(forks, prefix + "gc"))
-                + (isRecorded(forks, prefix + "safepoint")
-                        ? ", safepoints " + duration(forks, prefix + "safepoint")
+                + (count == 0 ? "" : " in " + duration(forks, prefix + "gc.time"))
+                + (isRecorded(forks, prefix + "safepoint.time")
+                        ? ", safepoints " + duration(forks, prefix + "safepoint.time")
                         : "");
     }
 

@@ -1,10 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.compare.HostState;
-import io.fizeau.results.compare.HostStates;
-import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
@@ -12,18 +7,13 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.Summary;
-import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Suite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Describes the measurement method of a run in sentences: time slicing, sequential stopping and the effect of
- * core-to-core latency. Stateless.
- */
+/** Describes the measurement method of a run in sentences: time slicing and sequential stopping. Stateless. */
 final class MethodSummary {
     private MethodSummary() {}
 
@@ -93,28 +83,5 @@ final class MethodSummary {
                 "Stopped at the maximum number of rounds, before all comparisons reached " + goal
                         + (describeStopping.precision() > 0 ? "." : ": use --precision to run more rounds.");
         };
-    }
-
-    /** Returns a sentence if the ratios of a scenario depend on the host's core-to-core latency, otherwise empty. */
-    static Optional<String> hostStates(final RunEvaluation evaluation, final Scenario scenario) {
-        final Metric metric = evaluation.leadMetric(scenario);
-        final List<String> clauses = new ArrayList<>();
-        for (final ScenarioMember member : scenario.members()) {
-            evaluation
-                    .comparison(member, metric)
-                    .filter(comparison -> comparison.reportedRatio() > 0)
-                    .flatMap(comparison -> HostStates.of(
-                            scenario.member(comparison.baseline()).row(), member.row(), comparison.metric()))
-                    .ifPresent(states -> clauses.add(member.name() + ' ' + describe(states.lowLatency()) + " and "
-                            + describe(states.highLatency())));
-        }
-        return clauses.isEmpty()
-                ? Optional.empty()
-                : Optional.of(scenario.fullTitle() + ": the ratio of " + metric.label()
-                        + " depends on core-to-core latency: " + String.join("; ", clauses) + '.');
-    }
-
-    private static String describe(final HostState state) {
-        return NumberFormats.significant(state.ratio()) + " at " + NumberFormats.duration(state.coreToCoreNs());
     }
 }

@@ -9,8 +9,6 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.Basis;
-import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.RowMetrics;
@@ -27,7 +25,6 @@ import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +35,7 @@ import java.util.stream.Stream;
  */
 public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     private static final double NS_PER_MS = 1e6;
-    private static final String CSV_HEADER =
-            "row,round,ok,per_second,p50_ns,p99_ns,basis,corrected_p99_low_ns,corrected_p99_high_ns,"
-                    + "stall_fraction,max_stall_ns,excluded_fraction,background_cpu_fraction,reason";
+    private static final String CSV_HEADER = "row,round,ok,per_second,p50_ns,p99_ns,stall_fraction,max_stall_ns,reason";
 
     /**
      * Selects rows by text.
@@ -98,8 +93,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 List.of(),
                 List.of(new LabeledText(
                         "legend",
-                        "stalled: fraction of run time in host stalls; max stall: the longest stall; excluded: messages that the"
-                                + " correction excludes; background CPU: used by other threads of the client or server; JIT: CPU use of the"
+                        "stalled: fraction of run time in host stalls; max stall: the longest stall; JIT: CPU use of the"
                                 + " compilers during measurement; warm-up: duration of the adaptive warm-up.")));
     }
 
@@ -137,13 +131,10 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     private static Grid latencyGrid(final Row row) {
         final Grid grid = new Grid(
                 GridColumn.right("round"),
-                GridColumn.right("raw p50"),
-                GridColumn.right(SuiteTable.RAW_P99_HEADING),
-                GridColumn.right(SuiteTable.CORRECTED_P99_HEADING),
+                GridColumn.right("p50"),
+                GridColumn.right("p99"),
                 GridColumn.right("stalled"),
                 GridColumn.right("max stall"),
-                GridColumn.right("excluded"),
-                GridColumn.right("background CPU"),
                 GridColumn.right("JIT"),
                 GridColumn.right("warm-up"),
                 GridColumn.left(""));
@@ -152,11 +143,8 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                         round(fork),
                         NumberFormats.duration(latencyNs(row, fork, "p50")),
                         NumberFormats.duration(ForkMetrics.summarize(List.of(fork), Percentile.of(row, "p99"))),
-                        correctedP99(row, fork).map(CorrectedLatency::text).orElse(NumberFormats.NONE),
                         NumberFormats.percent(StallMetrics.fraction(fork)),
                         NumberFormats.duration(StallMetrics.maxStallNs(fork)),
-                        NumberFormats.percent(ForkMetrics.mergedSecondary(fork, StallMetrics.EXCLUDED)),
-                        NumberFormats.percent(ForkMetrics.mergedSecondary(fork, StallMetrics.BACKGROUND_THREADS)),
                         NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
@@ -193,10 +181,6 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
         return Percentile.of(row, percentileName).applyAsDouble(fork);
     }
 
-    private static Optional<CorrectedLatency> correctedP99(final Row row, final ForkResult fork) {
-        return CorrectedLatency.of(new Row(row.key(), List.of(fork), row.suite()), "p99");
-    }
-
     @Override
     public Fields data() {
         return new Fields()
@@ -225,7 +209,6 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     }
 
     private static Fields record(final Row row, final ForkResult fork) {
-        final Optional<CorrectedLatency> corrected = correctedP99(row, fork);
         return new Fields()
                 .with("row", name(row))
                 .with("round", fork.entry().round() + 1)
@@ -233,17 +216,8 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 .with("per_second", ForkMetrics.throughputPerSecond(fork))
                 .with("p50_ns", latencyNs(row, fork, "p50"))
                 .with("p99_ns", latencyNs(row, fork, "p99"))
-                .with("basis", Basis.RAW.label())
-                .with(
-                        "corrected_p99_low_ns",
-                        corrected.map(CorrectedLatency::lowNs).orElse(Double.NaN))
-                .with(
-                        "corrected_p99_high_ns",
-                        corrected.map(CorrectedLatency::highNs).orElse(Double.NaN))
                 .with("stall_fraction", StallMetrics.fraction(fork))
                 .with("max_stall_ns", StallMetrics.maxStallNs(fork))
-                .with("excluded_fraction", ForkMetrics.mergedSecondary(fork, StallMetrics.EXCLUDED))
-                .with("background_cpu_fraction", ForkMetrics.mergedSecondary(fork, StallMetrics.BACKGROUND_THREADS))
                 .with("reason", fork.entry().reason());
     }
 }

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.aa.AaFindings;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
@@ -12,9 +11,7 @@ import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
@@ -23,7 +20,6 @@ import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.validity.Finding;
-import io.fizeau.results.validity.FindingCategory;
 import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -42,14 +38,7 @@ import java.util.stream.Stream;
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
     static final String UNCERTAINTY_LEGEND =
-            "some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
-
-    /**
-     * The finding categories that the abridged output does not list as warnings. It shows them only in the machine and
-     * warm-up lines, or as {@code ~}.
-     */
-    private static final Set<FindingCategory> DETAIL_CATEGORIES =
-            Set.of(FindingCategory.NOISE, FindingCategory.SAMPLES, FindingCategory.GENERATOR);
+            "host stalls can determine it, some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     private final RunEvaluation evaluation;
     private final Run run;
@@ -72,17 +61,8 @@ final class RunDocument {
 
     Document document() {
         final RunHeader header = new RunHeader(run);
-        final Optional<AaFindings> aaFindings = AaFindings.of(evaluation);
         final List<LabeledText> headerLines = new ArrayList<>();
-        aaFindings.ifPresent(findings ->
-                LabeledText.of(Document.SUMMARY_LABEL, findings.sentences()).forEach(headerLines::add));
         LabeledText.of(Document.SUMMARY_LABEL, summary).forEach(headerLines::add);
-        LabeledText.of(
-                        "states",
-                        evaluation.scenarios().stream()
-                                .flatMap(scenario -> MethodSummary.hostStates(evaluation, scenario).stream())
-                                .toList())
-                .forEach(headerLines::add);
         LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(headerLines::add);
         headerLines.addAll(JvmSummary.of(run));
         final List<DocumentTable> tables = new ArrayList<>();
@@ -92,9 +72,6 @@ final class RunDocument {
                 .forEach(scenarios ->
                         tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios, isFull).grid(footnotes))));
         sizeClasses().ifPresent(tables::add);
-        aaFindings
-                .filter(findings -> !findings.comparisons().isEmpty())
-                .ifPresent(findings -> tables.add(new DocumentTable(findings.table())));
         final ProfileTables profileTables = new ProfileTables(evaluation, isFull);
         final List<LabeledText> footerLines = new ArrayList<>();
         LabeledText.of("replay", replayCoverage()).forEach(footerLines::add);
@@ -105,11 +82,10 @@ final class RunDocument {
             testedComparisons().ifPresent(tables::add);
             LabeledText.of("guarantee", guarantees()).forEach(footerLines::add);
         } else {
-            final String noise = Document.joinNonEmpty("; ", header.stalls(), header.coreToCoreVariation());
-            LabeledText.of("machine", List.of(noise.isEmpty() ? header.machine() : noise))
+            final String stalls = header.stalls();
+            LabeledText.of("machine", List.of(stalls.isEmpty() ? header.machine() : stalls))
                     .forEach(footerLines::add);
             LabeledText.of("network", List.of(header.network())).forEach(footerLines::add);
-            LabeledText.of("warm-up", List.of(warmUpWarning())).forEach(footerLines::add);
             LabeledText.of("invalid", invalidRows()).forEach(footerLines::add);
             LabeledText.of("warning", warnings()).forEach(footerLines::add);
         }
@@ -133,13 +109,12 @@ final class RunDocument {
         for (final Scenario scenario : evaluation.scenarios()) {
             table.add(
                     scenario.fullTitle(),
-                    (isFull ? scenario.members() : scenario.withoutNoiseFloor())
-                            .stream()
-                                    .map(member -> new SizeClassTable.NamedRow(
-                                            member.name(),
-                                            member.row(),
-                                            evaluation.validity(member).isValid()))
-                                    .toList());
+                    scenario.members().stream()
+                            .map(member -> new SizeClassTable.NamedRow(
+                                    member.name(),
+                                    member.row(),
+                                    evaluation.validity(member).isValid()))
+                            .toList());
         }
         return table.table();
     }
@@ -190,31 +165,16 @@ final class RunDocument {
                         List.of(new LabeledText("legend", ComparisonTable.LEGEND))));
     }
 
-    private Stream<ScenarioMember> visibleRows() {
-        return evaluation.scenarios().stream().flatMap(scenario -> scenario.withoutNoiseFloor().stream());
+    private Stream<ScenarioMember> members() {
+        return evaluation.scenarios().stream().flatMap(scenario -> scenario.members().stream());
     }
 
-    private String warmUpWarning() {
-        final Predicate<ScenarioMember> isUnsettled = member -> 2 * WarmUpMetrics.unsettledForkCount(member.row())
-                >= Math.max(1, member.row().successfulForks().size());
-        final String rows =
-                visibleRows().count() > 2 && visibleRows().allMatch(isUnsettled) ? "all rows" : rowNames(isUnsettled);
-        return rows.isEmpty()
-                ? ""
-                : "Not settled: " + rows
-                        + ". Use --profile standard, or pass JMH options for a longer warm-up: '-- -wi 10 -w 3s'.";
-    }
-
-    /**
-     * Returns one line for each kind of warning that affects how a value is interpreted. The line uses the text of the
-     * first affected row.
-     */
+    /** Returns one line for each kind of warning, with the text of the first affected row. */
     private List<String> warnings() {
         final Map<FindingKind, Finding> examples = new EnumMap<>(FindingKind.class);
-        visibleRows()
+        members()
                 .flatMap(member -> evaluation.validity(member).findings().stream())
-                .filter(finding -> !finding.invalidates()
-                        && !DETAIL_CATEGORIES.contains(finding.kind().category()))
+                .filter(finding -> !finding.invalidates())
                 .forEach(finding -> examples.putIfAbsent(finding.kind(), finding));
         return examples.values().stream()
                 .map(finding -> rowNames(member -> evaluation.validity(member).has(finding.kind())) + ": "
@@ -223,7 +183,10 @@ final class RunDocument {
     }
 
     private String rowNames(final Predicate<ScenarioMember> isIncluded) {
-        return visibleRows()
+        if (members().count() > 2 && members().allMatch(isIncluded)) {
+            return "all rows";
+        }
+        return members()
                 .filter(isIncluded)
                 .collect(Collectors.groupingBy(
                         member -> member.row()
@@ -241,7 +204,7 @@ final class RunDocument {
     /** Returns one example for each kind of finding that invalidates a row. */
     private List<String> invalidRows() {
         final Map<FindingKind, String> examples = new LinkedHashMap<>();
-        visibleRows().forEach(member -> {
+        members().forEach(member -> {
             final Optional<Finding> reason = evaluation.validity(member).firstReason();
             reason.ifPresent(finding -> examples.putIfAbsent(finding.kind(), member.name() + ": " + finding.text()));
         });
@@ -251,7 +214,7 @@ final class RunDocument {
     /** Returns the guarantees that all transports share, then those that only some give. */
     private List<String> guarantees() {
         final Map<String, List<String>> byTransport = new LinkedHashMap<>();
-        visibleRows()
+        members()
                 .forEach(member -> run.transport(member.key())
                         .ifPresent((ManifestTransport transport) ->
                                 byTransport.putIfAbsent(transport.spec(), transport.guarantees())));
@@ -293,8 +256,6 @@ final class RunDocument {
                 .flatMap(documentTable -> documentTable.grid().rows().stream())
                 .flatMap(List::stream)
                 .anyMatch(cell -> cell.contains("~"));
-        final boolean hasPercentiles =
-                headings.contains("p50") || headings.contains("p99") || headings.contains(SuiteTable.RAW_P99_HEADING);
         final Set<String> legend = new LinkedHashSet<>();
         legend.add(Document.joinNonEmpty(
                 " ",
@@ -302,10 +263,6 @@ final class RunDocument {
                         ? "Times and rates are geometric means over forks; range: lowest to highest fork."
                         : "Values are geometric means over forks.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
-                run.hasManifest() && hasPercentiles ? Basis.LEGEND : "",
-                headings.contains(SuiteTable.CORRECTED_P99_HEADING)
-                        ? "A corrected value is a range if its two bounds disagree."
-                        : "",
                 isUncertain ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
         if (isFull) {
             evaluation

@@ -6,11 +6,9 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.HostProbeResults;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Suite;
 import java.time.DateTimeException;
@@ -23,25 +21,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** The header of a run's output: title, time, host, network, stalls and probe results. */
+/** The header of a run's output: title, time, host, network and stalls. */
 final class RunHeader {
     private static final DateTimeFormatter TIMESTAMP_FORMAT = DateTimeFormatter.ofPattern(
                     "yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-
-    /**
-     * The factor by which the Unix socket RTT of an idle virtual machine may vary. A larger change indicates that the
-     * host state changed.
-     */
-    private static final double MAX_PROBE_RATIO = 1.5;
-
-    private static final String NETWORK_NOTE_PREFIX = "network.";
-    private static final double MIN_CORE_TO_CORE_RATIO = 2;
-    /** The divisor for trimming outliers: the lowest and the highest 1/TRIM_DIVISOR of the values are dropped. */
-    private static final int TRIM_DIVISOR = 10;
 
     private final Run run;
     private final Manifest manifest;
@@ -100,8 +86,7 @@ final class RunHeader {
                         new LabeledText("when", Document.joinNonEmpty("; ", startAndDuration(), build())),
                         new LabeledText("machine", machine()),
                         new LabeledText("network", network()),
-                        new LabeledText("stalls", Document.joinNonEmpty("; ", stalls(), coreToCoreVariation())),
-                        new LabeledText("probes", noiseFloor()))
+                        new LabeledText("stalls", stalls()))
                 .filter(line -> !line.text().isEmpty())
                 .toList();
     }
@@ -161,21 +146,11 @@ final class RunHeader {
                 jdk.isEmpty() ? "" : "JDK " + jdk);
     }
 
-    /** Returns the TCP connect time and the hosts; empty for a single-host run. */
+    /** Returns the hosts; empty for a single-host run. */
     String network() {
-        final HostProbeResults probes = manifest.probes();
-        final String hosts = probes.notes().entrySet().stream()
-                .filter(note -> note.getKey().startsWith(NETWORK_NOTE_PREFIX))
-                .map(note -> note.getKey().substring(NETWORK_NOTE_PREFIX.length()) + ' ' + note.getValue())
+        return manifest.hosts().stream()
+                .map(host -> host.role() + ' ' + host.name() + ' ' + host.address() + ", " + host.description())
                 .collect(Collectors.joining("; "));
-        final String connectText = Double.isNaN(probes.connectNsBefore())
-                ? probes.notes().getOrDefault("connectNsBefore", "")
-                : "TCP connect (kernel RTT) "
-                        + NumberFormats.duration(probes.connectNsBefore())
-                        + (Double.isNaN(probes.connectNsAfter())
-                                ? ""
-                                : " before and " + NumberFormats.duration(probes.connectNsAfter()) + " after");
-        return Document.joinNonEmpty("; ", connectText, hosts);
     }
 
     /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
@@ -196,64 +171,8 @@ final class RunHeader {
                         + (Double.isNaN(maxNs) ? "" : " (max " + NumberFormats.duration(maxNs) + ')');
     }
 
-    /**
-     * Returns a note if core-to-core latency varied widely, as when a hypervisor migrates vCPUs; otherwise an empty
-     * string.
-     */
-    String coreToCoreVariation() {
-        final double[] coreToCoreNs = run.rows().stream()
-                .flatMap(row -> row.successfulForks().stream())
-                .flatMapToDouble(fork -> DoubleStream.concat(
-                        Stream.of(fork.note("coreToCoreNs"))
-                                .filter(text -> text.matches("\\d{1,9}"))
-                                .mapToDouble(Double::parseDouble),
-                        DoubleStream.of(Slices.values(fork, Slices.CORE_TO_CORE))
-                                .filter(ns -> ns > 0)))
-                .sorted()
-                .toArray();
-        if (coreToCoreNs.length < TRIM_DIVISOR) {
-            return "";
-        }
-        final double lowNs = coreToCoreNs[coreToCoreNs.length / TRIM_DIVISOR];
-        final double highNs = coreToCoreNs[coreToCoreNs.length - 1 - coreToCoreNs.length / TRIM_DIVISOR];
-        return highNs < MIN_CORE_TO_CORE_RATIO * lowNs
-                ? ""
-                : "core-to-core latency varied from " + NumberFormats.duration(lowNs) + " to "
-                        + NumberFormats.duration(highNs) + ", which affects sub-microsecond results";
-    }
-
     static String valueOrEmpty(final Map<String, String> metadata, final String name) {
         final String value = metadata.getOrDefault(name, "").strip();
         return value.startsWith("unavailable") ? "" : value;
-    }
-
-    private String noiseFloor() {
-        final String probes = Document.joinNonEmpty("; ", clock(), unixSocket());
-        return probes.isEmpty() ? "" : "noise floor: " + probes;
-    }
-
-    private String clock() {
-        final HostProbeResults probes = manifest.probes();
-        if (Double.isNaN(probes.clockCostNs())) {
-            return "";
-        }
-        return "clock " + NumberFormats.duration(probes.clockCostNs()) + " per call"
-                + (Double.isNaN(probes.clockTickNs()) ? "" : ", resolution " + formatResolution(probes.clockTickNs()));
-    }
-
-    private static String formatResolution(final double ns) {
-        return ns == Math.rint(ns) && ns < 1000 ? Math.round(ns) + " ns" : NumberFormats.duration(ns);
-    }
-
-    private String unixSocket() {
-        final double beforeNs = manifest.probes().unixSocketRttNsBefore();
-        final double afterNs = manifest.probes().unixSocketRttNsAfter();
-        if (Double.isNaN(beforeNs) && Double.isNaN(afterNs)) {
-            final String reason = manifest.probes().notes().getOrDefault("unixSocketRttNsBefore", "");
-            return reason.isEmpty() ? "" : "Unix socket not probed: " + reason;
-        }
-        final double changeRatio = Math.max(beforeNs / afterNs, afterNs / beforeNs);
-        return "Unix socket " + NumberFormats.duration(beforeNs) + " before, " + NumberFormats.duration(afterNs)
-                + " after" + (changeRatio > MAX_PROBE_RATIO ? " (the host state changed during the run)" : "");
     }
 }

@@ -117,7 +117,7 @@ final class RunSummary {
                     + valueText(baseline, metric) + "): " + clauses(scenario, baseline, metric));
         }
         if (parts.isEmpty()) {
-            final Map<Boolean, List<ScenarioMember>> byValidity = scenario.withoutNoiseFloor().stream()
+            final Map<Boolean, List<ScenarioMember>> byValidity = scenario.members().stream()
                     .collect(Collectors.partitioningBy(
                             member -> evaluation.validity(member).isValid()));
             final String values = byValidity.getOrDefault(true, List.of()).stream()

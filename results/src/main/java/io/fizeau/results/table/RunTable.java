@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.aa.AaFindings;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.RunEvaluation;
@@ -10,8 +9,6 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.metric.Basis;
-import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
@@ -35,7 +32,7 @@ import java.util.stream.Stream;
 /** The results of a run as text, CSV and JSON. CSV and JSON have one record per row and metric, for every suite. */
 public record RunTable(RunEvaluation evaluation) implements CommandOutput {
     private static final String CSV_HEADER = "label,complete,suite,benchmark,scenario,compared,variant,transport,"
-            + "message_bytes,rate,impair,params,wait_strategy,metric,primary,unit,better,basis,aggregation,value,min,max,"
+            + "message_bytes,rate,impair,params,wait_strategy,metric,primary,unit,better,aggregation,value,min,max,"
             + "forks,uncertain,lower_bound,baseline,baseline_value,ratio,ratio_low,ratio_high,confidence,pairs,p,p_holm,threshold,"
             + "detectable,verdict,valid,findings,reasons,warnings,benchmark_full";
 
@@ -91,7 +88,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         final Map<String, String> headlines = new LinkedHashMap<>();
         header.lines().forEach(line -> headlines.put(line.label(), line.text()));
         final RegressionGate gate = evaluation.gate();
-        final Fields data = new Fields()
+        return new Fields()
                 .with("schema", "fizeau.table/2")
                 .with("run", run.location())
                 .with("label", run.manifest().label())
@@ -111,8 +108,6 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                                         .with("reason", skippedTransport.reason()))
                                 .toList())
                 .with("problems", run.problems());
-        AaFindings.of(evaluation).ifPresent(findings -> data.with("aa", findings.fields()));
-        return data;
     }
 
     @Override
@@ -129,7 +124,6 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                         records.add(record(scenario, member, metric, value));
                     }
                 });
-                addCorrectedBounds(records, scenario, member);
             }
         }
         return new CsvRecords(CSV_HEADER, records);
@@ -149,21 +143,6 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .flatMap(stream -> stream)
                 .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));
         return List.copyOf(metrics.values());
-    }
-
-    private void addCorrectedBounds(final List<Fields> records, final Scenario scenario, final ScenarioMember member) {
-        final MetricValue raw = evaluation.value(member, Metrics.P99);
-        CorrectedLatency.ofGeometricMeans(member.row(), Metrics.P99.id()).ifPresent(corrected -> {
-            for (final String bound : List.of("low", "high")) {
-                final Metric metric = Metric.descriptive(Metrics.CORRECTED_P99.id() + ':' + bound, "ns");
-                records.add(record(scenario, member, metric, raw)
-                        .with("basis", Basis.CORRECTED.label())
-                        .with("value", bound.equals("low") ? corrected.lowNs() : corrected.highNs())
-                        .with("min", Double.NaN)
-                        .with("max", Double.NaN)
-                        .with("uncertain", corrected.isUncertain()));
-            }
-        });
     }
 
     private Fields record(
@@ -190,7 +169,6 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with("primary", scenario.suite().primaryMetrics().contains(metric))
                 .with("unit", metric.unit())
                 .with("better", metric.better().label())
-                .with("basis", Basis.of(metric.id()).label())
                 .with("aggregation", value.metric().aggregation().name().toLowerCase(Locale.ROOT))
                 .with("value", value.value())
                 .with("min", value.forks().min())

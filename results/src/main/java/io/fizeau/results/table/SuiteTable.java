@@ -9,10 +9,8 @@ import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Metric;
@@ -29,9 +27,6 @@ import java.util.stream.Stream;
 
 /** The table of one suite: a heading for each scenario and a line for each row. Not thread-safe. */
 final class SuiteTable {
-    static final String RAW_P99_HEADING = "raw p99";
-    static final String CORRECTED_P99_HEADING = "corrected p99";
-
     private static final double NS_PER_SECOND = 1e9;
 
     private final RunEvaluation evaluation;
@@ -53,7 +48,7 @@ final class SuiteTable {
         this.isFull = isFull;
         suite = scenarios.get(0).suite();
         members = scenarios.stream()
-                .flatMap(scenario -> visibleRows(scenario).stream())
+                .flatMap(scenario -> scenario.members().stream())
                 .toList();
     }
 
@@ -108,16 +103,12 @@ final class SuiteTable {
             if (!heading.isEmpty()) {
                 grid.addHeading(heading);
             }
-            visibleRows(scenario)
+            scenario.members()
                     .forEach(member -> grid.add(cellFormatters.stream()
                             .map(cell -> cell.apply(member))
                             .toList()));
         }
         return grid;
-    }
-
-    private List<ScenarioMember> visibleRows(final Scenario scenario) {
-        return isFull ? scenario.members() : scenario.withoutNoiseFloor();
     }
 
     private String ratioHeading(final Scenario scenario) {
@@ -140,7 +131,6 @@ final class SuiteTable {
     private List<SuiteColumn> columns() {
         final List<Metric> keyMetrics = Stream.concat(
                         suite.primaryMetrics().stream(), scenarios.stream().map(evaluation::leadMetric))
-                .map(metric -> metric.id().equals(Metrics.CORRECTED_P99.id()) ? Metrics.P99 : metric)
                 .toList();
         final Set<String> keyMetricIds = keyMetrics.stream().map(Metric::id).collect(Collectors.toSet());
         final List<SuiteColumn> declaredColumns = isFull
@@ -170,20 +160,11 @@ final class SuiteTable {
 
     private void addMetrics(final SuiteColumn column) {
         final Metric firstMetric = column.metrics().get(0);
-        final boolean hasCorrected =
-                members.stream().anyMatch(member -> !correctedP99(member).equals(NumberFormats.NONE));
-        final boolean isTail = Stream.of(Metrics.P99, Metrics.P999, Metrics.MAX)
-                .anyMatch(tail -> tail.id().equals(firstMetric.id()));
-        addColumn(
-                GridColumn.right((hasCorrected && isTail ? "raw " : "") + column.heading()),
-                member -> text(member, column));
+        addColumn(GridColumn.right(column.heading()), member -> text(member, column));
         if (isFull && firstMetric.id().equals(firstMeasuredPrimary().id())) {
             addColumn(
                     GridColumn.leftJoined("range"),
                     member -> evaluation.value(member, firstMetric).rangeText());
-        }
-        if (firstMetric.id().equals(Metrics.P99.id())) {
-            addColumn(GridColumn.right(CORRECTED_P99_HEADING), this::correctedP99);
         }
     }
 
@@ -206,20 +187,6 @@ final class SuiteTable {
                 || column.metrics().contains(Metrics.MODEL_GOODPUT);
         return values.stream().map(MetricValue::text).collect(Collectors.joining("/"))
                 + (isModel ? ' ' + MetricReaders.modelName(member.row()) : "");
-    }
-
-    /**
-     * Returns the cell with the corrected p99. The abridged output omits it for closed loops, where it is not compared
-     * and rarely differs from the raw p99.
-     */
-    private String correctedP99(final ScenarioMember member) {
-        final boolean isShown = isFull
-                || OpenLoopMetrics.isOpenLoop(member.row())
-                || evaluation.leadMetric(scenario(member)).id().equals(Metrics.CORRECTED_P99.id());
-        return CorrectedLatency.ofGeometricMeans(member.row(), Metrics.P99.id())
-                .filter(value -> isShown)
-                .map(value -> (evaluation.value(member, Metrics.P99).isLowerBound() ? ">=" : "") + value.text())
-                .orElse(NumberFormats.NONE);
     }
 
     /** Returns the difference from the baseline as time per message, if the lead metric is a time or a rate. */
@@ -265,7 +232,7 @@ final class SuiteTable {
                     + evaluation.validity(member).firstReason().orElseThrow().label();
         }
         if (member.baseline().isEmpty()) {
-            return scenario.baselines().contains(member) ? "baseline" : member.isNoiseFloor() ? "floor" : "";
+            return scenario.baselines().contains(member) ? "baseline" : "";
         }
         final Optional<MetricComparison> leadComparison =
                 evaluation.comparison(member, evaluation.leadMetric(scenario));

@@ -101,7 +101,7 @@ final class SweepDocument {
                 GridColumn.right("offered/s"),
                 GridColumn.right("sent/s"),
                 GridColumn.right("p50"),
-                GridColumn.right(SuiteTable.RAW_P99_HEADING),
+                GridColumn.right("p99"),
                 GridColumn.right("p99.9"),
                 GridColumn.right("lag p99"),
                 GridColumn.right("forks"),
@@ -184,8 +184,8 @@ final class SweepDocument {
     }
 
     private String legend() {
-        return "Raw latency from the intended send time, median over forks. lag: schedule lag of the load generator."
-                + " -: rate not reached. ~: too few samples, or schedule lag. A rate is sustained if 99.5 % of the scheduled"
+        return "Latency from the intended send time, median over forks. lag: schedule lag of the load generator."
+                + " -: rate not reached. ~: host stalls, too few samples, or schedule lag. A rate is sustained if 99.5 % of the scheduled"
                 + " messages were accepted, the send rate was within 0.5 % and no guarantee was violated"
                 + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }

@@ -5,7 +5,6 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.run.ManifestTransport;
@@ -37,7 +36,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     private static final String CSV_HEADER =
             "label,complete,variant,transport,wait_strategy,message_bytes,impair,params,"
                     + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,sustained,failed,inconclusive,outcome,reason,"
-                    + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings,basis";
+                    + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings";
 
     private static final Set<String> ALWAYS_SHOWN_PARAMS = Set.of(
             Variant.PARAMETER, "transport", "messageBytes", WorkloadLabel.WORKLOAD, WorkloadLabel.PAYLOAD, "impair");
@@ -128,7 +127,6 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         return new Fields()
                 .with("offeredPerSecond", point.ratePerSecond())
                 .with("sentPerSecond", point.achievedPerSecond())
-                .with("basis", Basis.RAW.label())
                 .with("p50Ns", point.p50Ns())
                 .with("p99Ns", point.p99Ns())
                 .with("p999Ns", point.p999Ns())
@@ -214,9 +212,9 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
      */
     private static boolean isRelevant(final FindingKind kind, final boolean hasFailed) {
         return switch (kind.category()) {
-            case INVARIANT, CPU, NOISE, LINK -> true;
+            case INVARIANT, NOISE, LINK -> true;
             case SETUP -> false;
-            default -> !hasFailed || kind == FindingKind.WARM_UP_UNSETTLED;
+            default -> !hasFailed;
         };
     }
 

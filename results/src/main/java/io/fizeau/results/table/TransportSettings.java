@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Presents the effective settings and threads that transports reported. Older runs have none. Stateless. */
+/** Presents the effective settings and threads that transports reported. Stateless. */
 final class TransportSettings {
     private static final List<String> SIDES = List.of("client", "server");
 
@@ -48,7 +48,7 @@ final class TransportSettings {
 
     private static Optional<LabeledText> batchSizeWarning(final RunEvaluation evaluation, final Scenario scenario) {
         final Map<String, String> sizes = new LinkedHashMap<>();
-        for (final ScenarioMember member : scenario.withoutNoiseFloor()) {
+        for (final ScenarioMember member : scenario.members()) {
             final MetricValue size = evaluation.value(member, Metrics.BATCH_SIZE);
             if (size.isPresent()) {
                 sizes.put(member.name(), size.text());

@@ -32,8 +32,11 @@ final class VariantSummary {
 
     private VariantSummary() {}
 
-    /** Returns one line per variant with the properties that differ between the variants; none for an A/A run. */
+    /** Returns one line per variant with the properties that differ between the variants, or one line for an A/A run. */
     static List<String> differences(final Manifest manifest) {
+        if (manifest.comparison().isAaRun()) {
+            return List.of("identical: this is an A/A test, so every difference is a false positive");
+        }
         final List<Variant> variants = manifest.comparison().variants();
         final List<Function<Variant, String>> differingProperties = PROPERTIES.stream()
                 .filter(property -> variants.stream().map(property).distinct().count() > 1)

@@ -21,8 +21,6 @@ public enum FindingKind {
     /** Client and server ran on different JDK versions, garbage collectors or heap sizes. */
     JVM_MISMATCH(
             FindingCategory.SETUP, "JVMs differ", "client and server ran on different JVMs: {client} and {server}"),
-    /** Forks could not be time-sliced, so their ratios include the changes of host speed. */
-    NOT_SLICED(FindingCategory.SETUP, "not sliced", "not time-sliced in {affected} of {forks:fork}: {reason}"),
 
     /** Forks failed or their files are unreadable. */
     FORKS_FAILED(FindingCategory.FORKS, "forks failed", "{failed} of {forks:fork} failed: {reason}"),
@@ -35,20 +33,12 @@ public enum FindingKind {
     FORKS_MISSING(FindingCategory.FORKS, "forks missing", "{missing:fork} missing: no fork in round {rounds}"),
 
     /** Forks succeeded without a sample. */
-    NO_SAMPLES(FindingCategory.SAMPLES, "no samples", "nothing was measured in {affected} of {forks:fork}"),
+    NO_SAMPLES(FindingCategory.FORKS, "no samples", "nothing was measured in {affected} of {forks:fork}"),
     /** Iterations have no finite score. */
     EMPTY_ITERATIONS(
-            FindingCategory.SAMPLES,
+            FindingCategory.FORKS,
             "empty iterations",
             "{affected} of {iterations} iterations have no score and are excluded"),
-    /** Forks were measured before their warm-up had settled. */
-    WARM_UP_UNSETTLED(
-            FindingCategory.SAMPLES, "warm-up not settled", "warm-up had not settled in {affected} of {forks:fork}"),
-    /** The two halves of a fork differ. */
-    NOT_STEADY(
-            FindingCategory.SAMPLES,
-            "not steady",
-            "not steady: in {affected} of {forks:fork} the second half differs from the first by more than {limit:%}"),
 
     /** A cluster lost or duplicated a write, or returned a stale value. */
     NOT_LINEARIZABLE(FindingCategory.INVARIANT, "not linearizable", "not linearizable: {violation}"),
@@ -125,13 +115,6 @@ public enum FindingKind {
     /** Messages arrived out of order. This invalidates the row of an ordered transport. */
     MESSAGES_REORDERED(FindingCategory.DELIVERY, "messages reordered", "{messages:message} out of order"),
 
-    /** The load generator's own schedule lag is a significant part of the response time. */
-    SCHEDULE_LAG(
-            FindingCategory.GENERATOR,
-            "schedule lag",
-            "schedule lag of the load generator: up to {lagNs:ns} at {percentile} in {affected} of {forks:fork}, more than"
-                    + " {limit:%} of the response time; the transport did not cause it"),
-
     /** The forks ended before the trace. */
     TRACE_PARTLY_REPLAYED(
             FindingCategory.WORKLOAD,
@@ -156,75 +139,28 @@ public enum FindingKind {
             FindingCategory.LINK,
             "window may limit the rate",
             "Aeron's default window of 128 KiB per RTT may limit this rate: add rate= to the impairment, or set the option"
-                    + " window"),
+                    + " windowBytes"),
 
-    /** More threads spin than the CPU affinity allows to run. */
-    CPUS_OVERSUBSCRIBED(FindingCategory.CPU, "too few CPUs", "{threads} spinning threads ({roles}) on {cpus:CPU}"),
-    /** Client and server spin on the same CPU. */
-    CPU_SHARED(FindingCategory.CPU, "CPU shared", "the client and the server thread both spin on CPU {cpu}"),
-    /** Client and server of a throughput benchmark seldom ran at the same time. */
-    CPU_CONTENTION(
-            FindingCategory.CPU,
-            "CPU contention",
-            "client or server was preempted for {fraction:%} of the time, so throughput measures the scheduler and a verdict may"
-                    + " be wrong; stop other processes"),
-    /** Stalls raised the median of most time slices, from which the p50 is fitted. */
-    SLICES_STALLED(
-            FindingCategory.CPU,
-            "stalled slices",
-            "the p50 of the time slices is {factor:#} times the p50 of all messages, so it measures the scheduler and a verdict may"
-                    + " be wrong; stop other processes"),
-    /** The operating system did not set the CPU affinity of the client's thread. */
-    NOT_PINNED(FindingCategory.CPU, "not pinned", "the measuring thread had no CPU affinity: {reason}"),
-    /** The threads of an external media driver are unknown. */
-    EXTERNAL_DRIVER(
-            FindingCategory.CPU,
-            "external media driver",
-            "the spinning threads of the external media driver are not counted"),
-
-    /** The hypervisor ran other guests. */
-    CPU_STEAL(FindingCategory.NOISE, "CPU steal", "noise: CPU steal of up to {max:%} in {affected} of {forks:fork}"),
-    /** The host dropped datagrams. */
-    HOST_DROPS(
+    /** At least half of the forks were measured before their warm-up had settled. */
+    WARM_UP_UNSETTLED(
             FindingCategory.NOISE,
-            "host drops",
-            "noise: the host dropped up to {max:datagram} in {affected} of {forks:fork}"),
-    /** A sleeping thread woke late. */
-    HICCUP(
+            "warm-up not settled",
+            "warm-up had not settled; 'fizeau run' warms up longer with --profile standard or '-- -wi 10 -w 3s'"),
+    /** Forks could not be time-sliced, so their ratios include the changes of host speed. */
+    NOT_SLICED(FindingCategory.NOISE, "not sliced", "not time-sliced in {affected} of {forks:fork}: {reason}"),
+    /** More threads spin than they have CPUs. */
+    CPUS_OVERSUBSCRIBED(FindingCategory.NOISE, "oversubscribed", "{threads} spinning threads ({roles}) on {cpus:CPU}"),
+    /** Host stalls distort a metric that they usually do not affect. */
+    HOST_NOISE(
             FindingCategory.NOISE,
-            "hiccup",
-            "noise: a hiccup of up to {max:ns} in the {process} in {affected} of {forks:fork}"),
-    /** Garbage collection or safepoints paused a JVM. */
-    JVM_PAUSES(
+            "host noise",
+            "host noise: stalls dominate the {metric}, so a verdict may be wrong; stop other processes"),
+    /** The load generator's own schedule lag is a significant part of the response time. */
+    GENERATOR_LAG(
             FindingCategory.NOISE,
-            "JVM pauses",
-            "noise: JVM pauses of up to {max:%} of the time in the {process} in {affected} of {forks:fork}"),
-
-    /** The independence check of stall correction failed in at least one fork. */
-    DEPENDENT_STALLS(
-            FindingCategory.TAIL,
-            "dependent stalls",
-            "stalls were not independent of the messages in some forks, so the correction excludes no messages there"),
-    /** The row's stalled fraction is consistently higher than the fractions of the compared rows in the same rounds. */
-    STALLS_FOLLOW_TRANSPORT(
-            FindingCategory.TAIL,
-            "may cause stalls",
-            "stalled more than the other transports in the same rounds, so it may cause the stalls"),
-    /** Background threads of the client or the server used a significant amount of CPU time. */
-    BACKGROUND_THREADS(
-            FindingCategory.TAIL,
-            "background threads",
-            "JIT, GC or transport threads used more than 1% of a CPU; stall correction does not cover preemption by these threads"),
-    /** The row's p99 is close to the p99 of the in-process baseline with the same parameters. */
-    NOISE_FLOOR(
-            FindingCategory.TAIL,
-            "noise floor",
-            "p99 is at the noise floor of this machine: the in-process baseline has a similar p99"),
-    /** The fork removed stalls from its only distribution, so the raw values cannot be recovered. */
-    LEGACY_CORRECTION(
-            FindingCategory.TAIL,
-            "not raw",
-            "not raw: an earlier build removed host stalls from balancing, caching, failover and loss recovery times");
+            "generator lag",
+            "schedule lag of the load generator: up to {lagNs:ns} at {percentile} in {affected} of {forks:fork}, more than"
+                    + " {limit:%} of the response time; the transport did not cause it");
 
     private final FindingCategory category;
     private final String label;

@@ -4,139 +4,47 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkEntry;
-import io.fizeau.results.run.ForkNoise;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.IterationNoise;
-import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the host: noise during the measurement, and spinning threads that compete for CPUs. */
 final class HostRules {
-    /** The tolerated CPU steal on any one CPU, as a fraction of an iteration. */
-    private static final double MAX_STEAL_FRACTION = 0.01;
-    /** The resolution of the kernel's steal counter. A single tick is not significant. */
-    private static final double STEAL_TICK_MS = 10;
-    /** The tolerated wake-up delay of a thread that sleeps for 1 ms. */
-    private static final double MAX_HICCUP_MS = 10;
-    /** The tolerated GC or safepoint time of either process, as a fraction of an iteration. */
-    private static final double MAX_PAUSE_FRACTION = 0.01;
-
     /** The tolerated stalled fraction of a throughput benchmark. One busy process per CPU causes about 0.75. */
     private static final double MAX_STALLED_FRACTION = 0.4;
 
     /** Changes of core-to-core latency alone have caused a factor of 1.7. */
     private static final double MAX_SLICED_MEDIAN_FACTOR = 2.5;
 
-    private static final double NS_PER_MS = 1e6;
     private static final Pattern CPU_LIST = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
-    private static final String UNAVAILABLE = "unavailable: ";
     private static final String SPIN = "spin";
 
     private HostRules() {}
 
-    /** Reports host noise. Noise is only a warning, because it affects tail latency but hardly the median. */
+    /**
+     * Warns if host stalls distort the throughput or the p50. Flow control lets a stream advance only while both client
+     * and server are running, so its throughput depends on how much their CPU time overlaps. A p50 that is fitted to
+     * time slices is far above the histogram's, which weights each message equally, if most slices were stalled.
+     */
     static Stream<Finding> noise(final Run run, final Row row) {
-        final boolean usesDatagrams = isOverDatagrams(run, row);
-        final Map<NoiseSource, DoubleSummaryStatistics> sources = new LinkedHashMap<>();
-        final List<ForkNoise> forks = row.successfulForks().stream()
-                .map(ForkResult::noise)
-                .filter(noise -> !noise.iterations().isEmpty())
-                .toList();
-        for (final ForkNoise fork : forks) {
-            final Map<NoiseSource, Double> maxima = new LinkedHashMap<>();
-            fork.iterations().forEach(iteration -> addHostNoise(maxima, iteration, usesDatagrams));
-            maxima.forEach((source, max) -> sources.computeIfAbsent(source, key -> new DoubleSummaryStatistics())
-                    .accept(max));
+        final boolean isOpenLoop = OpenLoopMetrics.isOpenLoop(row);
+        if (row.mode().equals("thrpt")
+                && !isOpenLoop
+                && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION) {
+            return Stream.of(Finding.warning(FindingKind.HOST_NOISE, "throughput"));
         }
-        return sources.entrySet().stream().map(entry -> entry.getKey().finding(entry.getValue(), forks.size()));
-    }
-
-    /** A source of noise. The process name is empty for host-wide noise. */
-    private record NoiseSource(FindingKind kind, String process) {
-        Finding finding(final DoubleSummaryStatistics maxima, final int forkCount) {
-            return process.isEmpty()
-                    ? Finding.warning(kind, maxima.getMax(), maxima.getCount(), forkCount)
-                    : Finding.warning(kind, maxima.getMax(), process, maxima.getCount(), forkCount);
-        }
-    }
-
-    private static void addHostNoise(
-            final Map<NoiseSource, Double> maxima, final IterationNoise iteration, final boolean usesDatagrams) {
-        final double stealMs = iteration.host().getOrDefault("steal", 0.0);
-        if (stealMs > Math.max(STEAL_TICK_MS, MAX_STEAL_FRACTION * iteration.durationMs())) {
-            maxima.merge(new NoiseSource(FindingKind.CPU_STEAL, ""), stealMs / iteration.durationMs(), Math::max);
-        }
-        final double drops = iteration.host().getOrDefault("udp.drops", 0.0)
-                + iteration.host().getOrDefault("softnet.drops", 0.0);
-        if (usesDatagrams && drops > 0) {
-            maxima.merge(new NoiseSource(FindingKind.HOST_DROPS, ""), drops, Math::max);
-        }
-        addProcessNoise(maxima, "client", iteration.fork(), iteration.durationMs());
-        addProcessNoise(maxima, "server", iteration.server(), iteration.durationMs());
-    }
-
-    private static void addProcessNoise(
-            final Map<NoiseSource, Double> maxima,
-            final String process,
-            final Map<String, Double> metrics,
-            final double durationMs) {
-        final double hiccupMs = metrics.getOrDefault("hiccup.max", 0.0);
-        if (hiccupMs > MAX_HICCUP_MS) {
-            maxima.merge(new NoiseSource(FindingKind.HICCUP, process), hiccupMs * NS_PER_MS, Math::max);
-        }
-        // GC pauses are usually safepoints too, so the two times overlap.
-        final double pauseMs = Math.max(metrics.getOrDefault("gc", 0.0), metrics.getOrDefault("safepoint", 0.0));
-        if (pauseMs > MAX_PAUSE_FRACTION * durationMs) {
-            maxima.merge(new NoiseSource(FindingKind.JVM_PAUSES, process), pauseMs / durationMs, Math::max);
-        }
-    }
-
-    /**
-     * Returns whether the row sends datagrams, according to the transport's metadata or the name of a hand-written
-     * baseline loop.
-     */
-    private static boolean isOverDatagrams(final Run run, final Row row) {
-        final String transport = row.key().transport().isEmpty()
-                ? row.key().param("loop")
-                : row.key().transport();
-        final Optional<ManifestTransport> entry =
-                run.transport(row.key()).or(() -> run.manifest().transport(transport));
-        if (entry.isPresent()) {
-            return entry.get().datagrams();
-        }
-        return Arrays.asList(transport.split("[^a-z0-9]+", -1)).contains("udp");
-    }
-
-    /**
-     * Warns about CPU contention in a throughput benchmark. Flow control lets a stream advance only while both client
-     * and server are running, so throughput depends on how much their CPU time overlaps.
-     */
-    static Stream<Finding> contention(final Run run, final Row row) {
-        final double fraction =
-                ForkMetrics.summarize(row, StallMetrics::fraction).median();
-        return row.mode().equals("thrpt") && !OpenLoopMetrics.isOpenLoop(row) && fraction > MAX_STALLED_FRACTION
-                ? Stream.of(Finding.warning(FindingKind.CPU_CONTENTION, fraction))
-                : Stream.empty();
-    }
-
-    /** Warns if the p50 that is fitted to the slices is far above the histogram's, which weights each message equally. */
-    static Stream<Finding> stalledSlices(final Run run, final Row row) {
-        final String histogramMedian = OpenLoopMetrics.isOpenLoop(row) ? "response:p50" : "service:p50";
+        final String histogramMedian = isOpenLoop ? "response:p50" : "service:p50";
         final double factor = ForkMetrics.summarize(
                         row, fork -> fork.slicedMedianNs() / ForkMetrics.secondary(fork, histogramMedian))
                 .median();
         return factor > MAX_SLICED_MEDIAN_FACTOR
-                ? Stream.of(Finding.warning(FindingKind.SLICES_STALLED, factor))
+                ? Stream.of(Finding.warning(FindingKind.HOST_NOISE, "p50"))
                 : Stream.empty();
     }
 
@@ -183,20 +91,11 @@ final class HostRules {
             return Stream.of(
                     Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, String.join(", ", roles), allowedCpuCount));
         }
-        final Stream<Finding> externalDriverWarning =
-                "external".equals(notes.get("clientDriver")) || "external".equals(notes.get("serverDriver"))
-                        ? Stream.of(Finding.warning(FindingKind.EXTERNAL_DRIVER))
-                        : Stream.empty();
         final String clientCpu = notes.getOrDefault("clientCpu", "");
-        if (clientCpu.startsWith(UNAVAILABLE)) {
-            return Stream.concat(
-                    Stream.of(Finding.warning(FindingKind.NOT_PINNED, clientCpu.substring(UNAVAILABLE.length()))),
-                    externalDriverWarning);
-        }
         final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get("serverCpu"));
         return isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))
-                ? Stream.of(Finding.invalid(FindingKind.CPU_SHARED, clientCpu))
-                : externalDriverWarning;
+                ? Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, 2, "1 client, 1 server", 1))
+                : Stream.empty();
     }
 
     /** Adds the threads of an embedded media driver. */

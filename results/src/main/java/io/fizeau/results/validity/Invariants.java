@@ -3,7 +3,6 @@ package io.fizeau.results.validity;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -92,17 +91,12 @@ final class Invariants {
     }
 
     private static Stream<Finding> durations(final Row row, final ForkResult fork) {
-        final String rawLatencyName = OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
-        final List<List<String>> chains = new ArrayList<>(List.of(
-                List.of(StallMetrics.CORRECTED + MAX, rawLatencyName + MAX),
-                List.of("copy:max", "service:max"),
-                List.of("failover:gap", "failover:maxGap")));
+        final List<List<String>> chains = new ArrayList<>(
+                List.of(List.of("copy:max", "service:max"), List.of("failover:gap", "failover:maxGap")));
         // Missing messages have no service time, so they shift the ranks of the response times.
         for (final String percentileName :
                 OpenLoopMetrics.missingCount(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {
             chains.add(List.of("flight:" + percentileName, "service:" + percentileName, "response:" + percentileName));
-            chains.add(
-                    List.of(StallMetrics.CORRECTED_LOW + ':' + percentileName, rawLatencyName + ':' + percentileName));
         }
         return Stream.concat(
                 chains.stream()

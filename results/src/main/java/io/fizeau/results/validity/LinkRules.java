@@ -45,7 +45,7 @@ final class LinkRules {
         final String detail = fork.entry().notes().getOrDefault("link.verdict", "no report");
         return switch (fork.note("link.status")) {
             case "OK" -> Stream.empty();
-            // Host stalls also delay the emulator. They are part of a raw latency, and the row reports them.
+            // Host stalls also delay the emulator. They are part of the latency, and the row reports them.
             case "DELAY_INACCURATE" ->
                 Stream.of(Finding.of(FindingKind.LINK_DELAY_INACCURATE, !StallMetrics.isRecorded(row), detail));
             default -> Stream.of(Finding.invalid(FindingKind.LINK_FAULT, detail));

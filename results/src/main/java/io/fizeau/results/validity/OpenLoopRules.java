@@ -44,17 +44,18 @@ final class OpenLoopRules {
                         100 * acceptedFractions.getMin()));
     }
 
+    /** Warns if at least half of the forks had excessive schedule lag. */
     private static Stream<Finding> scheduleLag(final Row row) {
         final List<ScheduleLag> lags = row.successfulForks().stream()
                 .flatMap(fork -> OpenLoopMetrics.excessiveScheduleLag(fork).stream())
                 .toList();
         // Host stalls explain the schedule lag of a row that records them, and are reported separately.
-        if (lags.isEmpty() || StallMetrics.isRecorded(row)) {
+        if (lags.isEmpty() || 2 * lags.size() < row.successfulForks().size() || StallMetrics.isRecorded(row)) {
             return Stream.empty();
         }
         final ScheduleLag maxLag = lags.stream().reduce(lags.get(0), (a, b) -> a.lagNs() >= b.lagNs() ? a : b);
         return Stream.of(Finding.warning(
-                FindingKind.SCHEDULE_LAG,
+                FindingKind.GENERATOR_LAG,
                 maxLag.lagNs(),
                 maxLag.isMax() ? "max" : "p99",
                 lags.size(),

@@ -1,7 +1,6 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
@@ -13,7 +12,6 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TckOutcome;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +23,6 @@ import java.util.stream.Stream;
 
 /** The rules that produce the findings about a row. Stateless. */
 final class ValidityRules {
-    /** The minimum number of iterations that a fork needs for the steady-state check, which compares its two halves. */
-    private static final int MIN_STEADY_STATE_ITERATIONS = 6;
-    /** The halves of a steady fork differ by less than this factor. */
-    private static final double MAX_DRIFT_RATIO = 1.20;
-
     private static final List<BiFunction<Run, Row, Stream<Finding>>> RULES = List.of(
             ValidityRules::checkAvailability,
             ValidityRules::checkConformance,
@@ -45,13 +38,9 @@ final class ValidityRules {
             FanOutRules::findings,
             OpenLoopRules::findings,
             HostRules::spinningThreads,
-            HostRules::contention,
-            HostRules::stalledSlices,
             HostRules::noise,
-            TailRules::findings,
             ValidityRules::checkTimeSlicing,
-            ValidityRules::checkWarmUp,
-            ValidityRules::checkSteadyState);
+            ValidityRules::checkWarmUp);
 
     private ValidityRules() {}
 
@@ -120,8 +109,7 @@ final class ValidityRules {
 
     /**
      * Checks for missing forks. Invalidates all rows of a run that stopped early, because optional stopping biases
-     * confidence intervals. Sweeps are exempt because they have no rounds, and the noise floor row may run in fewer
-     * rounds than the other rows.
+     * confidence intervals. Sweeps are exempt because they have no rounds.
      */
     private static Stream<Finding> checkMissingForks(final Run run, final Row row) {
         if (!run.hasManifest() || run.manifest().sweep().isPresent()) {
@@ -130,11 +118,6 @@ final class ValidityRules {
         final RoundCounts rounds = run.manifest().rounds();
         if (!run.manifest().complete() && rounds.finished() < rounds.planned()) {
             return Stream.of(Finding.invalid(FindingKind.RUN_INCOMPLETE, rounds.finished(), rounds.planned()));
-        }
-        final boolean isNoiseFloor =
-                !run.transport(row.key()).map(ManifestTransport::isRanked).orElse(true);
-        if (isNoiseFloor) {
-            return Stream.empty();
         }
         final Set<Integer> missingRounds = run.rows().stream()
                 .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
@@ -213,42 +196,9 @@ final class ValidityRules {
                         reason));
     }
 
-    /**
-     * Warns if the two halves of a fork differ. Skips SingleShotTime, which measures the approach to the steady state,
-     * and time-sliced forks, in which the host's drift dominates.
-     */
-    private static Stream<Finding> checkSteadyState(final Run run, final Row row) {
-        if (row.mode().equals("ss")) {
-            return Stream.empty();
-        }
-        final double[] driftRatios = row.successfulForks().stream()
-                .filter(fork -> !Slices.isSliced(fork))
-                .flatMap(
-                        f -> f
-                                .secondary(OpenLoopMetrics.isOpenLoop(row) ? "response:p50" : "service:p50")
-                                .or(f::primary)
-                                .stream())
-                .filter(data -> data.iterations().size() >= MIN_STEADY_STATE_ITERATIONS)
-                .mapToDouble(ForkData::driftRatio)
-                .filter(Double::isFinite)
-                .toArray();
-        final long driftingCount = Arrays.stream(driftRatios)
-                .filter(d -> d > MAX_DRIFT_RATIO || d < 1 / MAX_DRIFT_RATIO)
-                .count();
-        if (driftingCount == 0) {
-            return Stream.empty();
-        }
-        return Stream.of(
-                Finding.warning(FindingKind.NOT_STEADY, driftingCount, driftRatios.length, MAX_DRIFT_RATIO - 1));
-    }
-
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
-        final long unsettledCount = WarmUpMetrics.unsettledForkCount(row);
-        return unsettledCount == 0
-                ? Stream.empty()
-                : Stream.of(Finding.warning(
-                        FindingKind.WARM_UP_UNSETTLED,
-                        unsettledCount,
-                        row.successfulForks().size()));
+        return WarmUpMetrics.isUnsettled(row.successfulForks())
+                ? Stream.of(Finding.warning(FindingKind.WARM_UP_UNSETTLED))
+                : Stream.empty();
     }
 }

@@ -25,11 +25,17 @@ class CompareCommandTest {
     private StringWriter out = new StringWriter();
     private StringWriter err = new StringWriter();
 
+    /** Runs a command. Runs beyond the second are further sessions, alternately of the baseline and the candidate. */
     private int execute(final String command, final List<Path> runs, final String... options) {
         out = new StringWriter();
         err = new StringWriter();
         final List<String> args = new ArrayList<>(List.of(command));
-        runs.forEach(run -> args.add(run.toString()));
+        for (int i = 0; i < runs.size(); i++) {
+            if (i >= 2) {
+                args.add(i % 2 == 0 ? "--more-base" : "--more-candidate");
+            }
+            args.add(runs.get(i).toString());
+        }
         args.addAll(List.of(options));
         return ResultsCommand.commandLine()
                 .setOut(new PrintWriter(out))
@@ -46,8 +52,18 @@ class CompareCommandTest {
         assertThat(err.toString()).contains("does not apply to a sweep");
     }
 
-    private List<Path> pair(final double ratio) {
-        return new RunGenerator(7).rows(12).buckets(20).ratio(ratio).writePair(temp.resolve("" + ratio));
+    private List<Path> sessions(final double ratio) {
+        return sessions(12, ratio);
+    }
+
+    private List<Path> sessions(final int rows, final double ratio) {
+        return new RunGenerator(7)
+                .rows(rows)
+                .forks(4)
+                .spread(0.005)
+                .buckets(20)
+                .ratio(ratio)
+                .writeSessions(temp.resolve(rows + "-" + ratio), 3);
     }
 
     private Path session(final String name, final long seed, final double ratio) {
@@ -61,7 +77,7 @@ class CompareCommandTest {
 
     @Test
     void shouldNotExitAsARegressionAfterAJvmError() {
-        final List<Path> runs = pair(1);
+        final List<Path> runs = sessions(1);
         final PrintWriter failing = new PrintWriter(out) {
             @Override
             public void write(final String text, final int offset, final int length) {
@@ -78,16 +94,16 @@ class CompareCommandTest {
 
     @Test
     void shouldListWorstFirstAndFitOneScreen() {
-        assertThat(execute("compare", pair(1.2))).isZero();
+        assertThat(execute("compare", sessions(2))).isZero();
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
         final List<String> verdicts = verdicts(out.toString());
         assertThat(verdicts).hasSize(14).containsOnly("worse");
         assertThat(out.toString())
-                .contains("paired by round")
+                .contains("3 and 3 sessions")
                 .contains("differs   build.gitCommit: 0123456789abcdef -> 89abcdef01234567")
                 .contains("--all shows them");
-        assertThat(execute("compare", pair(1.2), "--all")).isZero();
+        assertThat(execute("compare", sessions(2), "--all")).isZero();
         assertThat(out.toString()).doesNotContain("--all shows them");
         assertThat(verdicts(out.toString())).hasSize(3 * 12).startsWith("worse").endsWith("equivalent");
     }
@@ -113,11 +129,11 @@ class CompareCommandTest {
 
     @Test
     void shouldFailOnARegressionOnlyWhenAsked() {
-        final List<Path> worse = pair(1.3);
+        final List<Path> worse = sessions(1.3);
         assertThat(execute("compare", worse)).isZero();
         assertThat(execute("compare", worse, "--fail-on-regression")).isEqualTo(1);
-        assertThat(execute("compare", List.of(worse.get(1), worse.get(0)), "--fail-on-regression"))
-                .isZero();
+        final List<Path> swapped = List.of(worse.get(1), worse.get(0), worse.get(3), worse.get(2));
+        assertThat(execute("compare", swapped, "--fail-on-regression")).isZero();
         // A threshold larger than the regression.
         assertThat(execute("compare", worse, "--fail-on-regression", "--threshold", "100%"))
                 .isZero();
@@ -134,9 +150,9 @@ class CompareCommandTest {
 
     @Test
     void shouldNotPassGateWithMissingRow() {
-        final List<Path> few = new RunGenerator(7).rows(1).buckets(20).writePair(temp.resolve("few"));
-        final List<Path> many = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("many"));
-        final List<Path> lost = List.of(many.get(0), few.get(1));
+        final List<Path> few = sessions(1, 1);
+        final List<Path> many = sessions(2, 1);
+        final List<Path> lost = List.of(many.get(0), few.get(1), many.get(2), few.get(3));
         assertThat(execute("compare", lost)).isZero();
         assertThat(out.toString()).contains("one side  only in the baseline: aeron-udp");
         assertThat(execute("compare", lost, "--fail-on-regression", "--metric", "p50"))
@@ -146,62 +162,62 @@ class CompareCommandTest {
 
     @Test
     void shouldNotPassGateIfOneComparisonHasNoVerdict() throws IOException {
-        final List<Path> pair = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("pair"));
-        // The second row lacks the allocation metric in seven of its ten forks.
-        for (int fork = 1; fork < 14; fork += 2) {
-            final Path file = pair.get(1).resolve(String.format(Locale.ROOT, "jmh/%03d.json", fork));
-            Files.writeString(file, Files.readString(file).replace("client:alloc.norm", "other:alloc.norm"));
+        final List<Path> runs = sessions(2, 1);
+        // In the candidate, the second row has the allocation metric in only one fork per session.
+        for (final Path candidate : List.of(runs.get(1), runs.get(3), runs.get(5))) {
+            for (int fork = 3; fork < 8; fork += 2) {
+                final Path file = candidate.resolve(String.format(Locale.ROOT, "jmh/%03d.json", fork));
+                Files.writeString(file, Files.readString(file).replace("client:alloc.norm", "other:alloc.norm"));
+            }
         }
-        assertThat(execute("compare", pair, "--metric", "client:alloc.norm")).isZero();
-        assertThat(execute("compare", pair, "--metric", "client:alloc.norm", "--fail-on-regression"))
+        assertThat(execute("compare", runs, "--metric", "client:alloc.norm")).isZero();
+        assertThat(execute("compare", runs, "--metric", "client:alloc.norm", "--fail-on-regression"))
                 .isEqualTo(3);
         assertThat(err.toString())
                 .contains("No verdict: aeron-udp: client allocation: a verdict needs 4 rounds.")
                 .hasLineCount(2);
     }
 
-    /** Writes twelve rounds of one row. The forks cycle through the histograms. */
-    private Path interleaved(final String side, final String... histograms) {
-        final RunFolderBuilder run =
-                new RunFolderBuilder(temp.resolve(side)).transport("tcp-nio", "spinning", "reliable");
-        run.manifest()
-                .putObject("interleaved")
-                .put("id", "one")
-                .put("side", side)
-                .put("other", "");
-        for (int round = 0; round < 12; round++) {
-            run.closed(round, "tcp-nio", "32", histograms[round % histograms.length]);
+    /** Writes two sessions per side, each with six rounds of one row. The candidate's forks cycle through histograms. */
+    private List<Path> sessions(final String baseHistogram, final String... candidateHistograms) {
+        final List<Path> runs = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            final RunFolderBuilder run =
+                    new RunFolderBuilder(temp.resolve("run" + i)).transport("tcp-nio", "spinning", "reliable");
+            run.manifest().put("label", "run" + i);
+            for (int round = 0; round < 6; round++) {
+                final String candidateHistogram = candidateHistograms[round % candidateHistograms.length];
+                run.closed(round, "tcp-nio", "32", i % 2 == 0 ? baseHistogram : candidateHistogram);
+            }
+            runs.add(run.write());
         }
-        return run.write();
+        return runs;
     }
 
     @Test
     void shouldFailAGateWhereHalfOfTheForksAreSlowAndHaveFewMessages() {
         final String fast = "[[20000, 1950], [59000, 50]]";
-        final List<Path> runs =
-                List.of(interleaved("base", fast), interleaved("candidate", fast, "[[20000, 120], [1e8, 3]]"));
+        final List<Path> runs = sessions(fast, fast, "[[20000, 120], [1e8, 3]]");
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
         assertThat(out.toString())
                 .containsPattern("p50 .*equivalent")
                 .containsPattern("p99 +59.0 us +~2.43 ms .*uncertain")
-                .contains("candidate: p99 is uncertain in 6 of 12 forks: too few messages");
+                .contains("candidate: p99 is uncertain in 6 of 12 forks: host stalls, too few messages");
     }
 
     @Test
     void shouldFailAGateWhereTheCandidateHasTooFewMessagesForAPercentileOfTheBase() {
-        final Path base = interleaved("base", "[[20000, 1950], [59000, 50]]");
-        final Path candidate = interleaved("candidate", "[[20000, 120], [59000, 3]]");
-        assertThat(execute("compare", List.of(base, candidate), "--fail-on-regression"))
-                .isEqualTo(3);
+        final List<Path> runs = sessions("[[20000, 1950], [59000, 50]]", "[[20000, 120], [59000, 3]]");
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
         assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us +1.00 .*uncertain");
         assertThat(err.toString()).contains("p99: the percentile is uncertain").hasLineCount(2);
-        assertThat(execute("compare", List.of(base, candidate), "--fail-on-regression", "--allow-undecided"))
+        assertThat(execute("compare", runs, "--fail-on-regression", "--allow-undecided"))
                 .isZero();
         assertThat(err.toString()).contains("PASSED", "1 without a verdict", "p99: the percentile is uncertain");
     }
 
     /** Writes a six-fork result file in the format of JMH before 1.36. */
-    private Path legacyJmhFile(final String name, final String mode, final double ns, final String secondary)
+    private Path olderJmhFile(final String name, final String mode, final double ns, final String secondary)
             throws IOException {
         final StringBuilder forks = new StringBuilder();
         for (int fork = 0; fork < 6; fork++) {
@@ -230,10 +246,10 @@ class CompareCommandTest {
         final String bytes = "\"\u00b7gc.alloc.rate.norm\": {\"score\": 1, \"scoreUnit\": \"B/op\", \"rawData\":"
                 + " [[%1$s], [%1$s], [%1$s], [%1$s], [%1$s], [%1$s]]}";
         assertThat(gate(
-                        legacyJmhFile("a", "avgt", 100, String.format(bytes, "48.01")),
-                        legacyJmhFile("b", "avgt", 100.1, String.format(bytes, "48.02")),
-                        legacyJmhFile("c", "avgt", 100.2, String.format(bytes, "96.01")),
-                        legacyJmhFile("d", "avgt", 100.3, String.format(bytes, "96.02"))))
+                        olderJmhFile("a", "avgt", 100, String.format(bytes, "48.01")),
+                        olderJmhFile("b", "avgt", 100.1, String.format(bytes, "48.02")),
+                        olderJmhFile("c", "avgt", 100.2, String.format(bytes, "96.01")),
+                        olderJmhFile("d", "avgt", 100.3, String.format(bytes, "96.02"))))
                 .isEqualTo(1);
         assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.00 .*worse");
     }
@@ -241,18 +257,18 @@ class CompareCommandTest {
     @Test
     void shouldFailAGateOnSamplesWithoutAHistogramByTheirMean() throws IOException {
         assertThat(gate(
-                        legacyJmhFile("a", "sample", 100, ""),
-                        legacyJmhFile("b", "sample", 101, ""),
-                        legacyJmhFile("c", "sample", 300, ""),
-                        legacyJmhFile("d", "sample", 303, "")))
+                        olderJmhFile("a", "sample", 100, ""),
+                        olderJmhFile("b", "sample", 101, ""),
+                        olderJmhFile("c", "sample", 300, ""),
+                        olderJmhFile("d", "sample", 303, "")))
                 .isEqualTo(1);
         assertThat(out.toString()).containsPattern("mean +101 ns +302 ns +3.00 .*worse");
     }
 
     @Test
     void shouldReportRowWithoutValuesAndFailGate() throws IOException {
-        final List<Path> pair = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("pair"));
-        for (final Path side : pair) {
+        final List<Path> runs = sessions(2, 1);
+        for (final Path side : runs) {
             for (int fork = 1; fork < 20; fork += 2) {
                 final Path file = side.resolve(String.format("jmh/%03d.json", fork));
                 if (Files.exists(file)) {
@@ -265,7 +281,7 @@ class CompareCommandTest {
                 }
             }
         }
-        assertThat(execute("compare", pair, "--fail-on-regression")).isEqualTo(3);
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
         assertThat(err.toString()).contains("No verdict: aeron-udp: p50: the row is invalid.");
     }
 
@@ -303,30 +319,30 @@ class CompareCommandTest {
 
     @Test
     void shouldReportTruncatedForkFileAndCompareTheRest() throws IOException {
-        final List<Path> pair = pair(1);
-        final Path fork = pair.get(1).resolve("jmh/000.json");
+        final List<Path> runs = sessions(1);
+        final Path fork = runs.get(1).resolve("jmh/000.json");
         Files.writeString(fork, Files.readString(fork).substring(0, 500));
-        assertThat(execute("compare", pair, "--format", "csv")).isEqualTo(2);
+        assertThat(execute("compare", runs, "--format", "csv")).isEqualTo(2);
         assertThat(err.toString()).contains("jmh/000.json: is truncated").hasLineCount(1);
         assertThat(out.toString()).doesNotContain(",INVALID,").contains(",EQUIVALENT,");
     }
 
     @Test
     void shouldWriteTheColumnsThatNotebooksRead() {
-        execute("compare", pair(1.2), "--format", "csv");
+        execute("compare", sessions(2), "--format", "csv");
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines.get(0))
                 .contains(
-                        ",metric,unit,better,basis,value,min,max,baseline_value,",
+                        ",metric,unit,better,value,min,max,baseline_value,",
                         ",ratio,ratio_low,ratio_high,",
                         ",verdict,");
         assertThat(lines).hasSize(1 + 3 * 12);
         assertThat(lines.get(1))
-                .startsWith("20260102T030405Z-generated-base,20260102T030405Z-generated-candidate,"
+                .startsWith("base-0 base-1 base-2,candidate-0 candidate-1 candidate-2,"
                         + "RoundTripBenchmark.closed,,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
                 .contains(",p50,ns,lower,")
                 .contains(",WORSE,")
-                .endsWith(",10,10,PAIRED,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
+                .endsWith(",3,3,SESSIONS,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
     }
 
     @Test
@@ -343,20 +359,20 @@ class CompareCommandTest {
 
     @Test
     void shouldWriteMarkdownWithAllLines() {
-        execute("compare", pair(1.2), "--format", "markdown");
+        execute("compare", sessions(2), "--format", "markdown");
         assertThat(out.toString().lines().filter(line -> line.startsWith("|   ")))
                 .hasSize(3 * 12);
     }
 
     @Test
     void shouldAcceptOnlyPositiveFractionAsThreshold() {
-        final List<Path> pair = pair(1);
-        assertThat(execute("compare", pair, "--threshold", "0.5")).isZero();
-        assertThat(execute("compare", pair, "--threshold", "much")).isEqualTo(2);
+        final List<Path> runs = sessions(1);
+        assertThat(execute("compare", runs, "--threshold", "0.5")).isZero();
+        assertThat(execute("compare", runs, "--threshold", "much")).isEqualTo(2);
         assertThat(err.toString())
                 .contains("'much' is not a fraction such as 2% or 0.02")
                 .hasLineCount(1);
-        assertThat(execute("compare", pair, "--threshold", "0")).isEqualTo(2);
+        assertThat(execute("compare", runs, "--threshold", "0")).isEqualTo(2);
         assertThat(err.toString())
                 .contains("threshold 0.0 must be greater than 0")
                 .hasLineCount(1);

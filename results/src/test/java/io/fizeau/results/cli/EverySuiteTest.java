@@ -244,7 +244,7 @@ class EverySuiteTest {
                 .flatMap(suite -> suite.columns().stream())
                 .filter(column -> column.metrics().get(0).label().equals(label))
                 .map(column -> column.heading());
-        return Stream.concat(Stream.of(label.replace("stall-", ""), "raw " + label), declared)
+        return Stream.concat(Stream.of(label), declared)
                 .mapToInt(headings::indexOf)
                 .filter(index -> index >= 0)
                 .findFirst()

@@ -182,8 +182,6 @@ class ExportZipTest {
         final StringBuilder outputs = new StringBuilder()
                 .append(execute(0, "show", candidate))
                 .append(execute(0, "compare", base, candidate))
-                .append(execute(0, "history", "--runs", runs.toString()))
-                .append(execute(0, "choose", candidate, "--rate", "10k", "--size", "32", "--slo", "p50=1ms"))
                 .append(execute(2, "show", "--html", candidate, "--out", page.toString()))
                 .append(Files.readString(page))
                 .append(execute(2, "compare", "--html", base, candidate, "--out", page.toString()))

@@ -86,12 +86,8 @@ class ForeignJmhFilesTest {
         assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ").contains("\nC.one ");
         execute("compare", file, file("other.json", entry("a.p.B.one", "", FORKS), entry("a.q.B.one", "", FORKS)));
         assertThat(out.toString()).contains("\np.B.one\n", "\nq.B.one\n");
-        execute("history", file);
-        assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ");
-        for (final String command : List.of("show", "history")) {
-            execute(command, file, "--format", "csv");
-            assertThat(out.toString()).contains(",a.p.B.one", ",a.q.B.one");
-        }
+        execute("show", file, "--format", "csv");
+        assertThat(out.toString()).contains(",a.p.B.one", ",a.q.B.one");
         execute("compare", file, temp.resolve("other.json"), "--format", "csv");
         assertThat(out.toString()).contains(",a.p.B.one\r\n", ",a.q.B.one\r\n");
     }
@@ -131,15 +127,6 @@ class ForeignJmhFilesTest {
                 .contains("B.two");
     }
 
-    @Test
-    void shouldNotRequireSteadyStateOfSingleShotMode() throws IOException {
-        final String falling = "\"rawData\": [[900, 500, 300, 200, 150, 120, 110, 100]]";
-        execute("show", file("shots.json", entry("p.B.one", "\"mode\": \"ss\",", falling)));
-        assertThat(out.toString()).containsPattern("B\\.one .* 1  yes\n");
-        execute("show", file("steady.json", entry("p.B.one", "", falling)));
-        assertThat(out.toString()).containsPattern("B\\.one .* 1  yes \\[1]");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"text", "markdown", "csv"})
     void shouldShowControlCharactersAsEscapes(final String format) throws IOException {
@@ -147,10 +134,8 @@ class ForeignJmhFilesTest {
                 "lines.json",
                 entry("p.B.one", "\"params\": {\"q\": \"select 1\\nfrom t\"},", FORKS),
                 entry("p.B.one", "\"params\": {\"q\": \"\\u001b[31mred\\u0000\"},", FORKS));
-        for (final List<Object> command : List.of(
-                List.<Object>of("show", file),
-                List.<Object>of("history", file),
-                List.<Object>of("compare", file, other()))) {
+        for (final List<Object> command :
+                List.of(List.<Object>of("show", file), List.<Object>of("compare", file, other()))) {
             final Object[] arguments = new Object[command.size() + 2];
             command.toArray(arguments);
             arguments[command.size()] = "--format";
@@ -177,8 +162,6 @@ class ForeignJmhFilesTest {
         assertThat(out.toString()).contains("main/jmh-result.json (baseline) with fix/jmh-result.json (candidate)");
         execute("compare", base, candidate, "--format", "csv");
         assertThat(out.toString()).contains("\nmain/jmh-result.json,fix/jmh-result.json,");
-        execute("history", base, candidate);
-        assertThat(out.toString()).contains(" main/jmh-result.json ").contains(" fix/jmh-result.json ");
     }
 
     @Test

@@ -28,10 +28,9 @@ class GoldenOutputTest {
             link         | show src/test/runs/after --full
             csv          | show src/test/runs/by-hand-aeron-ipc --format csv
             why          | show src/test/runs/kinds --why shm
+            slo          | show src/test/runs/quick --slo p50=15us,p99=5ms --needs ordered
             sweep        | show src/test/runs/sweep
             compare      | compare src/test/runs/before src/test/runs/after --fail-on-regression
-            history      | history src/test/runs/before src/test/runs/after
-            choose       | choose src/test/runs/quick src/test/runs/kinds src/test/runs/sweep --rate=10k --size=32 --slo=p99=5ms --needs=ordered
             """)
     void shouldPrintTheReviewedOutput(final String name, final String command) throws IOException {
         final CliOutcome outcome = RunCommands.execute((Object[]) command.split(" ", -1));

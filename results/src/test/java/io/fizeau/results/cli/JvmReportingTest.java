@@ -29,13 +29,13 @@ class JvmReportingTest {
                         Map.of("transport", "tcp-nio", "messageBytes", "32"),
                         1e6,
                         Map.of(
-                                "noise:gc.count",
+                                "client:gc.count",
                                 count,
-                                "noise:gc",
+                                "client:gc.time",
                                 10 * count,
-                                "noise:safepoint",
+                                "client:safepoint.time",
                                 2.0,
-                                "noise:server.gc.count",
+                                "server:gc.count",
                                 0.0));
             }
         }
@@ -47,19 +47,10 @@ class JvmReportingTest {
     }
 
     @Test
-    void shouldKeepRunsWithOtherJvmOptionsApart() {
-        String plain = run("plain", "17.0.15", "Serial", "-XX:+UseSerialGC -Xms512m -Xmx512m -Dfizeau.link=/a");
+    void shouldPrintJvmOptionsOtherThanTheDefaults() {
         String zgc = run("zgc", "21.0.2", "Z", "-Xms512m -Xmx512m -XX:+UseZGC");
 
         assertThat(output(new ShowCommand(), zgc)).contains("jvm JDK 21.0.2, ZGC, -XX:+UseZGC ");
-        assertThat(output(new HistoryCommand(), plain, zgc))
-                .contains("history of 4 series", "[1] -XX:+UseZGC", "not tested");
-        assertThat(output(new ChooseCommand(), plain, zgc, "--size", "32", "--slo", "p50=1ms"))
-                .contains(
-                        "tcp-nio spinning",
-                        "tcp-nio (-XX:+UseZGC) spinning",
-                        "--jvm-args=",
-                        "different JDKs (17.0.15, 21.0.2)");
     }
 
     private String run(String name, String version, String collector, String arguments) {

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.zip.InflaterInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded mutations of the reference runs. {@code -Dfizeau.mutations=N} tests the seeds below N. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class MutatedRunsIT {
     private static final List<String> VALUES = List.of(
             "null",
@@ -73,7 +75,7 @@ class MutatedRunsIT {
     private Path temp;
 
     static IntStream seeds() {
-        // These found a displaced history, a stack overflow in a regex, and an endless axis.
+        // These found a good run that was dropped, a stack overflow in a regex, and an endless axis.
         IntStream regressions = IntStream.of(37, 39, 139);
         return IntStream.concat(IntStream.range(0, Integer.getInteger("fizeau.mutations", 24)), regressions)
                 .distinct();
@@ -86,8 +88,8 @@ class MutatedRunsIT {
         Path reference = references.get(seed % references.size());
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         long rowSeed = random.nextLong();
-        Path good = RunContent.sample(reference, rowSeed, "base").folder(temp.resolve("good"));
-        RunContent content = RunContent.sample(reference, rowSeed, "candidate");
+        Path good = RunContent.sample(reference, rowSeed, 0).folder(temp.resolve("good"));
+        RunContent content = RunContent.sample(reference, rowSeed, 1);
         mutate(content, random);
         Path run = (random.nextInt(4) == 0 ? content.submitted() : content).folder(temp.resolve("mutated"));
 
@@ -97,14 +99,11 @@ class MutatedRunsIT {
         execute("show", run, "--format", pick(List.of("json", "csv", "markdown"), random))
                 .assertNoCrash();
         execute("show", run, "--why", "Benchmark").assertNoCrash();
-        execute("choose", run, good, "--size", "32", "--rate", "10k", "--loss", "1%", "--rtt", "2ms")
-                .assertNoCrash();
+        assertThat(execute("show", run, "--slo", "p99=1ms", "--needs", "ordered")
+                        .errors())
+                .noneMatch(error -> error.contains("cannot be processed"));
 
         assertThat(temp.resolve("runs.csv")).content().contains("\ngood,");
-        assertThat(execute("history", run, good, "--format", "csv")
-                        .assertNoCrash()
-                        .out())
-                .contains(",good,");
     }
 
     private static void mutate(RunContent content, Random random) throws IOException {
@@ -159,15 +158,7 @@ class MutatedRunsIT {
     private static JsonNode replaceLeaves(JsonNode node, int period, String text, double number, Random random) {
         if (node instanceof ObjectNode object) {
             for (Map.Entry<String, JsonNode> field : object.properties()) {
-                if (!Set.of(
-                                "schema",
-                                "file",
-                                "benchmark",
-                                "status",
-                                "index",
-                                "interleaved",
-                                "topology",
-                                "rawDataHistogram")
+                if (!Set.of("schema", "file", "benchmark", "status", "index", "topology", "rawDataHistogram")
                         .contains(field.getKey())) {
                     field.setValue(replaceLeaves(field.getValue(), period, text, number, random));
                 }

@@ -34,7 +34,6 @@ class ResultsCommandTest {
     void shouldShowTheNewestRunWhenNoneIsNamed() {
         assertThat(execute("show", "--full", "--runs", runs.toString())).isZero();
         assertThat(out.toString()).startsWith("fixture: LOOPBACK, profile quick, complete, 2 rounds (throughput: 1)\n");
-        assertThat(out.toString()).containsIgnoringWhitespaces("Unix socket not probed: no Unix sockets here");
         assertThat(out.toString()).contains("aeron-ipc: no time for it in the 200 s of the profile");
         assertThat(out.toString()).endsWith("run       " + runs.resolve("20260102T030405Z-fixture") + "\n");
     }
@@ -87,15 +86,12 @@ class ResultsCommandTest {
     }
 
     @Test
-    void shouldAcceptMinorAndRejectMajorManifestVersion() {
+    void shouldRejectARunWithAnotherSchema() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
-        builder.closed(0, "tcp-nio", 8000).manifest().put("schema", "fizeau.manifest/1.7");
-        assertThat(execute("show", builder.write().toString())).isZero();
-        out.getBuffer().setLength(0);
-        builder.manifest().put("schema", "fizeau.manifest/10");
+        builder.closed(0, "tcp-nio", 8000).manifest().put("schema", "fizeau.manifest/1");
         assertBadInput(
                 "fizeau: " + temp.resolve("manifest.json")
-                        + ": has schema \"fizeau.manifest/10\"; this version reads \"fizeau.manifest/2\"",
+                        + ": has schema \"fizeau.manifest/1\"; this version reads \"fizeau.manifest/2\"",
                 "show",
                 builder.write().toString());
     }

@@ -41,8 +41,6 @@ final class RunCommands {
         Files.deleteIfExists(out.resolve("packed.zip"));
         return switch (command) {
             case "compare" -> execute(command, good, run);
-            case "history" -> execute(command, run, good);
-            case "choose" -> execute(command, run, good, "--size", "32", "--slo", "p50=1s");
             case "export" -> execute(command, run, good, "--format", "csv", "--out", out);
             case "show --progress" -> execute("show", "--progress", run);
             case "show --html" -> execute("show", "--html", run, "--out", out.resolve("report.html"));
@@ -63,7 +61,7 @@ final class RunCommands {
                 out.toString(),
                 err.toString()
                         .lines()
-                        .filter(line -> !line.matches("fizeau: \\d+ of \\d+ runs"))
+                        .filter(line -> !line.matches("fizeau: read \\d+ of \\d+ runs"))
                         .toList());
     }
 }

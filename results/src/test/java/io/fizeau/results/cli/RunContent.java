@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -38,8 +39,11 @@ record RunContent(Map<String, byte[]> files) {
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
     static final String MANIFEST = "manifest.json";
 
-    /** Loads up to three forks of each of two random rows of a stored run, as one side of an interleaved run. */
-    static RunContent sample(Path run, long seed, String side) throws IOException {
+    /**
+     * Loads up to three forks of each of two random rows of a stored run. Samples with different session numbers have
+     * different end times, so they do not count as copies of one run.
+     */
+    static RunContent sample(Path run, long seed, int session) throws IOException {
         RunFiles source = RunFiles.open(run);
         ObjectNode manifest = (ObjectNode) RunReader.manifestJson(source);
         List<List<JsonNode>> rows = new ArrayList<>(manifest.path("forks")
@@ -53,7 +57,8 @@ record RunContent(Map<String, byte[]> files) {
         List<JsonNode> forks =
                 rows.stream().limit(2).flatMap(row -> row.stream().limit(3)).toList();
         manifest.putArray("forks").addAll(forks);
-        manifest.putObject("interleaved").put("id", "pair").put("side", side);
+        Instant endedAt = Instant.parse(manifest.path("endedAt").asText());
+        manifest.put("endedAt", endedAt.plusSeconds(session).toString());
         RunContent content = new RunContent(new TreeMap<>()).with(MANIFEST, manifest);
         for (JsonNode fork : forks) {
             String name = fork.path("file").asText();
@@ -62,11 +67,7 @@ record RunContent(Map<String, byte[]> files) {
                 content.files.put(log.name(), log.readAllBytes());
             }
         }
-        ObjectNode noise = (ObjectNode) JSON.readTree(source.file("noise.json").readAllBytes());
-        noise.withArray("forks")
-                .removeIf(each ->
-                        forks.stream().noneMatch(fork -> fork.path("index").equals(each.path("index"))));
-        return content.with("noise.json", noise);
+        return content;
     }
 
     byte[] bytes(String name) {

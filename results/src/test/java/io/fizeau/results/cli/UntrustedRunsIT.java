@@ -22,9 +22,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Malformed and hostile runs against every command that reads a run. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class UntrustedRunsIT {
     private static final String PRIVATE = "a file of the reader";
     private static final String MARKUP = "</script><img src=x onerror=alert(1)>\033[31m\n=1+1";
@@ -50,8 +51,8 @@ class UntrustedRunsIT {
 
     @BeforeEach
     void writeGoodRun() throws IOException {
-        content = RunContent.sample(Path.of("src/test/runs/kinds"), 1, "candidate");
-        good = RunContent.sample(Path.of("src/test/runs/kinds"), 1, "base")
+        content = RunContent.sample(Path.of("src/test/runs/kinds"), 1, 1);
+        good = RunContent.sample(Path.of("src/test/runs/kinds"), 1, 0)
                 .submitted()
                 .folder(temp.resolve("good"));
         victim = Files.writeString(temp.resolve("victim.txt"), PRIVATE);
@@ -116,7 +117,7 @@ class UntrustedRunsIT {
                 yield "must be an object";
             }
             case "bomb" -> {
-                content.with("noise.json", "[" + "{},".repeat(1_000_000) + "{}]");
+                content.with(RunContent.MANIFEST, "[" + "{},".repeat(1_000_000) + "{}]");
                 yield "MiB of memory";
             }
             case "jmh-bomb" -> {
@@ -145,7 +146,7 @@ class UntrustedRunsIT {
             CliOutcome outcome = invoke(command, bad);
             assertThat(outcome.status()).as(command).isEqualTo(2);
             assertThat(outcome.errors()).as(command).singleElement().asString().contains("bad/good");
-            if (Set.of("history", "choose", "export").contains(command)) {
+            if (command.equals("export")) {
                 assertThat(outcome.errors().get(0)).contains(expected);
                 assertThat(outcome.out()).as(command).isNotEmpty();
             }

@@ -58,17 +58,17 @@ class RunComparisonsTest {
         return RunComparisons.of(base, candidate, options.comparison(), options.isForced());
     }
 
+    /** Compares sessions that alternate between the baseline and the candidate. */
+    private static RunComparison compare(final List<Path> sessions, final CompareOptions options) {
+        return compare(side(sessions.get(0), sessions.get(2)), side(sessions.get(1), sessions.get(3)), options);
+    }
+
     @Test
-    void shouldPairTheSidesOfAnInterleavedRunByRound() {
-        final List<Path> pair = small(7).spread(0.03, 0.5).forks(10).ratio(1.2).writePair(temp);
-        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS);
-        assertThat(comparison.design()).isEqualTo(ComparisonDesign.PAIRED);
+    void shouldReportARegressionAndTheBuildsThatDiffer() {
+        final RunComparison comparison = compare(small(7).ratio(1.2).writeSessions(temp, 2), DEFAULT_OPTIONS);
         final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
         assertThat(p50.ratio().ratio()).isCloseTo(1.2, within(0.06));
-        assertThat(p50.samples().isPaired()).isTrue();
-        assertThat(p50.ranks().pValue()).isCloseTo(2.0 / 1024, within(1e-9));
-        assertThat(p50.ranks().cliffsDelta()).isEqualTo(1);
         assertThat(findComparison(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
         assertThat(comparison.differences())
                 .extracting(ManifestDifference::field)
@@ -77,9 +77,9 @@ class RunComparisonsTest {
 
     @Test
     void shouldReportBetterWhenSidesAreSwapped() {
-        final List<Path> pair = small(7).forks(10).ratio(1.2).writePair(temp);
-        final RunComparison comparison = compare(side(pair.get(1)), side(pair.get(0)), DEFAULT_OPTIONS);
-        assertThat(comparison.design()).isEqualTo(ComparisonDesign.PAIRED);
+        final List<Path> runs = small(7).ratio(1.2).writeSessions(temp, 2);
+        final RunComparison comparison =
+                compare(side(runs.get(1), runs.get(3)), side(runs.get(0), runs.get(2)), DEFAULT_OPTIONS);
         assertThat(findComparison(comparison, "p50").verdict()).isEqualTo(Verdict.BETTER);
     }
 
@@ -116,18 +116,16 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldGiveNoVerdictBelowFourRounds() {
-        final List<Path> pair = small(7).forks(3).ratio(2).writePair(temp);
-        final MetricComparison p50 =
-                findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "p50");
+    void shouldGiveNoVerdictBelowFourForks() {
+        final List<Path> runs = small(7).forks(1).ratio(2).writeSessions(temp, 2);
+        final MetricComparison p50 = findComparison(compare(runs, DEFAULT_OPTIONS), "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.TOO_FEW_ROUNDS);
     }
 
     @Test
     void shouldNotTreatInsignificantAsEquivalent() {
-        final List<Path> pair = small(8).forks(6).spread(0.2, 0).writePair(temp);
-        assertThat(findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "p50")
-                        .verdict())
+        final List<Path> runs = small(8).forks(6).spread(0.2).writeSessions(temp, 2);
+        assertThat(findComparison(compare(runs, DEFAULT_OPTIONS), "p50").verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
     }
 
@@ -220,20 +218,6 @@ class RunComparisonsTest {
         assertThatThrownBy(() -> compare(side(folder), side(folderCopy), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("is the same run");
-    }
-
-    @Test
-    void shouldRejectBothHalvesOfInterleavedRunOnOneSide() {
-        final List<Path> one = small(1).label("one").writePair(temp.resolve("1"));
-        final List<Path> two = small(2).label("two").ratio(2).writePair(temp.resolve("2"));
-        assertThatThrownBy(() -> compare(side(one.get(0), one.get(1)), side(two.get(0), two.get(1)), DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessageStartingWith(one.get(1) + ": and " + one.get(0)
-                        + " are both sides of one interleaved run, and both given as the base: ");
-        assertThatThrownBy(() ->
-                        compare(side(small(3).write(temp.resolve("3"))), side(two.get(0), two.get(1)), DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessageContaining("both given as the candidate");
     }
 
     @Test
@@ -350,8 +334,8 @@ class RunComparisonsTest {
 
     @Test
     void shouldReportUnknownMetric() {
-        final List<Path> pair = small(7).writePair(temp);
-        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50", "p77"));
+        final List<Path> runs = small(7).writeSessions(temp, 2);
+        final RunComparison comparison = compare(runs, options(false, "p50", "p77"));
         assertThat(comparison.errors()).hasSize(1);
         assertThat(comparison.errors().get(0)).startsWith("metric p77: no compared row has it; known metrics: p50, ");
         assertThat(comparison.comparisons())
@@ -364,22 +348,31 @@ class RunComparisonsTest {
         void write(RunFolderBuilder builder, boolean isBase, int round);
     }
 
-    /** Writes both sides of an interleaved run of six rounds. */
-    private List<Path> pair(final ForkWriter fork) {
-        final List<Path> pair = new ArrayList<>();
-        for (final String side : List.of("base", "candidate")) {
-            final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve(side)).transport("tcp-nio", "spinning");
-            builder.manifest().putObject("interleaved").put("id", "x").put("side", side);
-            for (int round = 0; round < 6; round++) {
-                fork.write(builder, side.equals("base"), round);
-            }
-            pair.add(builder.write());
+    /** Returns the builders of two sessions per side, alternating between the baseline and the candidate. */
+    private List<RunFolderBuilder> builders() {
+        final List<RunFolderBuilder> builders = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve("run" + i));
+            builder.manifest().put("label", "run" + i);
+            builders.add(builder.transport("tcp-nio", "spinning"));
         }
-        return pair;
+        return builders;
     }
 
-    private List<Path> pair(final String primaryOfBase, final String primaryOfCandidate, final String mode) {
-        return pair((builder, isBase, round) -> builder.fork(
+    /** Writes two sessions per side, each with six rounds. */
+    private List<Path> sessions(final ForkWriter fork) {
+        final List<Path> runs = new ArrayList<>();
+        for (final RunFolderBuilder builder : builders()) {
+            for (int round = 0; round < 6; round++) {
+                fork.write(builder, runs.size() % 2 == 0, round);
+            }
+            runs.add(builder.write());
+        }
+        return runs;
+    }
+
+    private List<Path> sessions(final String primaryOfBase, final String primaryOfCandidate, final String mode) {
+        return sessions((builder, isBase, round) -> builder.fork(
                 round,
                 RunFolderBuilder.ONE_WAY,
                 Map.of("transport", "tcp-nio"),
@@ -389,11 +382,10 @@ class RunComparisonsTest {
 
     @Test
     void shouldTreatHigherRateAsBetter() {
-        final List<Path> pair = pair(
+        final List<Path> runs = sessions(
                 "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[%f]]}",
                 "{\"score\": 1, \"scoreUnit\": \"ops/ms\", \"rawData\": [[%f]]}", "thrpt");
-        final MetricComparison rate =
-                findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "throughput");
+        final MetricComparison rate = findComparison(compare(runs, DEFAULT_OPTIONS), "throughput");
         assertThat(rate.verdict()).isEqualTo(Verdict.BETTER);
         assertThat(rate.ratio().ratio()).isCloseTo(1000, within(1e-6));
         assertThat(rate.logRegression()).isNegative();
@@ -401,31 +393,30 @@ class RunComparisonsTest {
 
     @Test
     void shouldExcludeInvalidRowFromVerdictsAndHolmFamily() {
-        final List<Path> pair = new ArrayList<>();
-        for (final String side : List.of("base", "candidate")) {
-            final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve(side))
-                    .transport("tcp-nio", "spinning")
-                    .transport("aeron-udp", "spinning")
-                    .tck(1, side.equals("base") ? "PASSED" : "FAILED", "shouldKeepOrder");
-            builder.manifest().putObject("interleaved").put("id", "x").put("side", side);
+        final List<Path> runs = new ArrayList<>();
+        for (final RunFolderBuilder builder : builders()) {
+            builder.transport("aeron-udp", "spinning")
+                    .tck(1, runs.size() % 2 == 0 ? "PASSED" : "FAILED", "shouldKeepOrder");
             for (int round = 0; round < 6; round++) {
                 builder.closed(round, "tcp-nio", 1000 + round).closed(round, "aeron-udp", 1000 + round * 7);
             }
-            pair.add(builder.write());
+            runs.add(builder.write());
         }
-        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50"));
+        final RunComparison comparison = compare(runs, options(false, "p50"));
         final Map<String, MetricComparison> lines = comparison.comparisons().stream()
                 .collect(Collectors.toMap(line -> line.row().param("transport"), line -> line));
         assertThat(lines.get("aeron-udp").verdict()).isEqualTo(Verdict.INVALID);
         assertThat(lines.get("aeron-udp").notes())
-                .containsExactly("candidate: conformance tests failed: shouldKeepOrder");
+                .containsExactly(
+                        "candidate, excluded: run1: conformance tests failed: shouldKeepOrder",
+                        "candidate, excluded: run3: conformance tests failed: shouldKeepOrder");
         assertThat(lines.get("tcp-nio").verdict()).isEqualTo(Verdict.EQUIVALENT);
         assertThat(lines.get("tcp-nio").familySize()).isEqualTo(1);
     }
 
     @Test
     void shouldIgnoreBackgroundAllocationButDetectPerMessageAllocation() {
-        final List<Path> pair = pair((builder, isBase, round) -> builder.overLink(
+        final List<Path> runs = sessions((builder, isBase, round) -> builder.overLink(
                 round,
                 "RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio"),
@@ -436,11 +427,10 @@ class RunComparisonsTest {
                         isBase ? 0.0 : 24.0 + round,
                         "server:alloc.norm",
                         isBase ? 0.002 : 0.02)));
-        for (final Path folder : pair) {
+        for (final Path folder : runs) {
             changeUnitsToBytes(folder);
         }
-        final RunComparison comparison =
-                compare(side(pair.get(0)), side(pair.get(1)), options(false, "client:alloc.norm", "server:alloc.norm"));
+        final RunComparison comparison = compare(runs, options(false, "client:alloc.norm", "server:alloc.norm"));
         assertThat(findComparison(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.WORSE);
         assertThat(findComparison(comparison, "server:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
     }
@@ -458,13 +448,13 @@ class RunComparisonsTest {
 
     @Test
     void shouldReportNoRatioIfBaselineIsZero() {
-        final List<Path> pair = pair((builder, isBase, round) -> builder.overLink(
+        final List<Path> runs = sessions((builder, isBase, round) -> builder.overLink(
                 round,
                 "RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio"),
                 Map.of("client:cpu.norm", isBase ? 0.0 : 5.0 + round)));
-        final MetricComparison cost = findComparison(
-                compare(side(pair.get(0)), side(pair.get(1)), options(false, "client:cpu.norm")), "client:cpu.norm");
+        final MetricComparison cost =
+                findComparison(compare(runs, options(false, "client:cpu.norm")), "client:cpu.norm");
         assertThat(cost.verdict()).isEqualTo(Verdict.NO_RATIO);
         assertThat(cost.reportedRatio()).isNaN();
     }

@@ -32,34 +32,23 @@ class RunEvaluationTest {
 
     @Test
     void shouldCompareWithTheFirstTransportWhateverItsWaitStrategy() {
-        run.folder()
-                .transport("inproc", "spinning")
-                .transport("aeron-udp", "spinning")
-                .transport("tcp-blocking", "blocking");
-        transports("tcp-blocking", "inproc", "aeron-udp?mtu=8192", "aeron-udp", "tcp-nio");
+        run.folder().transport("aeron-udp", "spinning").transport("tcp-blocking", "blocking");
+        transports("tcp-blocking", "aeron-udp?mtu=8192", "aeron-udp", "tcp-nio");
 
         assertThat(pairs(""))
                 .containsExactly("tcp-blocking/aeron-udp", "aeron-udp?mtu=8192/aeron-udp", "tcp-nio/aeron-udp");
     }
 
     @Test
-    void shouldKeepTcpAsTheBaselineOfARunThatNamesNone() {
-        run.folder().manifest().remove("baseline");
-        transports("aeron-udp", "tcp-blocking", "tcp-nio");
-
-        assertThat(pairs("")).containsExactly("aeron-udp/tcp-nio", "tcp-blocking/tcp-nio");
-    }
-
-    @Test
     void shouldPreferTheGivenBaselineToThatOfTheManifest() {
         run.folder().manifest().put("baseline", "b");
-        transports("a", "b", "inproc");
+        transports("a", "b", "c");
 
-        assertThat(pairs("")).containsExactly("a/b");
-        assertThat(pairs("inproc")).containsExactly("a/inproc", "b/inproc");
-        assertThatThrownBy(() -> pairs("c"))
+        assertThat(pairs("")).containsExactly("a/b", "c/b");
+        assertThat(pairs("c")).containsExactly("a/c", "b/c");
+        assertThatThrownBy(() -> pairs("d"))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage("--baseline c is not in this run; known: a, b, inproc");
+                .hasMessage("--baseline d is not in this run; known: a, b, c");
     }
 
     @Test
@@ -175,7 +164,7 @@ class RunEvaluationTest {
 
         MetricComparison p50 = evaluate("").comparisons().get(0);
 
-        assertThat(p50.ratio().logRatioStdDev()).isCloseTo(0, within(1e-9));
+        assertThat(p50.ratio().standardError()).isCloseTo(0, within(1e-9));
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
     }
 

@@ -33,29 +33,19 @@ class TimeSlicesTest {
 
     @Test
     void shouldResolveTwoPercentDespiteSixtyPercentHostVariation() {
-        Path run = roundTrips(1.02, 1.02).write();
+        Path run = roundTrips(1.02).write();
 
         MetricComparison p50 =
                 RunEvaluation.of(RunReader.read(run)).comparisons().get(0);
 
         assertThat(p50.reportedRatio()).isCloseTo(1.02, withinPercentage(0.3));
         assertThat(p50.ratio().halfWidth()).isLessThan(0.005);
-        assertThat(RunResults.read(run).summaryText())
-                .contains("Time-sliced: roundtrip")
-                .doesNotContain("depends on");
-    }
-
-    @Test
-    void shouldReportTheRatioOfEachHostState() {
-        String screen = RunResults.read(roundTrips(1.2, 0.8).write()).summaryText();
-
-        assertThat(screen.replaceAll("\\s+", " "))
-                .contains("the ratio of p50 depends on core-to-core latency: aeron-udp 1.20 at 80.0 ns and 0.80");
+        assertThat(RunResults.read(run).summaryText()).contains("Time-sliced: roundtrip");
     }
 
     @Test
     void shouldWidenTheIntervalOfASequentialRunAndEvaluateItWhileIncomplete() {
-        RunFolderBuilder run = roundTrips(1.02, 1.02);
+        RunFolderBuilder run = roundTrips(1.02);
         double fixed = RunEvaluation.of(RunReader.read(run.write()))
                 .comparisons()
                 .get(0)
@@ -77,7 +67,7 @@ class TimeSlicesTest {
     void shouldGiveNoVerdictOnAPercentileBeyondP99() {
         ComparisonOptions options = new ComparisonOptions(List.of("p99", "p99.9"), OptionalDouble.empty());
 
-        assertThat(RunResults.evaluateInterim(roundTrips(1, 1).write(), options).comparisons())
+        assertThat(RunResults.evaluateInterim(roundTrips(1).write(), options).comparisons())
                 .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.EQUIVALENT, Verdict.UNCERTAIN);
     }
@@ -118,17 +108,17 @@ class TimeSlicesTest {
         Run stored = RunReader.read(run.write());
 
         assertThat(stored.rows())
-                .filteredOn(row -> Validity.of(stored, row).has(FindingKind.SLICES_STALLED))
+                .filteredOn(row -> Validity.of(stored, row).has(FindingKind.HOST_NOISE))
                 .map(row -> row.key().transport())
                 .containsExactly("aeron-udp");
     }
 
-    private RunFolderBuilder roundTrips(double lowLatencyRatio, double highLatencyRatio) {
+    private RunFolderBuilder roundTrips(double ratio) {
         RunFolderBuilder run =
                 new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
         for (int round = 0; round < 6; round++) {
             fork(run, round, "tcp-nio", 10_000, 16_000);
-            fork(run, round, "aeron-udp", 10_000 * lowLatencyRatio, 16_000 * highLatencyRatio);
+            fork(run, round, "aeron-udp", 10_000 * ratio, 16_000 * ratio);
         }
         return run;
     }
@@ -136,8 +126,6 @@ class TimeSlicesTest {
     private void fork(RunFolderBuilder run, int round, String transport, double lowLatencyNs, double highLatencyNs) {
         IntToDoubleFunction isHighLatency = cycle -> (cycle + round) / 10 % 2;
         String secondary = "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6)
-                + ", \"" + Slices.CORE_TO_CORE + "\": "
-                + result("ns", cycle -> 80 + 240 * isHighLatency.applyAsDouble(cycle))
                 + ", \"" + Slices.MEDIAN + "\": "
                 + result(
                         "ns",

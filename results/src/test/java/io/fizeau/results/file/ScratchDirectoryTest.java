@@ -19,7 +19,6 @@ class ScratchDirectoryTest {
 
         assertThatThrownBy(() -> ScratchDirectory.delete(temp)).hasMessageContaining("not a scratch directory");
         assertThatThrownBy(() -> ScratchDirectory.recreate(temp)).hasMessageContaining("not a scratch directory");
-        assertThatThrownBy(() -> ScratchDirectory.deleteEntry(temp, file)).isInstanceOf(IOException.class);
 
         assertThat(file).hasContent("mine");
     }
@@ -28,11 +27,8 @@ class ScratchDirectoryTest {
     void shouldDeleteRecursivelyWithoutFollowingSymbolicLinks() throws IOException {
         final Path file = Files.writeString(temp.resolve("notes.txt"), "mine");
         final Path scratch = ScratchDirectory.create(temp, "scratch");
-        final Path link = Files.createSymbolicLink(
-                Files.createDirectories(scratch.resolve("a/b")).resolve("link"), temp);
+        Files.createSymbolicLink(Files.createDirectories(scratch.resolve("a/b")).resolve("link"), temp);
 
-        assertThatThrownBy(() -> ScratchDirectory.deleteEntry(scratch, link.resolve("notes.txt")))
-                .isInstanceOf(IOException.class);
         ScratchDirectory.delete(scratch);
 
         assertThat(scratch).doesNotExist();

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -31,6 +32,7 @@ public final class RunGenerator {
             "udp",
             "tcp-nio+crc32c");
     private static final List<String> GUARANTEES = List.of("reliable", "ordered", "boundaries");
+    private static final String LABEL = "generated";
     private static final int ITERATIONS = 2;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -38,10 +40,8 @@ public final class RunGenerator {
     private int rows = 10;
     private int forks = 10;
     private double forkSd = 0.03;
-    private double roundSd;
     private double ratio = 1;
     private int buckets = 900;
-    private String label = "generated";
     private Instant start = Instant.parse("2026-01-02T03:04:05Z");
 
     public RunGenerator(final long seed) {
@@ -60,10 +60,9 @@ public final class RunGenerator {
         return this;
     }
 
-    /** Sets the log-scale standard deviations of the per-fork noise and of the round effect. */
-    public RunGenerator spread(final double forkLogSd, final double roundLogSd) {
+    /** Sets the log-scale standard deviation of the forks. */
+    public RunGenerator spread(final double forkLogSd) {
         forkSd = forkLogSd;
-        roundSd = roundLogSd;
         return this;
     }
 
@@ -79,11 +78,6 @@ public final class RunGenerator {
         return this;
     }
 
-    public RunGenerator label(final String text) {
-        label = text;
-        return this;
-    }
-
     public RunGenerator start(final Instant instant) {
         start = instant;
         return this;
@@ -91,41 +85,43 @@ public final class RunGenerator {
 
     /** Creates the run folder and returns its path. */
     public Path write(final Path folder) {
-        return write(folder, "", "", new Random(seed), new Random(seed + 1));
+        return write(folder, "0123456789abcdef", start, ratio, seed);
     }
 
     /**
-     * Writes both sides of an interleaved run. They share the round effects and differ by the ratio.
+     * Writes sessions of a baseline build, and of a candidate build that differs by the ratio.
      *
-     * @return the run folders of the base and the candidate.
+     * @return the run folders, alternating between the baseline and the candidate.
      */
-    public List<Path> writePair(final Path parent) {
-        final Path base = parent.resolve("20260102T030405Z-" + label + "-base");
-        final Path candidate = parent.resolve("20260102T030405Z-" + label + "-candidate");
-        final double candidateRatio = ratio;
-        ratio = 1;
-        write(base, "base", candidate.getFileName().toString(), new Random(seed), new Random(seed + 1));
-        ratio = candidateRatio;
-        write(candidate, "candidate", base.getFileName().toString(), new Random(seed), new Random(seed + 2));
-        return List.of(base, candidate);
+    public List<Path> writeSessions(final Path parent, final int sessionsPerSide) {
+        final List<Path> folders = new ArrayList<>();
+        for (int i = 0; i < 2 * sessionsPerSide; i++) {
+            final boolean isBase = i % 2 == 0;
+            folders.add(write(
+                    parent.resolve((isBase ? "base-" : "candidate-") + i / 2),
+                    isBase ? "0123456789abcdef" : "89abcdef01234567",
+                    start.plusSeconds(3600L * i),
+                    isBase ? 1 : ratio,
+                    seed + i));
+        }
+        return folders;
     }
 
     private Path write(
             final Path folder,
-            final String side,
-            final String other,
-            final Random roundRandom,
-            final Random forkRandom) {
+            final String commit,
+            final Instant startedAt,
+            final double slowdown,
+            final long sessionSeed) {
+        final Random forkRandom = new Random(sessionSeed);
         try {
             Files.createDirectories(folder.resolve("jmh"));
-            final ObjectNode manifest = manifest(side, other);
-            final ObjectNode noise = JSON.createObjectNode().put("schema", "fizeau.noise/1");
+            final ObjectNode manifest = manifest(commit, startedAt);
             int index = 0;
             for (int round = 0; round < forks; round++) {
-                final double roundEffect = Math.exp(roundSd * roundRandom.nextGaussian());
                 for (int row = 0; row < rows; row++) {
                     final double medianNs =
-                            (5_000 + 500.0 * row) * ratio * roundEffect * Math.exp(forkSd * forkRandom.nextGaussian());
+                            (5_000 + 500.0 * row) * slowdown * Math.exp(forkSd * forkRandom.nextGaussian());
                     final ObjectNode params = params(row);
                     final String file = String.format(Locale.ROOT, "jmh/%03d.json", index);
                     Files.writeString(folder.resolve(file), jmh(params, medianNs, forkRandom));
@@ -138,10 +134,9 @@ public final class RunGenerator {
                             .put("status", "OK")
                             .put("reason", "")
                             .set("params", params);
-                    noise(noise, index++, params);
+                    index++;
                 }
             }
-            Files.writeString(folder.resolve("noise.json"), noise.toPrettyString());
             Files.writeString(folder.resolve("manifest.json"), manifest.toPrettyString());
             return folder;
         } catch (final IOException e) {
@@ -159,20 +154,20 @@ public final class RunGenerator {
                 .put("service", "none");
     }
 
-    private ObjectNode manifest(final String side, final String other) {
+    private ObjectNode manifest(final String commit, final Instant startedAt) {
         final ObjectNode manifest = JSON.createObjectNode();
         manifest.put("schema", "fizeau.manifest/2")
-                .put("label", label)
+                .put("label", LABEL)
                 .put("complete", true)
                 .put("incompleteReason", "")
-                .put("startedAt", start.toString())
-                .put("endedAt", start.plusSeconds(4L * forks * rows).toString())
+                .put("startedAt", startedAt.toString())
+                .put("endedAt", startedAt.plusSeconds(4L * forks * rows).toString())
                 .put("profile", "standard")
                 .put("topology", "LOOPBACK");
-        manifest.putArray("commandLine").add("run").add("--label").add(label);
+        manifest.putArray("commandLine").add("run").add("--label").add(LABEL);
         manifest.putObject("build")
                 .put("version", "1.0")
-                .put("gitCommit", side.equals("candidate") ? "89abcdef01234567" : "0123456789abcdef")
+                .put("gitCommit", commit)
                 .put("gitDirty", "false")
                 .putObject("dependencies")
                 .put("jmh", "1.37");
@@ -188,43 +183,11 @@ public final class RunGenerator {
             final ObjectNode transport = transports.addObject();
             transport.put("spec", spec).put("name", spec.replaceFirst("[?+].*", ""));
             GUARANTEES.forEach(transport.putArray("guarantees")::add);
-            transport
-                    .put("waitStrategy", "spinning")
-                    .put("crossProcess", true)
-                    .put("available", true)
-                    .put("reason", "");
+            transport.put("waitStrategy", "spinning").put("available", true).put("reason", "");
             transport.putObject("tck").put("verdict", "PASSED").put("detail", "");
-        }
-        if (!side.isEmpty()) {
-            manifest.putObject("interleaved")
-                    .put("id", label + '-' + seed)
-                    .put("side", side)
-                    .put("other", other);
         }
         manifest.putArray("forks");
         return manifest;
-    }
-
-    private static void noise(final ObjectNode noise, final int index, final ObjectNode params) {
-        final ObjectNode fork = noise.withArray("forks").addObject();
-        fork.put("index", index).put("benchmark", BENCHMARK).set("params", params);
-        final ArrayNode iterations = fork.putArray("iterations");
-        for (int i = 0; i < ITERATIONS; i++) {
-            final ObjectNode iteration =
-                    iterations.addObject().put("iteration", i + 1).put("durationMs", 1000.5);
-            iteration
-                    .putObject("fork")
-                    .put("hiccup.max", 0.2)
-                    .put("hiccup.p99", 0.1)
-                    .put("involuntary", 3.0)
-                    .put("gc", 0.0);
-            iteration
-                    .putObject("server")
-                    .put("hiccup.max", 0.2)
-                    .put("involuntary", 3.0)
-                    .put("gc", 0.0);
-            iteration.putObject("host").put("steal", 0.0).put("udp.drops", 0.0).put("softnet.drops", 0.0);
-        }
     }
 
     /** Returns a result in the layout of JMH's JSON writer, with one deeply indented line per histogram bucket. */
@@ -286,7 +249,7 @@ public final class RunGenerator {
     }
 
     /**
-     * Writes both sides of an interleaved run.
+     * Writes a run of the baseline and one of the candidate.
      *
      * @param args the parent directory, the number of rows, the forks per row, and the candidate's slowdown factor.
      */
@@ -295,6 +258,6 @@ public final class RunGenerator {
                 .rows(Integer.parseInt(args[1]))
                 .forks(Integer.parseInt(args[2]))
                 .ratio(Double.parseDouble(args[3]))
-                .writePair(Path.of(args[0]));
+                .writeSessions(Path.of(args[0]), 1);
     }
 }

@@ -61,8 +61,7 @@ class FlameGraphSectionTest {
     }
 
     private static String report(Path run) {
-        return RunReport.of(RunEvaluation.of(RunReader.read(run)), List.of(), "test")
-                .html();
+        return RunReport.of(RunEvaluation.of(RunReader.read(run)), "test").html();
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,7 +27,7 @@ class ReferenceReportsTest {
     @MethodSource("io.fizeau.results.StoredRuns#all")
     void shouldOpenWithEachSuitesConclusionAndAChart(final Path file) {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(file));
-        final String html = RunReport.of(evaluation, List.of(), "test").html();
+        final String html = RunReport.of(evaluation, "test").html();
         final String firstSection = html.substring(html.indexOf("<section"), html.indexOf("</section>"));
 
         if (evaluation.run().manifest().sweep().isPresent()) {
@@ -56,6 +57,17 @@ class ReferenceReportsTest {
     @ParameterizedTest
     @MethodSource("io.fizeau.results.StoredRuns#all")
     void shouldGiveEachRowOneColourAndDifferentRowsDifferentOnes(final Path file) throws IOException {
+        checkRowColours(file);
+    }
+
+    /** Some runs have no line per row, so the test above would pass even if no report had any. */
+    @Test
+    void shouldColourTheRowsOfTheOverview() throws IOException {
+        assertThat(checkRowColours(Path.of("reference/overview.zip"))).containsKeys("tcp-nio", "aeron-udp");
+    }
+
+    /** Returns the colour of each row that has a line in a chart. */
+    private static Map<String, String> checkRowColours(final Path file) throws IOException {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(file));
         final Set<String> names = evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
@@ -64,7 +76,7 @@ class ReferenceReportsTest {
         final Map<String, String> colours = new HashMap<>();
 
         for (final JsonNode chart :
-                RunReportTest.charts(RunReport.of(evaluation, List.of(), "test").html())) {
+                RunReportTest.charts(RunReport.of(evaluation, "test").html())) {
             final List<String> chartColours = new ArrayList<>();
             for (final JsonNode line : chart.path("lines")) {
                 final String name = line.path("name").asText().replace(" (INVALID)", "");
@@ -78,5 +90,6 @@ class ReferenceReportsTest {
             }
             assertThat(chartColours).doesNotHaveDuplicates();
         }
+        return colours;
     }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reports in a real browser. Skipped if Chromium is not installed. */
 @Timeout(300)
+@Tag("full")
 class ReportInChromiumIT {
     private static final String FIRST_PLOT = "fizeau.plots.find(plot => plot.chart.x.scale === 'percentile')";
 
@@ -46,13 +48,12 @@ class ReportInChromiumIT {
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(
-                Chromium.findExecutable().isPresent(),
-                "SKIPPED: no chromium, chromium-browser or google-chrome on the PATH");
+                Chromium.findExecutable().isPresent(), "needs chromium, chromium-browser or google-chrome on the PATH");
         final Run run = ReportFixture.fullRun(temp.resolve("run"), 1);
         final Run other = ReportFixture.fullRun(temp.resolve("other"), 2);
         page = Files.writeString(
                 temp.resolve("report.html"),
-                RunReport.of(RunEvaluation.of(run), List.of(), "test").html());
+                RunReport.of(RunEvaluation.of(run), "test").html());
         comparison = Files.writeString(
                 temp.resolve("comparison.html"),
                 ComparisonReport.of(
@@ -114,8 +115,7 @@ class ReportInChromiumIT {
                 + run.getFileName().toString().replace(".zip", "");
         chromium.open(Files.writeString(
                 temp.resolve(name + ".html"),
-                RunReport.of(RunEvaluation.of(RunReader.read(run)), List.of(), "test")
-                        .html()));
+                RunReport.of(RunEvaluation.of(RunReader.read(run)), "test").html()));
 
         assertThat(chromium.eval("document.querySelector('canvas, .ratios svg').getBoundingClientRect().top")
                         .asDouble())

@@ -139,8 +139,7 @@ class RunReportTest {
         final Path log = temp.resolve("run/histograms/000-service.hlog");
         Files.writeString(log, Files.readString(log).substring(0, 900));
 
-        final HtmlReport report =
-                RunReport.of(RunEvaluation.of(RunReader.read(temp.resolve("run"))), List.of(), "test");
+        final HtmlReport report = RunReport.of(RunEvaluation.of(RunReader.read(temp.resolve("run"))), "test");
 
         assertThat(report.problems())
                 .singleElement()
@@ -175,27 +174,8 @@ class RunReportTest {
                 .contains("manifest of candidate");
     }
 
-    @Test
-    void shouldPlotHistoryOverEarlierRuns() throws IOException {
-        final List<Path> others = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            final Path folder = temp.resolve("2026010" + (i + 1) + "T000000Z-run");
-            ReportFixture.fullRun(folder, 1);
-            final Path manifest = folder.resolve("manifest.json");
-            Files.writeString(manifest, Files.readString(manifest).replace("2026-01-02T", "2026-01-0" + (i + 1) + "T"));
-            others.add(folder);
-        }
-        final Run run = RunReader.read(others.remove(2));
-        others.add(Files.createDirectory(temp.resolve("20260101T000000Z-broken")));
-
-        final String html = RunReport.of(RunEvaluation.of(run), others, "test").html();
-
-        assertThat(titles(html)).contains("History");
-        assertThat(html).contains("p50 over recent runs");
-    }
-
     private static String html(final Run run) {
-        return RunReport.of(RunEvaluation.of(run), List.of(), "test").html();
+        return RunReport.of(RunEvaluation.of(run), "test").html();
     }
 
     private static List<String> titles(final String html) {

@@ -34,10 +34,9 @@ class RunPartsTest {
         Files.writeString(
                 folder.resolve("manifest.json"),
                 String.format(
-                        "{\"schema\": \"fizeau.manifest/1\", \"complete\": %s, \"startedAt\": \"2026-01-01T00:0%d:00Z\","
+                        "{\"schema\": \"fizeau.manifest/2\", \"complete\": %s, \"startedAt\": \"2026-01-01T00:0%d:00Z\","
                                 + " \"host\": {\"hostName\": \"n%d\"}, \"rounds\": {\"planned\": 2, \"finished\": 2}, \"forks\": [%s]}",
                         isComplete, part, part, forks));
-        Files.writeString(folder.resolve("noise.json"), "{\"forks\": [{\"index\": 0}, {\"index\": 1}]}");
     }
 
     @Test
@@ -56,7 +55,6 @@ class RunPartsTest {
         assertThat(merged.forks()).extracting(ForkEntry::round).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks().get(3).file()).isEqualTo("parts/1/20260101T000000Z-run/jmh/001.json");
         assertThat(merged.forks().get(3).notes()).containsEntry("part", "1").containsEntry("host", "n1");
-        assertThat(parts.noise().toString()).contains("{\"index\":5}");
     }
 
     @Test

@@ -33,7 +33,6 @@ class RunReaderTest {
         assertThat(run.manifest().transport("tcp-nio?wait=select").orElseThrow().waitStrategy())
                 .isEqualTo("blocking");
         assertThat(run.manifest().skipped()).containsExactly(new SkippedTransport("aeron-ipc", "no time"));
-        assertThat(run.manifest().probes().clockTickNs()).isEqualTo(10);
     }
 
     @Test
@@ -114,11 +113,11 @@ class RunReaderTest {
         assertManifestRejected(manifest, "{\"schema\": \"fiz", "is truncated: the JSON ends unexpectedly in line 1");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/1\", \"complete\": false, \"incompleteReason\": \"interrupted\"}",
+                "{\"schema\": \"fizeau.manifest/2\", \"complete\": false, \"incompleteReason\": \"interrupted\"}",
                 "lists no forks: nothing was measured (interrupted)");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/1\"}\n{}",
+                "{\"schema\": \"fizeau.manifest/2\"}\n{}",
                 "contains more than one JSON document: the second starts in line 2");
     }
 

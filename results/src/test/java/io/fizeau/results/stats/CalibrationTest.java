@@ -3,12 +3,14 @@ package io.fizeau.results.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks error rates, coverage and power on simulated runs with known ground truth. The seed is fixed, so a failure
  * indicates a code change. The bounds are several standard errors wide (0.5% at 2000 trials near 5%).
  */
+@Tag("simulation")
 class CalibrationTest {
     private static final long SEED = 20_260_101;
     private static final int TRIALS = 2000;
@@ -84,7 +86,7 @@ class CalibrationTest {
     void shouldHaveEightyPercentPowerAtDetectableEffect() {
         final double forkSd = 0.05;
         for (final int rounds : new int[] {6, 10, 20}) {
-            final double effect = DetectableEffect.relative(forkSd * Math.sqrt(2), rounds);
+            final double effect = DetectableEffect.ofStandardError(forkSd * Math.sqrt(2.0 / rounds), rounds - 1, 1);
             assertThat(simulate(rounds, 1 + effect, forkSd, 0.12, false).rejectionRate())
                     .as("seed %d, %d rounds", SEED, rounds)
                     .isBetween(0.76, 0.84);

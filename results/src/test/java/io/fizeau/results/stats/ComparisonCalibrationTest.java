@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * forks per side, it expects 5 +- 0.7% uncorrected false positives, at least 95% power for a 10% effect, and 93 to 97%
  * coverage. The seed is fixed, so a failure indicates a code change.
  */
+@Tag("simulation")
 class ComparisonCalibrationTest {
     private static final long SEED = 20_261_126;
     private static final int TRIALS = 10_000;

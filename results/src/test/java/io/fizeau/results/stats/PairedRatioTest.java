@@ -27,7 +27,7 @@ class PairedRatioTest {
         assertThat(Math.log(ratio.low())).isCloseTo(0.7001142, within(1e-6));
         assertThat(Math.log(ratio.high())).isCloseTo(2.4598858, within(1e-6));
         assertThat(ratio.pValue()).isCloseTo(0.002833, within(1e-6));
-        assertThat(ratio.logRatioStdDev()).isCloseTo(1.229995, within(1e-6));
+        assertThat(ratio.standardError() * Math.sqrt(ratio.pairs())).isCloseTo(1.229995, within(1e-6));
     }
 
     @Test
@@ -142,8 +142,11 @@ class PairedRatioTest {
     @Test
     void shouldDetectLessAmongMoreComparisons() {
         final double noise = 0.05 * Math.sqrt(2);
-        assertThat(DetectableEffect.relative(noise, 10, 1)).isCloseTo(0.073, within(0.001));
-        assertThat(DetectableEffect.relative(noise, 10, 15)).isCloseTo(0.114, within(0.002));
-        assertThat(DetectableEffect.relative(noise, 10, 45)).isCloseTo(0.133, within(0.002));
+        assertThat(DetectableEffect.ofStandardError(noise / Math.sqrt(10), 9, 1))
+                .isCloseTo(0.073, within(0.001));
+        assertThat(DetectableEffect.ofStandardError(noise / Math.sqrt(10), 9, 15))
+                .isCloseTo(0.114, within(0.002));
+        assertThat(DetectableEffect.ofStandardError(noise / Math.sqrt(10), 9, 45))
+                .isCloseTo(0.133, within(0.002));
     }
 }

@@ -70,6 +70,6 @@ class RatioEstimateTest {
     void shouldDerivePairedDetectableEffectFromPairVariance() {
         final RatioEstimate ratio = RatioEstimate.paired(exp(0, 0, 0, 0), exp(0.1, 0.2, 0.1, 0.2));
         assertThat(ratio.detectableEffect(1))
-                .isCloseTo(DetectableEffect.relative(Math.sqrt(0.01 / 3), 4), within(1e-12));
+                .isCloseTo(DetectableEffect.ofStandardError(Math.sqrt(0.01 / 3 / 4), 3, 1), within(1e-12));
     }
 }

@@ -40,8 +40,8 @@ class CsvExportTest {
 
         assertThat(header(out, "runs"))
                 .isEqualTo(
-                        "run,label,started_at,ended_at,complete,incomplete_reason,profile,topology,version,commit,cpu,"
-                                + "cpus,kernel,jdk,command,interleaved_id,side,hosts");
+                        "run,label,started_at,ended_at,complete,incomplete_reason,profile,topology,version,commit,host_name,cpu,"
+                                + "cpus,kernel,jdk,command,hosts");
         assertThat(header(out, "rows"))
                 .isEqualTo(
                         "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"
@@ -49,10 +49,10 @@ class CsvExportTest {
         assertThat(header(out, "forks"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"
-                                + "uncertain,basis");
+                                + "uncertain");
         assertThat(header(out, "percentiles"))
                 .isEqualTo(
-                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,basis");
+                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid");
         assertThat(header(out, "brackets"))
                 .isEqualTo("run,variant,transport,message_bytes,impair,part,sustained_per_s,failed_per_s,state,reason");
         assertThat(out.resolve("colours.json")).content().contains("\"tcp-nio\"");
@@ -82,14 +82,14 @@ class CsvExportTest {
         assertThat(out.resolve("forks.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,3,1,p50,ns,lower,8001,true,false,raw\r\n",
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,3,1,p50,ns,lower,8001,true,false\r\n",
                         "20260103T101112Z-csv,1,RoundTripBenchmark.closed,,udp?mtu=1400,32,,,1,0,p50,ns,lower,8800,",
                         ",tcp-nio,32,10000,,2,0,p99,ns,lower,12000.25,")
                 .doesNotContain("NaN", "E-", "null");
         assertThat(out.resolve("percentiles.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,0,sample,50,8000,1020,true,raw\r\n");
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,0,sample,50,8000,1020,true\r\n");
     }
 
     @Test

@@ -272,12 +272,12 @@ class ParquetStoreIT {
     }
 
     @Test
-    void shouldRefuseToUpdateOrQueryStoreOfEarlierFormatAndKeepItsFiles() throws IOException {
+    void shouldRefuseToUpdateOrQueryStoreOfAnotherSchemaAndKeepItsFiles() throws IOException {
         final Path run = StoreFixture.run(runs, "run", 1, 8_000);
         export(run);
         final Path catalog = store.resolve("store.json");
-        final String earlier = Files.readString(catalog).replace(StoreCatalog.SCHEMA, "fizeau.store/4");
-        Files.writeString(catalog, earlier);
+        final String foreign = Files.readString(catalog).replace(StoreCatalog.SCHEMA, "fizeau.store/4");
+        Files.writeString(catalog, foreign);
 
         assertRejected("Another version of Fizeau wrote this store", run);
         assertThatThrownBy(
@@ -285,7 +285,7 @@ class ParquetStoreIT {
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("Another version of Fizeau wrote this store")
                 .hasMessageEndingWith("remove " + store + " and export again");
-        assertThat(catalog).hasContent(earlier);
+        assertThat(catalog).hasContent(foreign);
         assertStoreContains(run);
     }
 

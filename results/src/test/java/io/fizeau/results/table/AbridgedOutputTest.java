@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.RunResults;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
@@ -76,6 +77,23 @@ class AbridgedOutputTest {
     }
 
     @Test
+    void shouldSayThatIdenticalVariantsMakeAnAaTest() {
+        final SuiteRunBuilder aaRun = new SuiteRunBuilder(temp.resolve("aa"));
+        for (final String variant : List.of("a", "b")) {
+            aaRun.variant(variant);
+            aaRun.row(Suites.ROUND_TRIP, Map.of("variant", variant, "messageBytes", "32"), 1);
+        }
+
+        assertThat(RunResults.read(aaRun.write()).summaryText()).contains("A/A test");
+    }
+
+    @Test
+    void shouldNameTheHostsOfAMultiHostRun() {
+        assertThat(abridgedText(rounds(2).hosts("box1", "box2")))
+                .contains("network   client box1 192.0.2.1, eth0, A Processor, JDK 17; server box2 192.0.2.2, eth0");
+    }
+
+    @Test
     void shouldNameWhatDiffersBetweenVariantsAndTheLink() {
         final SuiteRunBuilder run = new SuiteRunBuilder(temp);
         for (final String collector : List.of("G1", "Z")) {
@@ -95,14 +113,6 @@ class AbridgedOutputTest {
                 .contains("g1: G1, -XX:+UseG1GC z: ZGC (client) and G1 (server), -XX:+UseZGC\n")
                 .contains("Client and server use different JVMs in z: ZGC and G1.")
                 .containsPattern("z .* 700 ns/800 ns ");
-    }
-
-    @Test
-    void shouldNameTheLinkOfAnOlderRunFromItsManifest() {
-        final RunFolderBuilder run = rounds(1);
-        run.manifest().put("impairment", "delay=20ms over tun");
-
-        assertThat(abridgedText(run)).contains("Round trip, 32 B, link delay=20ms: ");
     }
 
     private RunFolderBuilder rounds(final int rounds) {

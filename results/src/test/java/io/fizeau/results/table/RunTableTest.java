@@ -23,12 +23,10 @@ class RunTableTest {
     @Test
     void shouldShowAWholeRunOnOneScreen() throws Exception {
         final String text = OutputFormat.TEXT.render(
-                RunTable.of(RunReader.read(fiveTransports(6).write())), true);
+                RunTable.of(RunReader.read(fourTransports(6).write())), true);
         assertThat(text.lines().count()).isLessThanOrEqualTo(30);
         assertThat(text.lines()).allMatch(line -> line.length() <= 100);
-        assertThat(text)
-                .containsPattern("tcp-blocking +blocking +41.0 us .* worse")
-                .doesNotContain("inproc");
+        assertThat(text).containsPattern("tcp-blocking +blocking +41.0 us .* worse");
     }
 
     @Test
@@ -42,7 +40,7 @@ class RunTableTest {
                 .closed(0, "tcp-nio", 8000)
                 .failed(0, RunFolderBuilder.CLOSED, "aeron-udp", "the server ended with status 1")
                 .rounds(6, 0);
-        builder.manifest().remove(List.of("probes", "build", "host", "jvm"));
+        builder.manifest().remove(List.of("build", "host", "jvm"));
         final String text = render(builder, OutputFormat.TEXT);
         assertThat(text)
                 .startsWith("*** INCOMPLETE: interrupted, 0 of 6 rounds")
@@ -54,7 +52,7 @@ class RunTableTest {
 
     @Test
     void shouldHaveNoVerdictAfterTwoRounds() {
-        final String text = render(fiveTransports(2), OutputFormat.TEXT);
+        final String text = render(fourTransports(2), OutputFormat.TEXT);
         assertThat(text).contains("too few rounds").doesNotContain("better");
     }
 
@@ -115,7 +113,7 @@ class RunTableTest {
 
     @Test
     void shouldTolerateMalformedManifestFields() throws IOException {
-        final Path folder = fiveTransports(1).write();
+        final Path folder = fourTransports(1).write();
         final ObjectMapper json = new ObjectMapper();
         final ObjectNode whole =
                 (ObjectNode) json.readTree(folder.resolve("manifest.json").toFile());
@@ -203,7 +201,7 @@ class RunTableTest {
 
     @Test
     void shouldWriteMissingJsonValuesAsNull() throws IOException {
-        final JsonNode json = new ObjectMapper().readTree(render(fiveTransports(2), OutputFormat.JSON));
+        final JsonNode json = new ObjectMapper().readTree(render(fourTransports(2), OutputFormat.JSON));
         assertThat(json.path("schema").asText()).isEqualTo("fizeau.table/2");
         final JsonNode udp = json.path("records")
                 .valueStream()
@@ -217,22 +215,20 @@ class RunTableTest {
 
     @Test
     void shouldWriteMarkdownTables() {
-        final String text = render(fiveTransports(6), OutputFormat.MARKDOWN);
+        final String text = render(fourTransports(6), OutputFormat.MARKDOWN);
         assertThat(text).contains("| Round trip | wait | p50 | range |").contains("| :-- | :-- | --: |");
         assertThat(text).containsPattern("\\| tcp-nio \\| spinning \\| 8\\.\\d\\d us \\|");
     }
 
-    /** Returns a run of five transports whose medians vary slightly between rounds. */
-    private RunFolderBuilder fiveTransports(final int rounds) {
+    /** Returns a run of four transports whose medians vary slightly between rounds. */
+    private RunFolderBuilder fourTransports(final int rounds) {
         final RunFolderBuilder builder = new RunFolderBuilder(temp)
-                .transport("inproc", "spinning", "reliable", "ordered")
                 .transport("tcp-nio", "spinning", "reliable", "ordered", "cross-host")
                 .transport("aeron-udp", "spinning", "reliable", "ordered", "cross-host")
                 .transport("aeron-ipc", "spinning", "reliable", "ordered")
                 .transport("tcp-blocking", "blocking", "reliable", "ordered", "cross-host");
         for (int round = 0; round < rounds; round++) {
-            builder.closed(round, "inproc", 120)
-                    .closed(round, "tcp-nio", 8300 + 50 * (round % 3))
+            builder.closed(round, "tcp-nio", 8300 + 50 * (round % 3))
                     .closed(round, "aeron-udp", 7000 + 100 * (round % 2))
                     .closed(round, "aeron-ipc", 150 + 10 * (round % 2))
                     .closed(round, "tcp-blocking", 41_000);

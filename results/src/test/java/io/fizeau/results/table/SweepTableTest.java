@@ -64,7 +64,7 @@ class SweepTableTest {
     @Test
     void shouldReportLoadGeneratorAsBottleneck() {
         fork(0, "8000", 20_000, 60_000, "pass", "", true);
-        sweep("FOUND", 8_000, 8_400.0, "the generator was late: p99 20.0 us");
+        sweep("FOUND", 8_000, 8_400.0, "any wording").put("generatorLimited", true);
 
         assertThat(table().isValid()).isTrue();
         assertThat(OutputFormat.TEXT.render(table(), true)).contains("load generator is the");
@@ -259,7 +259,9 @@ class SweepTableTest {
                 .put("sweepRateAchieved", Boolean.toString(isRateReached));
     }
 
-    private void sweep(final String state, final double sustained, final @Nullable Double failed, final String reason) {
+    /** Adds the sweep to the manifest, and returns its only bracket. */
+    private ObjectNode sweep(
+            final String state, final double sustained, final @Nullable Double failed, final String reason) {
         final ObjectNode params = (ObjectNode)
                 builder.manifest().get("forks").get(0).get("params").deepCopy();
         params.remove("rate");
@@ -268,7 +270,7 @@ class SweepTableTest {
         sweep.put("precision", 0.05).put("repeats", 3);
         final ObjectNode bracket = sweep.putArray("brackets").addObject();
         bracket.set("params", params);
-        bracket.put("sustainedPerSecond", sustained)
+        return bracket.put("sustainedPerSecond", sustained)
                 .put("failedPerSecond", failed)
                 .put("state", state)
                 .put("reason", reason);

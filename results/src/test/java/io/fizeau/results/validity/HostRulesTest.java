@@ -7,7 +7,6 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,9 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HostRulesTest {
-    private static final String QUIET_PROCESS = "{\"hiccup.max\": 9.9, \"gc\": 10, \"safepoint\": 10}";
-    private static final String QUIET_HOST = "{\"steal\": 10, \"udp.drops\": 0, \"softnet.drops\": 0}";
-
     @TempDir
     private Path temp;
 
@@ -26,28 +22,7 @@ class HostRulesTest {
 
     @BeforeEach
     void setUp() {
-        builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
-    }
-
-    @Test
-    void shouldFindNothingWrongWithAQuietRow() {
-        builder.closed(0, "tcp-nio", 8000).noise(QUIET_PROCESS, QUIET_PROCESS, QUIET_HOST);
-        assertThat(firstRowValidity()).isEqualTo(new Validity(List.of()));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "{\"hiccup.max\": 24.2} | {} | {} | a hiccup of up to 24.2 ms in the client",
-                "{} | {\"hiccup.max\": 11} | {} | a hiccup of up to 11.0 ms in the server",
-                "{} | {} | {\"steal\": 30} | CPU steal of up to 3.0 %",
-                "{\"gc\": 5, \"safepoint\": 12} | {} | {} | JVM pauses of up to 1.2 % of the time in the client",
-                "{} | {\"gc\": 50} | {} | JVM pauses of up to 5.0 % of the time in the server"
-            })
-    void shouldWarnOfNoiseBeyondALimit(final String fork, final String server, final String host, final String text) {
-        builder.closed(0, "tcp-nio", 8000).noise(fork, server, host);
-        assertThat(firstRowValidity().warnings()).containsExactly("noise: " + text + " in 1 of 1 fork");
+        builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
     }
 
     @ParameterizedTest
@@ -59,65 +34,7 @@ class HostRulesTest {
                 Map.of("transport", "tcp-nio", "messageBytes", "32", "sends", "batched"),
                 1e6,
                 Map.of(StallMetrics.FRACTION, stalledFraction));
-        assertThat(firstRowValidity().has(FindingKind.CPU_CONTENTION)).isEqualTo(warns);
-    }
-
-    @Test
-    void shouldReportNumberOfNoisyForks() {
-        for (int round = 0; round < 7; round++) {
-            builder.closed(round, "tcp-nio", 8000)
-                    .noise(
-                            round == 0 ? "{\"hiccup.max\": 24}" : QUIET_PROCESS,
-                            QUIET_PROCESS,
-                            round == 1 ? "{\"steal\": 500}" : QUIET_HOST);
-        }
-        assertThat(firstRowValidity().warnings())
-                .containsExactly(
-                        "noise: a hiccup of up to 24.0 ms in the client in 1 of 7 forks",
-                        "noise: CPU steal of up to 50 % in 1 of 7 forks");
-        assertThat(firstRowValidity().isValid()).isTrue();
-    }
-
-    @Test
-    void shouldUseDatagramFlagOfManifestInsteadOfName() {
-        final String drops = "{\"udp.drops\": 2}";
-        final RunFolderBuilder declared = new RunFolderBuilder(temp.resolve("said"))
-                .transport("arq-selective", "spinning")
-                .transport("not-udp", "spinning")
-                .datagrams("arq-selective", true)
-                .datagrams("not-udp", false);
-        declared.closed(0, "arq-selective", 8000).noise(QUIET_PROCESS, QUIET_PROCESS, drops);
-        declared.closed(0, "not-udp", "32", "[[7000, 2000]]").noise(QUIET_PROCESS, QUIET_PROCESS, drops);
-        final Run run = RunReader.read(declared.write());
-        assertThat(validity(run, 0).warnings()).hasSize(1);
-        assertThat(validity(run, 1).warnings()).isEmpty();
-    }
-
-    @Test
-    void shouldWarnOfHostDropsOnlyForDatagramTransports() {
-        final String drops = "{\"udp.drops\": 2, \"softnet.drops\": 1}";
-        builder.closed(0, "tcp-nio", 8000).noise(QUIET_PROCESS, QUIET_PROCESS, drops);
-        builder.closed(0, "aeron-udp", "32", "[[7000, 2000]]").noise(QUIET_PROCESS, QUIET_PROCESS, drops);
-        final Run run = RunReader.read(builder.write());
-        assertThat(validity(run, 0).warnings()).isEmpty();
-        assertThat(validity(run, 1).warnings())
-                .containsExactly("noise: the host dropped up to 3 datagrams in 1 of 1 fork");
-    }
-
-    @Test
-    void shouldIgnoreUnavailableCounters() {
-        final String none = "\"unavailable: the server shares the fork's process\"";
-        builder.closed(0, "tcp-nio", 8000).noise("{\"hiccup.max\": \"unavailable: why\"}", none, "{}");
-        assertThat(firstRowValidity()).isEqualTo(new Validity(List.of()));
-    }
-
-    @Test
-    void shouldReportUnreadableNoiseFileAndKeepRunValid() {
-        builder.closed(0, "tcp-nio", 8000).write("noise.json", "{\"schema\": \"fizeau.noise/2\"}");
-        final Run run = RunReader.read(builder.write());
-        assertThat(run.problems())
-                .containsExactly("noise.json: has schema \"fizeau.noise/2\"; this version reads \"fizeau.noise/1\"");
-        assertThat(validity(run, 0).isValid()).isTrue();
+        assertThat(firstRowValidity().has(FindingKind.HOST_NOISE)).isEqualTo(warns);
     }
 
     @Test
@@ -160,15 +77,9 @@ class HostRulesTest {
     }
 
     @Test
-    void shouldWarnThatExternalDriverIsNotCounted() {
-        spinning("0-1").note("clientDriver", "external").note("serverDriver", "external");
-        assertThat(firstRowValidity().findings()).containsExactly(Finding.warning(FindingKind.EXTERNAL_DRIVER));
-    }
-
-    @Test
     void shouldInvalidateTwoSpinningThreadsOnOneCpu() {
         spinning("0-3").note("clientCpu", "2").note("serverCpu", "2");
-        assertThat(firstRowValidity().reasons()).containsExactly("the client and the server thread both spin on CPU 2");
+        assertThat(firstRowValidity().reasons()).containsExactly("2 spinning threads (1 client, 1 server) on 1 CPU");
     }
 
     @Test
@@ -187,10 +98,7 @@ class HostRulesTest {
     }
 
     private Validity firstRowValidity() {
-        return validity(RunReader.read(builder.write()), 0);
-    }
-
-    private static Validity validity(final Run run, final int row) {
-        return Validity.of(run, run.rows().get(row));
+        final Run run = RunReader.read(builder.write());
+        return Validity.of(run, run.rows().get(0));
     }
 }

@@ -27,9 +27,7 @@ class InvariantsTest {
     @ParameterizedTest
     @CsvSource({
         "PERCENTILES_OUT_OF_ORDER, response:p99, response:max",
-        "PERCENTILES_OUT_OF_ORDER, corrected:p50, corrected:max",
         "PART_EXCEEDS_WHOLE, service:p50, response:p50",
-        "PART_EXCEEDS_WHOLE, corrected.low:p99, response:p99",
         "PART_EXCEEDS_WHOLE, failover:detection, failover:gap",
         "COUNTERS_INCONSISTENT, messages:accepted, messages:scheduled",
         "LINK_RATE_EXCEEDED, goodput, unrelated"
@@ -95,6 +93,7 @@ class InvariantsTest {
                         .map(finding -> finding.values().getOrDefault("metric", finding.kind()))
                         .distinct())
                 .isEmpty();
+        assertThat(run.rows()).isNotEmpty();
         for (final Row row : run.rows()) {
             assertThat(Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
                             .map(metric -> RowMetrics.value(row, metric).value())

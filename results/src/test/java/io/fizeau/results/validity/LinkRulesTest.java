@@ -23,14 +23,17 @@ class LinkRulesTest {
 
     @Test
     void shouldAcceptRowOverFaultlessLink() {
-        builder.closed(0, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "ok");
+        builder.closed(0, "tcp-nio", 8000).note("link", "tun").note("link.status", "OK");
         assertThat(validity().reasons()).isEmpty();
     }
 
     @Test
     void shouldInvalidateRowIfLinkLostPacketsInOneFork() {
-        builder.closed(0, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "3 packets vanished");
-        builder.closed(1, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "ok");
+        builder.closed(0, "tcp-nio", 8000)
+                .note("link", "tun")
+                .note("link.status", "FAILED")
+                .note("link.verdict", "3 packets vanished");
+        builder.closed(1, "tcp-nio", 8000).note("link", "tun").note("link.status", "OK");
         assertThat(validity().reasons()).containsExactly("emulated link: 3 packets vanished");
     }
 
@@ -45,7 +48,7 @@ class LinkRulesTest {
         builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning", "reliable");
         builder.openLoop(0, "tcp-nio", "1k", 10_000, 9_999, 1, 8_000, 9_000)
                 .note("link", "tun")
-                .note("link.verdict", "ok")
+                .note("link.status", "OK")
                 .note("impairment", "loss=20%:seed=42");
         assertThat(validity().reasons()).isEmpty();
         assertThat(validity().warnings()).containsExactly("1 message without a response before the deadline");
@@ -55,7 +58,7 @@ class LinkRulesTest {
     void shouldWarnOfReceiveBufferOverrun() {
         builder.closed(0, "tcp-nio", 8000)
                 .note("link", "tun")
-                .note("link.verdict", "ok")
+                .note("link.status", "OK")
                 .note("link.receiverOverruns", "7");
         assertThat(validity().reasons()).isEmpty();
         assertThat(validity().warnings()).hasSize(1).first().asString().contains("receive buffer");
@@ -67,14 +70,6 @@ class LinkRulesTest {
                 .note("link", "tun")
                 .note("link.status", "DELAY_INACCURATE")
                 .note("link.verdict", "any wording");
-        assertThat(validity().kinds()).containsExactly(FindingKind.LINK_DELAY_INACCURATE);
-    }
-
-    @Test
-    void shouldRecogniseAnInaccurateDelayInARunWithoutStatus() {
-        builder.closed(0, "tcp-nio", 8000)
-                .note("link", "tun")
-                .note("link.verdict", "the delay to the server is off by 11 %");
         assertThat(validity().kinds()).containsExactly(FindingKind.LINK_DELAY_INACCURATE);
     }
 

@@ -41,14 +41,14 @@ class ValidityRulesTest {
     }
 
     @Test
-    void shouldWarnOfForksThatHadNotSettled() {
+    void shouldWarnOnceHalfOfTheForksHadNotSettled() {
         addWarmUp(0, "warmup:jit", 0.01);
         addWarmUp(1, "warmup:jit", 0.3);
         addWarmUp(2, "warmup:timedOut", 0);
-        addWarmUp(3, "warmup:timedOut", 1);
+        assertThat(firstRowValidity().findings()).isEmpty();
 
-        assertThat(firstRowValidity().findings())
-                .containsExactly(Finding.warning(FindingKind.WARM_UP_UNSETTLED, 2L, 4));
+        addWarmUp(3, "warmup:timedOut", 1);
+        assertThat(firstRowValidity().findings()).containsExactly(Finding.warning(FindingKind.WARM_UP_UNSETTLED));
     }
 
     private void addWarmUp(final int round, final String label, final double value) {
@@ -82,7 +82,7 @@ class ValidityRulesTest {
     void shouldAcceptSuiteThatRunsInFewerRounds() {
         builder.closed(0, "tcp-nio", 8000).closed(1, "tcp-nio", 8000).oneWay(0, "tcp-nio", "batched", 1e6);
         final Run run = read();
-        assertThat(run.rows()).allMatch(row -> Validity.of(run, row).isValid());
+        assertThat(run.rows()).hasSize(2).allMatch(row -> Validity.of(run, row).isValid());
     }
 
     @Test
@@ -110,6 +110,10 @@ class ValidityRulesTest {
     void shouldAttributeScheduleLagToLoadGenerator() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000, 11_000);
         assertThat(firstRowValidity().warnings()).singleElement().asString().contains("schedule lag", "11.0 us at p99");
+
+        builder.openLoop(1, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000)
+                .openLoop(2, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000);
+        assertThat(firstRowValidity().warnings()).as("one of three forks").isEmpty();
     }
 
     @Test
@@ -187,13 +191,6 @@ class ValidityRulesTest {
     }
 
     @Test
-    void shouldWarnOfForksThatDrift() {
-        builder.oneWay(0, "tcp-nio", "each", 100, 100, 100, 130, 130, 130);
-        assertThat(firstRowValidity().warnings())
-                .containsExactly("not steady: in 1 of 1 fork the second half differs from the first by more than 20 %");
-    }
-
-    @Test
     void shouldOnlyWarnOfOneFailedForkAmongMany() {
         for (int round = 0; round < 4; round++) {
             builder.closed(round, "tcp-nio", 8000);
@@ -211,12 +208,6 @@ class ValidityRulesTest {
         builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "failed")
                 .note(ClusterMetrics.VIOLATION_NOTE, "lost write");
         assertThat(firstRowValidity().reasons()).containsExactly("not linearizable: lost write");
-    }
-
-    @Test
-    void shouldNotJudgeSteadinessByAFewIterations() {
-        builder.oneWay(0, "tcp-nio", "each", 100, 100, 100, 200, 200);
-        assertThat(firstRowValidity().isValid()).isTrue();
     }
 
     @Test

@@ -177,7 +177,7 @@ final class DriverClient {
                     isUdp(channel) ? UDP_RESPONSE_STREAM_ID : (int) aeron.nextCorrelationId() | Integer.MIN_VALUE;
             final Subscription subscription = subscribe(channel, streamId, onImage, onUnavailableImage);
             final int port = isUdp(channel) ? portOf(awaitBound(subscription)) : 0;
-            responseSubscription = new ResponseSubscription(subscription, port, streamId);
+            responseSubscription = new ResponseSubscription(port, streamId);
             responseSubscriptions.put(channel, responseSubscription);
         }
         return responseSubscription;

@@ -1,6 +1,4 @@
 package io.fizeau.transports.aeron;
 
-import io.aeron.Subscription;
-
-/** A subscription on which clients receive the server's streams. */
-record ResponseSubscription(Subscription subscription, int port, int streamId) {}
+/** The port and stream ID on which clients receive the server's streams. */
+record ResponseSubscription(int port, int streamId) {}

@@ -77,7 +77,6 @@ public abstract class ReplicatedLog implements Replica {
     private long electionDeadlineNs;
     private long electionBallot;
     private int voteMask;
-    private long invalidMessageCount;
 
     ReplicatedLog(final ClusterNode node, final long nowNs) {
         this.settings = node.settings();
@@ -138,8 +137,7 @@ public abstract class ReplicatedLog implements Replica {
         if (!received.read(buffer, offset, length, settings.clusterTag())
                 || received.sender() < 0
                 || received.sender() >= settings.nodeCount()) {
-            invalidMessageCount++;
-            return;
+            return; // corrupt, or from another cluster
         }
         final int senderId = received.sender();
         switch (received.type()) {
@@ -149,7 +147,9 @@ public abstract class ReplicatedLog implements Replica {
             case ConsensusPacket.ACK -> onAck(senderId);
             case ConsensusPacket.SNAPSHOT -> onSnapshot(senderId);
             case ConsensusPacket.SNAPSHOT_ACK -> onSnapshotAck(senderId);
-            default -> invalidMessageCount++;
+            default -> {
+                // A message of an unknown type is ignored.
+            }
         }
     }
 
@@ -597,10 +597,5 @@ public abstract class ReplicatedLog implements Replica {
     /** Returns the commit index. All entries up to it have been executed. */
     public final long commitIndex() {
         return commitIndex;
-    }
-
-    /** Returns the number of messages that were corrupt, from another cluster or of an unknown type. */
-    public final long invalidMessageCount() {
-        return invalidMessageCount;
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * An in-process transport with two Agrona one-to-one ring buffers per connection. It copies a message once and delivers
- * it in place, so its results show the overhead of the harness: the noise floor.
+ * it in place, so its results show the overhead of the harness.
  *
  * <p>Addresses have the form {@code inproc:name#stream} and are visible to all nodes in the JVM. As with TCP, a
  * connection opens as soon as a listener exists, before the server accepts it.
@@ -35,10 +35,7 @@ public final class InprocTransport extends BaseTransport {
 
     /** For the service loader. */
     public InprocTransport() {
-        super(
-                "inproc",
-                "ring buffers in one JVM: the noise floor of the harness, not a competitor",
-                List.of(MAX_MESSAGE));
+        super("inproc", "ring buffers in one JVM: measures the overhead of the harness", List.of(MAX_MESSAGE));
     }
 
     @Override

@@ -6,8 +6,6 @@ import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.datagram.session.ArqCounters;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -72,7 +70,6 @@ public final class UdpTransport extends DatagramTransport {
         private static final class UnreliableProtocol implements ReliabilityProtocol {
             private final ProtocolContext protocolContext;
             private final ArqCounters counters;
-            private final DatagramTrace trace;
             private final int maxMessageBytes;
             private final int capacity;
             private final DatagramBuffer out;
@@ -80,14 +77,11 @@ public final class UdpTransport extends DatagramTransport {
             private final int[] queuedLengths;
             private int head;
             private int queuedCount;
-            private long acceptedCount;
-            private long deliveredCount;
 
             UnreliableProtocol(final ProtocolEnvironment environment) {
                 final ProtocolSettings settings = environment.settings();
                 this.protocolContext = environment.protocolContext();
                 this.counters = environment.counters();
-                this.trace = environment.trace();
                 this.maxMessageBytes = settings.maxMessageBytes();
                 this.capacity = Math.max(1, settings.windowDatagrams());
                 this.queuedLengths = new int[capacity];
@@ -103,9 +97,6 @@ public final class UdpTransport extends DatagramTransport {
                     return SendStatus.BACK_PRESSURED;
                 }
                 counters.sent++;
-                trace.record(nowNs, DatagramTraceEvent.ACCEPTED, acceptedCount, acceptedCount, (int) acceptedCount);
-                trace.record(nowNs, DatagramTraceEvent.SENT, acceptedCount, acceptedCount, length);
-                acceptedCount++;
                 return SendStatus.ACCEPTED;
             }
 
@@ -128,8 +119,7 @@ public final class UdpTransport extends DatagramTransport {
                     return true;
                 }
                 counters.received++;
-                trace.record(nowNs, DatagramTraceEvent.RECEIVED, -1, -1, messageLength);
-                if (queuedCount > 0 || !tryDeliver(buffer, messageOffset, messageLength, nowNs)) {
+                if (queuedCount > 0 || !protocolContext.deliver(buffer, messageOffset, messageLength)) {
                     enqueue(buffer, messageOffset, messageLength);
                 }
                 return true;
@@ -137,20 +127,11 @@ public final class UdpTransport extends DatagramTransport {
 
             @Override
             public void deliver(final long nowNs) {
-                while (queuedCount > 0 && tryDeliver(queueBuffer, head * maxMessageBytes, queuedLengths[head], nowNs)) {
+                while (queuedCount > 0
+                        && protocolContext.deliver(queueBuffer, head * maxMessageBytes, queuedLengths[head])) {
                     head = (head + 1) % capacity;
                     queuedCount--;
                 }
-            }
-
-            private boolean tryDeliver(
-                    final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-                if (!protocolContext.deliver(buffer, offset, length)) {
-                    return false;
-                }
-                trace.record(nowNs, DatagramTraceEvent.DELIVERED, deliveredCount, -1, length);
-                deliveredCount++;
-                return true;
             }
 
             private void enqueue(final DirectBuffer buffer, final int offset, final int length) {

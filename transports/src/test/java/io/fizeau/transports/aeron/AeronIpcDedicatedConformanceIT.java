@@ -1,7 +1,9 @@
 package io.fizeau.transports.aeron;
 
 import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 final class AeronIpcDedicatedConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

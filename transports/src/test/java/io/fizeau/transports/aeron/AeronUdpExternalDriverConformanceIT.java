@@ -2,7 +2,9 @@ package io.fizeau.transports.aeron;
 
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 final class AeronUdpExternalDriverConformanceIT extends TransportConformance {
     private final ExternalDriver driver = new ExternalDriver();
 

@@ -2,6 +2,7 @@ package io.fizeau.transports.blocking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -66,10 +67,7 @@ class ThreadKindIT {
     })
     void shouldRunRequestedThreadKind(final String spec, final String kind) {
         final ConfiguredTransport transport = Transports.installed().resolve(spec);
-        if (!transport.availability().isAvailable()) {
-            assertThat(kind).isEqualTo("virtual");
-            return;
-        }
+        assumeTrue(HAS_VIRTUAL || kind.equals("platform"), "virtual threads need JDK 21 or later");
         try (Node node = transport.open(context)) {
             final Listener listener = node.listen(transport.loopbackAddress(), (connection, buffer, offset, length) -> {
                 handlerThreads.add(Thread.currentThread());

@@ -7,24 +7,37 @@ import io.fizeau.transports.mutation.MutatedSource;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs 10,000 random schedules with loss, duplication, reordering, partitions, crashes, slow nodes and clock jumps. A
+ * Runs random schedules with loss, duplication, reordering, partitions, crashes, slow nodes and clock jumps. A
  * failure prints its seed; {@code -Dtest=ClusterSchedulesTest -Dconsensus.seed=N} replays it.
  */
+@Tag("simulation")
 class ClusterSchedulesTest {
     private static final String CONSENSUS_PACKAGE = "io.fizeau.transports.consensus.";
-    private static final int SCHEDULES = 5_000; // of each protocol
+    private static final int SCHEDULES = 1_000; // of each protocol
+    private static final int FULL_SCHEDULES = 5_000;
     private static final int MAX_TRIES = 40_000;
 
     @ParameterizedTest
     @EnumSource(ConsensusProtocol.class)
     void shouldBeSafeAndLiveUnderEverySchedule(ConsensusProtocol protocol) {
         Long fixedSeed = Long.getLong("consensus.seed");
-        LongStream seeds = fixedSeed == null ? LongStream.range(0, SCHEDULES) : LongStream.of(fixedSeed);
+        assertSafeAndLive(protocol, fixedSeed == null ? LongStream.range(0, SCHEDULES) : LongStream.of(fixedSeed));
+    }
+
+    @ParameterizedTest
+    @EnumSource(ConsensusProtocol.class)
+    @Tag("full")
+    void shouldBeSafeAndLiveUnderFurtherSchedules(ConsensusProtocol protocol) {
+        assertSafeAndLive(protocol, LongStream.range(SCHEDULES, FULL_SCHEDULES));
+    }
+
+    private static void assertSafeAndLive(ConsensusProtocol protocol, LongStream seeds) {
         BiFunction<String, Long, String> runner = new ConsensusScheduleRunner();
 
         assertThat(seeds.mapToObj(seed -> failure(runner, protocol, seed)).filter(failure -> !failure.isEmpty()))
@@ -159,17 +172,34 @@ class ClusterSchedulesTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    @SuppressWarnings("unchecked")
+    @Tag("full")
     void shouldDetectMutant(ConsensusMutant mutant) throws ReflectiveOperationException {
-        BiFunction<String, Long, String> runner = (BiFunction<String, Long, String>) mutant.source()
-                .load(name -> name.startsWith(CONSENSUS_PACKAGE))
-                .loadClass(ConsensusScheduleRunner.class.getName())
-                .getConstructor()
-                .newInstance();
+        BiFunction<String, Long, String> runner = load(mutant.source());
 
         assertThat(LongStream.concat(LongStream.of(mutant.seed()), LongStream.range(0, MAX_TRIES))
                         .mapToObj(seed -> runner.apply(mutant.protocol().name(), seed))
                         .anyMatch(failure -> !failure.isEmpty()))
                 .isTrue();
+    }
+
+    /** A fault of the mutants' class loader would count as a detection of every mutant. */
+    @ParameterizedTest
+    @EnumSource(ConsensusProtocol.class)
+    @Tag("full")
+    void shouldPassAMutantThatChangesNothing(ConsensusProtocol protocol) throws ReflectiveOperationException {
+        String text = "class ReplicatedLog";
+        BiFunction<String, Long, String> runner =
+                load(new MutatedSource(CONSENSUS_PACKAGE + "ReplicatedLog", text, text));
+
+        assertThat(LongStream.range(0, 20).mapToObj(seed -> runner.apply(protocol.name(), seed)))
+                .containsOnly("");
+    }
+
+    @SuppressWarnings("unchecked")
+    private static BiFunction<String, Long, String> load(MutatedSource source) throws ReflectiveOperationException {
+        return (BiFunction<String, Long, String>) source.load(name -> name.startsWith(CONSENSUS_PACKAGE))
+                .loadClass(ConsensusScheduleRunner.class.getName())
+                .getConstructor()
+                .newInstance();
     }
 }

@@ -7,12 +7,14 @@ import io.fizeau.transports.consensus.ClusterSimulation.ConsensusProtocol;
 import io.fizeau.transports.consensus.ClusterSimulation.FaultProfile;
 import io.fizeau.transports.consensus.ReplicatedLog.ReplicaRole;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares commit and election latency with the analytical model, exactly, in virtual time. */
+@Tag("simulation")
 class ConsensusLatencyModelTest {
     private static final long ONE_WAY_NS = 500_000;
 

@@ -2,20 +2,18 @@ package io.fizeau.transports.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.host.HostAssumptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,11 +88,8 @@ class UserFilesIT {
     }
 
     private static Node open(final String spec) {
-        final ConfiguredTransport transport = Transports.installed().resolve(spec);
-        assumeTrue(
-                transport.availability().equals(Availability.available()),
-                () -> transport.availability().toString());
-        return transport.open(NodeContext.named("files", error -> {}));
+        HostAssumptions.assumeSharedMemory();
+        return Transports.installed().resolve(spec).open(NodeContext.named("files", error -> {}));
     }
 
     private static void listen(final Node node, final String spec, final Path path) {

@@ -139,14 +139,20 @@ class FrameReaderTest {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
-            final byte[] garbage = new byte[random.nextInt(64)];
-            random.nextBytes(garbage);
+            final byte[] garbage = new byte[random.nextInt(4 * MAX_MESSAGE)];
+            for (int i = 0; i < garbage.length; i++) {
+                // Mostly zeros, so that some length prefixes are near the limit.
+                garbage[i] = (byte) (random.nextInt(4) == 0 ? random.nextInt() : 0);
+            }
             final ReceiveBuffer in = bufferOf(garbage);
             final int before = in.available();
             reader.deliver(in, Integer.MAX_VALUE);
             assertThat(in.available()).as("seed %d", seed).isBetween(0, before);
         }
-        assertThat(messages).as("seed %d", seed).allMatch(message -> message.length <= MAX_MESSAGE);
+        assertThat(messages)
+                .as("seed %d", seed)
+                .anyMatch(message -> message.length > 0)
+                .allMatch(message -> message.length <= MAX_MESSAGE);
     }
 
     @Test

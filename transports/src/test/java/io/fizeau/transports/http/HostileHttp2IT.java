@@ -14,11 +14,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Verifies that the HTTP/2 server rejects hostile peers without affecting valid clients. */
 @Timeout(60)
+@Tag("full")
 class HostileHttp2IT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;

@@ -10,6 +10,7 @@ import io.fizeau.transports.framing.Framing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * clients.
  */
 @Timeout(60)
+@Tag("full")
 class HostileHttpIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;

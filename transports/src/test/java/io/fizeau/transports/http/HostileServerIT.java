@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that a client closes the connection and reports an error when the server sends invalid responses. */
 @Timeout(60)
+@Tag("full")
 class HostileServerIT {
     private static final int READ_TIMEOUT_MS = 3_000;
     private static final String SESSION_ID = "AAAAAAAAAAAAAAAAAAAAAA";

@@ -1,7 +1,9 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class Http1PlainConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -20,11 +20,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Verifies that an idle session sends heartbeats even if every poll of its node finds work for other sessions. */
 @Timeout(60)
+@Tag("full")
 class HttpIdleSessionIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String SPEC = "http1?liveness=3s";

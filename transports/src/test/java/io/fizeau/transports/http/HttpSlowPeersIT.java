@@ -7,11 +7,13 @@ import io.fizeau.transports.EchoClient;
 import io.fizeau.transports.EchoServer;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Verifies that {@code requestTimeout} also applies to connections that have already sent a valid request. */
 @Timeout(60)
+@Tag("full")
 class HttpSlowPeersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration THRICE_REQUEST_TIMEOUT = Duration.ofSeconds(3);

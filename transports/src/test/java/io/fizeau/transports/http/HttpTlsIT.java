@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that HTTP over TLS accepts trusted peers, and rejects, counts and reports all others. */
 @Timeout(60)
+@Tag("full")
 class HttpTlsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Path KEYS = TestKeys.directory();

@@ -10,11 +10,13 @@ import io.fizeau.transports.EchoServer;
 import io.fizeau.transports.framing.Framing;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Verifies that responses do not accumulate for a peer that does not read them. */
 @Timeout(60)
+@Tag("full")
 class HttpUnreadResponsesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;

@@ -2,10 +2,10 @@ package io.fizeau.transports.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.transports.host.HostAssumptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@Tag("full")
 class KeyDirectoryIT {
     @TempDir
     private Path tempDirectory;
@@ -103,11 +105,8 @@ class KeyDirectoryIT {
     void shouldRejectFilesOwnedByAnotherUser(final String name) throws IOException {
         final Path directory = copyOf(TestKeys.directory());
         final Path foreignPath = directory.resolve(name).normalize();
-        try {
-            Files.setAttribute(foreignPath, "unix:uid", 65534);
-        } catch (final IOException | UnsupportedOperationException e) {
-            assumeTrue(false, "only root can give a file away: " + e);
-        }
+        HostAssumptions.assumeRoot();
+        Files.setAttribute(foreignPath, "unix:uid", 65534);
         assertThatThrownBy(() -> KeyDirectory.open(directory))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(foreignPath + " is not used: it belongs to ");

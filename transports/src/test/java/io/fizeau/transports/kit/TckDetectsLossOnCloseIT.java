@@ -16,6 +16,7 @@ import io.fizeau.transports.udp.UdpTransport;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * network.
  */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("full")
 final class TckDetectsLossOnCloseIT {
     @Test
     void shouldFailTransportThatLosesMessagesOnGracefulClose() {

@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that the TCK fails a transport that does not detect a killed peer. This needs a second process. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Tag("full")
 final class TckDetectsMissedPeerDeathIT {
     private static final String KILL_TEST = "shouldNoticeThatThePeerWasKilled";
 

@@ -30,6 +30,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that the AEAD layers reject, count and report on-path attacks over reliable and unreliable transports. */
 @Timeout(60)
+@Tag("full")
 final class AeadAttacksIT {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -64,9 +66,10 @@ final class AeadAttacksIT {
         send(connection, TEXT);
         pollUntil(() -> serverHandler.texts.contains(TEXT));
 
-        for (final byte[] seen : tap.captured()) {
-            assertThat(new String(seen, StandardCharsets.ISO_8859_1)).doesNotContain("nobody", "know");
-        }
+        assertThat(tap.captured())
+                .anyMatch(seen -> seen.length > TEXT.length())
+                .allSatisfy(seen -> assertThat(new String(seen, StandardCharsets.ISO_8859_1))
+                        .doesNotContain("nobody", "know"));
     }
 
     @ParameterizedTest

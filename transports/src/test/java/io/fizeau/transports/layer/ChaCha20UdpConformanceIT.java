@@ -2,8 +2,10 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.transports.keys.TestKeys;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for ChaCha20-Poly1305 over a transport that may lose, duplicate and reorder messages. */
+@Tag("essential-only")
 final class ChaCha20UdpConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -1,8 +1,10 @@
 package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for the CRC32C layer. */
+@Tag("essential-only")
 final class Crc32cConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -2,6 +2,7 @@ package io.fizeau.transports.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.transports.host.HostAssumptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the real links, each in its own JVM and, where needed, its own namespace. */
 @Timeout(240)
+@Tag("full")
 class LinkIT {
     private static final int DATAGRAMS = 20_000;
     private static final int LOST_AT_ONE_PERCENT = 212;
@@ -27,7 +29,7 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft", "udp-proxy"})
     void shouldLoseExactlyThePacketsOfTheSchedule(final String kind) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results =
                 LinkTestProcess.run("datagrams", kind, "loss=1%:seed=42", Integer.toString(DATAGRAMS));
         final List<Integer> lost = Stream.of(results.get("lost").split(" ", -1))
@@ -48,7 +50,7 @@ class LinkIT {
     @ParameterizedTest
     @CsvSource({"tun, round-trips", "tun, datagram-trips", "udp-proxy, datagram-trips"})
     void shouldAddDelayInBothDirections(final String kind, final String mode) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run(mode, kind, "delay=10ms", "50");
         // Use the minimum, because host load may delay some samples but not all. A doubled delay would be 40 ms.
         assertThat(number(results, "leastNs")).isBetween(20_000_000L, 29_000_000L);
@@ -60,7 +62,7 @@ class LinkIT {
     @ParameterizedTest
     @CsvSource({"nft, up.loss=1%:seed=42", "tun, up.loss=1%:seed=42"})
     void shouldMakeTcpRetransmitWhatWasLost(final String kind, final String impairment) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run("bulk", kind, impairment, "16", "cubic", "10");
         final long lost = number(results, "link.toServer.lostByLoss");
         assertThat(lost).isGreaterThan(50);
@@ -74,7 +76,7 @@ class LinkIT {
 
     @Test
     void shouldCauseTcpChecksumErrorsOnCorruption() throws Exception {
-        LinkTestProcess.assumeAvailable("tun");
+        HostAssumptions.assumeLink("tun");
         final Map<String, String> results =
                 LinkTestProcess.run("bulk", "tun", "corrupt=1%:seed=42", "16", "cubic", "10");
         final long corrupted = number(results, "link.toServer.corrupted") + number(results, "link.toClient.corrupted");
@@ -87,7 +89,7 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "udp-proxy"})
     void shouldAllocateNothingForAPacket(final String kind) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run("speed", kind, "none", "3000");
         final long packets = number(results, "link.toServer.seen") + number(results, "link.toClient.seen");
         assertThat(packets).isGreaterThan(1000);
@@ -99,7 +101,7 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"nft", "tun"})
     void shouldRarelyRetransmitWithoutLoss(final String kind) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run("bulk", kind, "none", "16", "cubic", "200");
         assertThat(results).containsEntry("intact", "true").containsEntry("link.toServer.lostByLoss", "0");
         // Out of about 11 600 segments. Some retransmissions are spurious: loopback has per-CPU queues, so a migrated
@@ -110,7 +112,7 @@ class LinkIT {
     @ParameterizedTest
     @CsvSource({"tun, tcp-nio", "tun, aeron-udp", "nft, tcp-nio", "nft, aeron-udp"})
     void shouldCarryTransportsBothWays(final String kind, final String transport) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run(transport, kind, "none", "1000");
         assertThat(results).containsEntry("serverErrors", "[]").containsEntry("link.verdict", "ok");
         // Traffic that bypasses the link is not impaired, so each round trip must be counted in both directions.
@@ -122,7 +124,7 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft", "udp-proxy"})
     void shouldLoseEverythingInABlackoutAndNothingAfterIt(final String kind) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run("blackout", kind, "none", "100");
         assertThat(results)
                 .containsEntry("before", "100")
@@ -137,7 +139,7 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft"})
     void shouldLimitTcpThroughputToLinkRate(final String kind) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         long best = 0;
         // Throughput never exceeds the rate. Preemption can lower it, so take the best of three attempts.
         for (int i = 0; i < 3 && best < 40_000; i++) {
@@ -154,7 +156,7 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft"})
     void shouldLeaveNothingBehindWhenItsParentIsKilled(final String kind) throws Exception {
-        LinkTestProcess.assumeAvailable(kind);
+        HostAssumptions.assumeLink(kind);
         final Process parent = new ProcessBuilder(
                         LinkTestProcess.javaCommand(LinkTestParent.class, "wait", kind, "loss=1%", "1"))
                 .redirectErrorStream(true)

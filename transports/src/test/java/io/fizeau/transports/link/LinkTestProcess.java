@@ -1,6 +1,5 @@
 package io.fizeau.transports.link;
 
-import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,18 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
 
 /** Runs {@link LinkTestChild} in a JVM of its own, in a namespace where the link needs one. */
 final class LinkTestProcess {
     private LinkTestProcess() {}
-
-    /** Skips the test with a reason if the link is unavailable. */
-    static void assumeAvailable(final String kind) {
-        final Availability availability = Links.named(kind).availability();
-        Assumptions.assumeTrue(
-                availability.isAvailable(), () -> "link=" + kind + " is not available: " + availability.reason());
-    }
 
     /** Runs a child and returns its results by name. */
     static Map<String, String> run(final String... arguments) throws IOException, InterruptedException {

@@ -2,7 +2,7 @@ package io.fizeau.transports.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.core.transport.Availability;
+import io.fizeau.transports.host.HostAssumptions;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,17 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("full")
 class NamespaceIT {
     @BeforeEach
     void assume() {
-        final Availability availability = NetworkNamespace.availability();
-        Assumptions.assumeTrue(availability.isAvailable(), availability::reason);
+        HostAssumptions.assumeNamespaces();
     }
 
     @Test
@@ -59,6 +59,7 @@ class NamespaceIT {
         try (BufferedReader lines = process.inputReader()) {
             assertThat(lines.readLine()).isEqualTo("ready");
             final List<ProcessHandle> all = process.descendants().toList();
+            assertThat(all).isNotEmpty();
             NetworkNamespace.terminate(process, Duration.ofMillis(200));
             for (final ProcessHandle each : all) {
                 each.onExit().get();

@@ -3,7 +3,6 @@ package io.fizeau.transports.shm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
@@ -16,6 +15,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.EchoClient;
 import io.fizeau.transports.EchoServer;
+import io.fizeau.transports.host.HostAssumptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(60)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "shm needs Linux")
+@Tag("full")
 class ShmInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int OTHER_UID = 54_321;
@@ -379,9 +381,10 @@ class ShmInvalidPeerIT {
             assertThat(server.address()).isEqualTo(new LocalPath(listenerPath.toString()));
             assertThat(Files.getPosixFilePermissions(listenerPath))
                     .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-            for (final Path file : filesIn(listenerPath)) {
-                assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-            }
+            assertThat(filesIn(listenerPath))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
+                            .isEqualTo(PosixFilePermissions.fromString("rw-------")));
         }
     }
 
@@ -451,9 +454,7 @@ class ShmInvalidPeerIT {
     }
 
     private static void chownToOtherUser(final Path path) throws IOException {
-        assumeTrue(
-                Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid")),
-                "only root can change the owner of a file");
+        HostAssumptions.assumeRoot();
         Files.setAttribute(path, "unix:uid", OTHER_UID);
     }
 

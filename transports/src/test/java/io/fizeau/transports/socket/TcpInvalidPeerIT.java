@@ -19,12 +19,14 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a peer that violates a TCP transport's protocol loses only its own connection. */
 @Timeout(60)
+@Tag("full")
 class TcpInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_MESSAGE = SocketOptions.MAX_MESSAGE.defaultValue();

@@ -1,8 +1,10 @@
 package io.fizeau.transports.tcp;
 
 import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
 
 /** Skipped where the JDK has no virtual threads. */
+@Tag("full")
 final class TcpBlockingVirtualConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

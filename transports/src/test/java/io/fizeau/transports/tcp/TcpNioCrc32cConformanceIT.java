@@ -1,7 +1,9 @@
 package io.fizeau.transports.tcp;
 
 import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 final class TcpNioCrc32cConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("alone")
 @Timeout(180)
+@Tag("full")
 class TenThousandConnectionsIT {
     private static final int CONNECTIONS = 10_000;
     private static final int ROUNDS = 3;

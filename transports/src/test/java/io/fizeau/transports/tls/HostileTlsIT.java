@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * other peers.
  */
 @Timeout(60)
+@Tag("full")
 class HostileTlsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Path TRUSTED_KEYS = TestKeys.directory();

@@ -8,7 +8,6 @@ import io.fizeau.transports.arq.ends.EndpointPair;
 import io.fizeau.transports.datagram.session.ArqCounters;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTrace;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -39,8 +38,7 @@ class UnreliableProtocolTest {
                             1,
                             1),
                     endpoint,
-                    counters,
-                    DatagramTrace.NONE));
+                    counters));
 
     @Test
     void shouldSendAMessageAsTheBodyOfOneDatagram() {

@@ -17,6 +17,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.EchoClient;
 import io.fizeau.transports.EchoServer;
+import io.fizeau.transports.host.HostAssumptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -86,11 +87,8 @@ class SocketFileIT {
     void shouldRejectSocketOfAnotherUser() throws IOException {
         final Path file = createStaleSocketFile("foreign");
         final String otherUid = "65534";
-        try {
-            Files.setAttribute(file, "unix:uid", Integer.valueOf(otherUid), LinkOption.NOFOLLOW_LINKS);
-        } catch (final IOException | UnsupportedOperationException e) {
-            assumeTrue(false, "only root can give a file away: " + e);
-        }
+        HostAssumptions.assumeRoot();
+        Files.setAttribute(file, "unix:uid", Integer.valueOf(otherUid), LinkOption.NOFOLLOW_LINKS);
         assertRefused(file, "the socket there belongs to");
         assertThat(directory).isDirectoryContaining(file::equals);
         assertThat(directory).isDirectoryNotContaining("glob:**/.f*");
@@ -121,7 +119,8 @@ class SocketFileIT {
     @Test
     void shouldNotConnectToListenerOfAnotherUser() throws IOException {
         final Path file = directory.resolve("theirs");
-        assumeTrue(Files.isExecutable(PYTHON), "python3 is not here");
+        HostAssumptions.assumeRoot();
+        assumeTrue(Files.isExecutable(PYTHON), "needs " + PYTHON);
         final Process other = new ProcessBuilder(
                         PYTHON.toString(),
                         "-c",
@@ -132,7 +131,7 @@ class SocketFileIT {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader stdout = other.inputReader(StandardCharsets.US_ASCII)) {
-            assumeTrue("listening".equals(stdout.readLine()), "only root can become another user");
+            assertThat(stdout.readLine()).isEqualTo("listening");
             for (final String spec : new String[] {"uds", "uds?wait=block"}) {
                 final List<String> errors = new CopyOnWriteArrayList<>();
                 final List<CloseReason> closeReasons = new CopyOnWriteArrayList<>();

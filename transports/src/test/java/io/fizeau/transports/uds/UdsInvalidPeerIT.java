@@ -17,12 +17,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a peer that violates the protocol loses only its own connection. */
 @Timeout(60)
+@Tag("full")
 class UdsInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = SocketOptions.MAX_MESSAGE.defaultValue();

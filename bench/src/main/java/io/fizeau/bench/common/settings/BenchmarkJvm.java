@@ -1,7 +1,6 @@
 package io.fizeau.bench.common.settings;
 
 import io.fizeau.bench.common.host.JvmManifest;
-import io.fizeau.transports.datagram.trace.TraceSettings;
 import io.fizeau.transports.link.JvmCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,12 +44,6 @@ public final class BenchmarkJvm {
      * the archive.
      */
     private static final String CDS_LOG_OFF = "-Xlog:cds=off";
-
-    /**
-     * Enables in-memory protocol tracing for benchmarks that identify loss-affected messages. Costs about 10 ns per
-     * event.
-     */
-    public static final String ENABLE_TRACING = "-D" + TraceSettings.RECORDS_PROPERTY + "=524288";
 
     private static final String COLLECTOR_REGEX = "-XX:\\+Use(" + String.join("|", JvmManifest.COLLECTORS) + ")GC";
     private static final String MIN_HEAP_REGEX = "-Xms.*|-XX:(Initial|Min)(HeapSize|RAMPercentage)=.*";

@@ -1,11 +1,9 @@
 package io.fizeau.bench.common.stall;
 
-import io.fizeau.results.metric.StallMetrics;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
@@ -19,11 +17,11 @@ import org.openjdk.jmh.annotations.CompilerControl;
  * not allocate. Any thread may call {@link #drain()}.
  */
 public final class StallDetector implements AutoCloseable {
-    /** The shortest stall that is logged. */
-    public static final long THRESHOLD_NS = StallMetrics.THRESHOLD_NS;
-
     /** A detector that ignores heartbeats. Thread-safe. */
     public static final StallDetector DISABLED = new StallDetector(null);
+
+    /** The shortest stall that is logged. */
+    private static final long THRESHOLD_NS = 50_000;
 
     private static final int CAPACITY = 1 << 16;
     private static final int POLLS_PER_HEARTBEAT = 16;
@@ -34,14 +32,11 @@ public final class StallDetector implements AutoCloseable {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final GarbageCollectorMXBean[] COLLECTORS =
             ManagementFactory.getGarbageCollectorMXBeans().toArray(GarbageCollectorMXBean[]::new);
-    private static final AtomicInteger OPEN_COUNT = new AtomicInteger();
 
     private final @Nullable SchedulerStats stats;
-    private final Thread owner = Thread.currentThread();
     private final long[] ring;
     private final long[] timespec = new long[2];
     private final AtomicLong writeIndex = new AtomicLong();
-    private final AtomicLong shortPreemptionsNs = new AtomicLong();
 
     // Written by the owning thread.
     private int pollsUntilHeartbeat;
@@ -53,10 +48,6 @@ public final class StallDetector implements AutoCloseable {
 
     // Guarded by this.
     private long readIndex;
-    private long backgroundCpuNs;
-    private long pausedCpuNs;
-    private Thread drainingThread = owner;
-    private boolean isPaused;
     private boolean isClosed;
 
     private StallDetector(final @Nullable SchedulerStats stats) {
@@ -74,13 +65,7 @@ public final class StallDetector implements AutoCloseable {
         final StallDetector detector = new StallDetector(stats.get());
         detector.lastHeartbeatNs = System.nanoTime();
         detector.sample(stats.get(), detector.lastHeartbeatNs);
-        OPEN_COUNT.incrementAndGet();
         return detector;
-    }
-
-    /** Returns whether any thread of this process detects stalls. */
-    public static boolean isAnyOpen() {
-        return OPEN_COUNT.get() > 0;
     }
 
     /** Returns whether this detector logs stalls. */
@@ -138,33 +123,20 @@ public final class StallDetector implements AutoCloseable {
         sampleCpuNs = cpuNs;
         final long gapNs = nowNs - lastHeartbeatNs;
         if (Math.min(stalledNs, gapNs) >= THRESHOLD_NS) {
-            // The position of the stall within the gap is unknown. Placing it at the end never hides a slow operation
-            // at the start of the gap. The margin covers the context switches, which count as the thread's CPU time.
+            // The position of the stall within the gap is unknown, so it is placed at the end. The margin covers the
+            // context switches, which count as the thread's CPU time.
             final long index = writeIndex.getPlain();
             ring[slot(index)] = nowNs - Math.min(gapNs, stalledNs + THRESHOLD_NS);
             ring[slot(index) + 1] = nowNs;
             writeIndex.setRelease(index + 1);
-        } else if (stalledNs > 0) {
-            shortPreemptionsNs.setRelease(
-                    shortPreemptionsNs.getPlain() + Math.min(stalledNs, counters.runQueueNs() - runQueueNs));
         }
     }
 
-    /**
-     * Returns the stalls since the previous call, or empty if the detector is disabled or its buffer has overflowed.
-     *
-     * <p>The log's background CPU time is the CPU time of all threads of this process except the owner and the caller,
-     * so consecutive calls must come from the same thread. Preemptions below the threshold are never subtracted from
-     * latencies, so their duration is deducted from the background CPU time. That time can become negative if the
-     * peer's threads caused the preemptions.
-     */
+    /** Returns the stalls since the previous call, or empty if the detector is disabled or its buffer overflowed. */
     public synchronized Optional<StallLog> drain() {
         if (stats == null || isClosed) {
             return Optional.empty();
         }
-        final long previousCpuNs = backgroundCpuNs;
-        drainingThread = Thread.currentThread();
-        backgroundCpuNs = (isPaused ? 0 : otherThreadsCpuNs()) - pausedCpuNs;
         final long firstIndex = readIndex;
         readIndex = writeIndex.getAcquire();
         if (readIndex - firstIndex >= CAPACITY) {
@@ -174,22 +146,7 @@ public final class StallDetector implements AutoCloseable {
         for (int i = 0; i < intervals.length; i += 2) {
             System.arraycopy(ring, slot(firstIndex + i / 2), intervals, i, 2);
         }
-        return Optional.of(new StallLog(intervals, backgroundCpuNs - previousCpuNs));
-    }
-
-    /** Stops or resumes counting background CPU time, and emits a heartbeat. Only the owning thread may call it. */
-    public synchronized void setPaused(final boolean shouldPause) {
-        if (stats != null && shouldPause != isPaused) {
-            heartbeat();
-            isPaused = shouldPause;
-            pausedCpuNs += shouldPause ? -otherThreadsCpuNs() : otherThreadsCpuNs();
-        }
-    }
-
-    private long otherThreadsCpuNs() {
-        final long foregroundCpuNs = THREADS.getThreadCpuTime(owner.getId())
-                + (owner.equals(drainingThread) ? 0 : THREADS.getThreadCpuTime(drainingThread.getId()));
-        return SchedulerStats.processCpuNs(new long[2]) - foregroundCpuNs - shortPreemptionsNs.getAcquire();
+        return Optional.of(new StallLog(intervals));
     }
 
     private boolean hasCollected() {
@@ -210,7 +167,6 @@ public final class StallDetector implements AutoCloseable {
         if (stats != null && !isClosed) {
             isClosed = true;
             stats.close();
-            OPEN_COUNT.decrementAndGet();
         }
     }
 }

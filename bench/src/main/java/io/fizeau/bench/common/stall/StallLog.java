@@ -12,11 +12,9 @@ public final class StallLog {
     private final long[] endsNs;
     private final long[] cumulativeNs;
     private final int size;
-    private final long backgroundCpuNs;
 
     /** Creates the union of intervals, given as pairs of start and end in any order. */
-    StallLog(final long[] intervals, final long backgroundCpuNs) {
-        this.backgroundCpuNs = backgroundCpuNs;
+    StallLog(final long[] intervals) {
         this.startsNs = new long[intervals.length / 2];
         this.endsNs = new long[startsNs.length];
         this.cumulativeNs = new long[startsNs.length + 1];
@@ -45,33 +43,33 @@ public final class StallLog {
     public static StallLog decode(final String line) {
         final long[] values =
                 Arrays.stream(line.split(" ", -1)).mapToLong(Long::parseLong).toArray();
-        return new StallLog(Arrays.copyOfRange(values, 1, values.length), values[0]);
+        return new StallLog(Arrays.copyOfRange(values, 1, values.length));
     }
 
-    /** Returns the log as one line of text. */
+    /** Returns the log as one line of text. It starts with the number of stalls, so that it is never empty. */
     public String encode() {
-        final StringBuilder line = new StringBuilder().append(backgroundCpuNs);
-        for (final long timeNs : intervals(0)) {
+        final StringBuilder line = new StringBuilder().append(size);
+        for (final long timeNs : intervalsNs()) {
             line.append(' ').append(timeNs);
         }
         return line.toString();
     }
 
-    /**
-     * Returns the union of the client's and the server's log, both drained by the client.
-     *
-     * @param isSameProcess whether client and server run in one JVM. In that case only the server's background CPU time
-     *     is used, because it already excludes both measuring threads.
-     */
-    public static StallLog union(final StallLog client, final StallLog server, final boolean isSameProcess) {
-        final long[] mergedIntervals = Arrays.copyOf(client.intervals(0), 2 * (client.size + server.size));
-        System.arraycopy(server.intervals(0), 0, mergedIntervals, 2 * client.size, 2 * server.size);
-        return new StallLog(mergedIntervals, server.backgroundCpuNs + (isSameProcess ? 0 : client.backgroundCpuNs));
+    /** Returns the union of the client's and the server's log. */
+    public static StallLog union(final StallLog client, final StallLog server) {
+        final long[] mergedIntervals = Arrays.copyOf(client.intervalsNs(), 2 * (client.size + server.size));
+        System.arraycopy(server.intervalsNs(), 0, mergedIntervals, 2 * client.size, 2 * server.size);
+        return new StallLog(mergedIntervals);
     }
 
     /** Returns the stalls as pairs of start and end, in chronological order. */
     public long[] intervalsNs() {
-        return intervals(0);
+        final long[] intervals = new long[2 * size];
+        for (int i = 0; i < size; i++) {
+            intervals[2 * i] = startsNs[i];
+            intervals[2 * i + 1] = endsNs[i];
+        }
+        return intervals;
     }
 
     /** Returns the parts of the stalls that lie within windows, given as pairs of start and end. */
@@ -88,7 +86,7 @@ public final class StallLog {
                 }
             }
         }
-        return new StallLog(intervals.build().toArray(), backgroundCpuNs);
+        return new StallLog(intervals.build().toArray());
     }
 
     /** Returns the stalled time between two instants, or 0 if the second is earlier. */
@@ -96,25 +94,19 @@ public final class StallLog {
         return Math.max(0, stalledUntilNs(toNs) - stalledUntilNs(fromNs));
     }
 
-    /** Returns the CPU time of the client's and the server's background threads, which may have caused stalls. */
-    long backgroundCpuNs() {
-        return backgroundCpuNs;
-    }
-
-    /** Returns a log in which each stall is followed by a recovery window of the given fraction of its length. */
-    StallLog withRecovery(final double fraction) {
-        return new StallLog(intervals(fraction), backgroundCpuNs);
-    }
-
-    boolean contains(final long timeNs) {
-        final int startedCount = countStarted(timeNs);
-        return startedCount > 0 && timeNs < endsNs[startedCount - 1];
-    }
-
     /** Returns the number of stalls that started before the instant. */
-    int countStarted(final long timeNs) {
+    private int countStarted(final long timeNs) {
         final int index = Arrays.binarySearch(startsNs, 0, size, timeNs);
         return index < 0 ? -index - 1 : index;
+    }
+
+    /** Returns the number of stalls that overlap the time between two instants. */
+    int count(final long fromNs, final long toNs) {
+        int count = 0;
+        for (int i = 0; i < size; i++) {
+            count += Math.min(toNs, endsNs[i]) > Math.max(fromNs, startsNs[i]) ? 1 : 0;
+        }
+        return count;
     }
 
     /** Returns the longest stall, clipped to the two instants. */
@@ -129,14 +121,5 @@ public final class StallLog {
     private long stalledUntilNs(final long timeNs) {
         final int startedCount = countStarted(timeNs);
         return startedCount == 0 ? 0 : cumulativeNs[startedCount] - Math.max(0, endsNs[startedCount - 1] - timeNs);
-    }
-
-    private long[] intervals(final double extensionFraction) {
-        final long[] intervals = new long[2 * size];
-        for (int i = 0; i < size; i++) {
-            intervals[2 * i] = startsNs[i];
-            intervals[2 * i + 1] = endsNs[i] + (long) (extensionFraction * (endsNs[i] - startsNs[i]));
-        }
-        return intervals;
     }
 }

@@ -33,23 +33,16 @@ public record StallWindow(StallLog log, long startNs, long endNs, long pausedNs)
 
     /** Returns the fraction of the measured time in which client or server was stalled, from 0 to 1. */
     public double stalledFraction() {
-        return (double) log.stalledNs(startNs, endNs) / measuredNs();
+        return (double) log.stalledNs(startNs, endNs) / (endNs - startNs - pausedNs);
+    }
+
+    /** Returns the number of stalls per second of measured time. */
+    public double stallsPerSecond() {
+        return 1e9 * log.count(startNs, endNs) / (endNs - startNs - pausedNs);
     }
 
     /** Returns the duration of the longest stall. */
     public long maxStallNs() {
         return log.maxStallNs(startNs, endNs);
-    }
-
-    /**
-     * Returns the part of {@link #stalledFraction()} that background threads of the client and the server may have
-     * caused.
-     */
-    public double backgroundFraction() {
-        return Math.min(stalledFraction(), (double) Math.max(0, log.backgroundCpuNs()) / measuredNs());
-    }
-
-    private long measuredNs() {
-        return endNs - startNs - pausedNs;
     }
 }

@@ -1,4 +1,4 @@
-/** Detection of host stalls, and bounds on the latency without them; see {@code docs/methodology/stall-correction.md}. */
+/** Detection of host stalls; see {@code docs/methodology/measurement.md}. */
 @NullMarked
 package io.fizeau.bench.common.stall;
 

@@ -1,14 +1,12 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.results.cli.ChooseCommand;
 import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.cli.CompareCommand;
 import io.fizeau.results.cli.ExportCommand;
-import io.fizeau.results.cli.HistoryCommand;
 import io.fizeau.results.cli.NotebooksCommand;
 import io.fizeau.results.cli.QueryCommand;
+import io.fizeau.results.cli.ShowCommand;
 import java.util.List;
-import java.util.Map;
 
 /** The registry of the subcommands of {@code fizeau}. */
 final class Commands {
@@ -21,13 +19,9 @@ final class Commands {
                     new CommandEntry("serve", "start a server for a client on another host", ServeCommand::new)),
             new CommandGroup(
                     "Analyse",
-                    new CommandEntry(
-                            "show", "results, HTML report, traces or progress of a run", ShowTraceCommand::new),
+                    new CommandEntry("show", "results, HTML report or progress of a run", unused -> new ShowCommand()),
                     new CommandEntry(
                             "compare", "compare two runs; a regression gate for CI", unused -> new CompareCommand()),
-                    new CommandEntry(
-                            "history", "a metric over time, with change points", unused -> new HistoryCommand()),
-                    new CommandEntry("choose", "rank transports by your requirements", unused -> new ChooseCommand()),
                     new CommandEntry("export", "write runs as Parquet, CSV or ZIP", unused -> new ExportCommand()),
                     new CommandEntry("query", "run SQL on exported runs", unused -> new QueryCommand()),
                     new CommandEntry(
@@ -42,19 +36,6 @@ final class Commands {
                     new CommandEntry(
                             "help", "the options of a command; --completion for bash and zsh", HelpCommand::new)));
 
-    /** The replacement of each removed command. */
-    static final Map<String, String> REMOVED = Map.ofEntries(
-            Map.entry("aa", "'fizeau run --against self'"),
-            Map.entry("aa-report", "'fizeau show RUN'"),
-            Map.entry("submit", "'fizeau run --slurm N' or 'fizeau sweep --slurm N'"),
-            Map.entry("status", "'fizeau show RUN' or 'fizeau show RUN --progress'"),
-            Map.entry("report", "'fizeau show RUN --html' or 'fizeau compare BASE CANDIDATE --html'"),
-            Map.entry("explain", "'fizeau show RUN --trace'"),
-            Map.entry("pack", "'fizeau export RUN --format zip'"),
-            Map.entry("keys", "'fizeau run', 'check' or 'serve', which create the keys on first use"),
-            Map.entry("verify-instrument", "'fizeau doctor --self-test'"),
-            Map.entry("artifact", "the script results/reference/artifact"));
-
     private Commands() {}
 
     static List<CommandEntry> all() {
@@ -67,8 +48,6 @@ final class Commands {
 
     /** Returns the error message for a name that is not registered. */
     static String unknownCommandMessage(final String name) {
-        return REMOVED.containsKey(name)
-                ? "The command '" + name + "' was removed. Use " + REMOVED.get(name) + '.'
-                : "Unknown command '" + name + "'." + CommandErrors.suggestion(name, names());
+        return "Unknown command '" + name + "'." + CommandErrors.suggestion(name, names());
     }
 }

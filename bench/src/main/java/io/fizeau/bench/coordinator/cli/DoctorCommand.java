@@ -21,7 +21,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description = "Checks whether this machine, or each of several hosts, is suitable for measurements.",
-        footer = {"", "Exit status: 0, even with warnings; 1 if a check is BAD or a self-test FAILED; 2 for bad input."
+        footer = {
+            "",
+            "Exit status: 0, even with warnings; 1 if a check is BAD or a self-test FAILED; 2 for bad input;",
+            "3 if the host was too noisy for a self-test."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -34,7 +37,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Option(
             names = "--self-test",
-            description = "validate the harness with experiments whose result is known; needs about twelve minutes on"
+            description = "validate the harness with experiments whose result is known; needs about seven minutes on"
                     + " an idle machine")
     private boolean isSelfTest;
 
@@ -52,7 +55,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRules.rejectUnless(spec, isSelfTest, "--self-test", "--only", "--cases", "--format", "--out", "--wait");
+        OptionRules.rejectUnless(spec, isSelfTest, "--self-test", "--only", "--format", "--out", "--wait");
         return hostsOption.runOnEachHost(settings).orElseGet(isSelfTest ? selfTestOptions::run : this::runDiagnostics);
     }
 

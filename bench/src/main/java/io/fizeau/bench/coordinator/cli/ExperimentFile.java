@@ -1,22 +1,26 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.CommandErrors;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,12 +43,13 @@ import picocli.CommandLine.ParseResult;
 
 /**
  * An experiment in YAML. Its keys are the command's options in camel case, so that the file format and the command line
- * cannot diverge, plus {@code variants} and {@code jmh}. Every error is a {@link TransportException} that names the
- * line. Not thread-safe.
+ * cannot diverge, plus {@code variants}, {@code jmh}, {@code warmup} and {@code perSuite}. Every error is a {@link
+ * TransportException} that names the line. Not thread-safe.
  */
 final class ExperimentFile {
     static final String VARIANTS = "variants";
     static final String JMH = "jmh";
+    static final String PROFILE = "profile";
 
     /** Splits a string of JVM options, but not a value that contains a space. */
     static final String JVM_OPTION_SEPARATOR = "\\s+(?=-)";
@@ -59,36 +64,59 @@ final class ExperimentFile {
     private static final Pattern VARIANT_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
     private final Path path;
+    private final Node root;
     private final Map<String, Integer> lineNumbers = new HashMap<>();
+    private final Map<String, Node> fields = new LinkedHashMap<>();
+    private final Set<String> commandLineKeys = new HashSet<>();
     private final List<PlannedVariant> variants = new ArrayList<>();
-    private final List<String> jmhArguments = new ArrayList<>();
 
-    private ExperimentFile(final Path path) {
+    private ExperimentFile(final Path path, final Source source) {
         this.path = path;
+        this.root = compose(path, source);
+    }
+
+    /** Parses a file, without interpreting its keys. */
+    static ExperimentFile of(final Path path) {
+        return new ExperimentFile(path, () -> Files.newBufferedReader(path));
+    }
+
+    /** Parses a resource of this package, without interpreting its keys. */
+    static ExperimentFile ofResource(final String name) {
+        return new ExperimentFile(
+                Path.of(name),
+                () -> new InputStreamReader(
+                        Objects.requireNonNull(ExperimentFile.class.getResourceAsStream(name), name),
+                        StandardCharsets.UTF_8));
     }
 
     /** Reads a file, and sets each of its options that the command line does not set. */
     static ExperimentFile read(final Path path, final CommandSpec command) {
-        final ExperimentFile file = new ExperimentFile(path);
+        final ExperimentFile file = of(path);
         final Map<String, OptionSpec> options = keys(command);
         final List<String> knownKeys = new ArrayList<>(options.keySet());
         knownKeys.addAll(List.of(VARIANTS, JMH));
+        if (options.containsKey(PROFILE)) {
+            knownKeys.addAll(List.of(SettingsYaml.WARMUP, SuiteSettings.PER_SUITE));
+        }
         final ParseResult parseResult = command.commandLine().getParseResult();
-        file.entries(file.parse(), "", knownKeys).forEach((key, node) -> {
-            final OptionSpec option = options.get(key);
-            if (option != null) {
-                final Object value = file.value(key, node, option);
-                if (parseResult.hasMatchedOption(option)) {
-                    file.lineNumbers.remove(key);
-                } else {
-                    option.setValue(value);
-                }
-            } else if (key.equals(JMH)) {
-                file.jmhArguments.addAll(file.texts(key, node, node instanceof ScalarNode ? "\\s+" : ""));
-            } else {
-                file.entries(node, VARIANTS + '.', List.of()).forEach(file::addVariant);
+        options.forEach((key, option) -> {
+            if (parseResult.hasMatchedOption(option)) {
+                file.commandLineKeys.add(key);
             }
         });
+        file.fields.putAll(file.entries(file.root, "", knownKeys));
+        file.fields.forEach((key, node) -> {
+            final OptionSpec option = options.get(key);
+            if (key.equals(VARIANTS)) {
+                file.entries(node, VARIANTS + '.', List.of()).forEach(file::addVariant);
+            } else if (option != null && !(key.equals(PROFILE) && node instanceof MappingNode)) {
+                final Object value = file.value(key, node, option);
+                if (!file.isOverridden(key)) {
+                    option.setValue(value);
+                }
+            }
+        });
+        file.lineNumbers.keySet().removeAll(file.commandLineKeys);
         return file;
     }
 
@@ -131,8 +159,39 @@ final class ExperimentFile {
         return variants;
     }
 
-    List<String> jmhArguments() {
-        return jmhArguments;
+    Node root() {
+        return root;
+    }
+
+    /** Returns the top-level entries of a file that {@link #read} returned. */
+    Map<String, Node> fields() {
+        return fields;
+    }
+
+    /** Returns whether the command line sets the option of a key. */
+    boolean isOverridden(final String key) {
+        return commandLineKeys.contains(key);
+    }
+
+    /** Returns the profile that the file spells out instead of naming it, unless the command line selects another. */
+    Optional<Node> inlineProfile() {
+        return Optional.ofNullable(fields.get(PROFILE))
+                .filter(node -> node instanceof MappingNode && !isOverridden(PROFILE));
+    }
+
+    /** Returns the value of the entry {@code jmh}, or an empty list. */
+    List<String> jmhArguments(final Map<String, Node> entries) {
+        return texts(entries, JMH, entries.get(JMH) instanceof ScalarNode ? "\\s+" : "");
+    }
+
+    /** Converts a plain value, and adds the line to the parser's {@link TransportException}. */
+    <T> T parse(final String key, final Node node, final Function<String, T> parser) {
+        final String text = text(key, node);
+        try {
+            return parser.apply(text);
+        } catch (final TransportException e) {
+            throw error(node, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns {@code FILE:LINE: } for a key, or an empty string if this file does not set it. */
@@ -145,8 +204,8 @@ final class ExperimentFile {
                 .orElse("");
     }
 
-    private Node parse() {
-        try (Reader reader = Files.newBufferedReader(path)) {
+    private static Node compose(final Path path, final Source source) {
+        try (Reader reader = source.open()) {
             final Node root = new Yaml(new SafeConstructor(new LoaderOptions())).compose(reader);
             if (root == null) {
                 throw TransportException.badRequest(path + " is empty: see docs/how-to/experiments.md for examples");
@@ -174,11 +233,9 @@ final class ExperimentFile {
      * Returns the entries of a mapping, and records their line numbers. If the list of known keys is empty, any key is
      * allowed.
      */
-    private Map<String, Node> entries(final Node node, final String prefix, final List<String> knownKeys) {
+    Map<String, Node> entries(final Node node, final String prefix, final List<String> knownKeys) {
         if (!(node instanceof MappingNode mapping)) {
-            throw error(
-                    node,
-                    "expected " + (knownKeys.isEmpty() ? "'NAME: {...}' for each variant" : "'KEY: VALUE' pairs"));
+            throw error(node, "expected " + (knownKeys.isEmpty() ? "'NAME: {...}'" : "'KEY: VALUE'") + " pairs");
         }
         final Map<String, Node> entries = new LinkedHashMap<>();
         for (final NodeTuple entry : mapping.getValue()) {
@@ -206,22 +263,18 @@ final class ExperimentFile {
         if (!VARIANT_NAME.matcher(name).matches()) {
             throw error(node, "the variant name '" + name + "' must be at most 32 letters, digits, '.', '_' or '-'");
         }
-        final Map<String, Node> fields =
+        final Map<String, Node> entries =
                 node.getTag().equals(Tag.NULL) ? Map.of() : entries(node, VARIANTS + '.' + name + '.', VARIANT_KEYS);
-        final Function<String, String> scalarField = key -> Optional.ofNullable(fields.get(key))
+        final Function<String, String> scalarField = key -> Optional.ofNullable(entries.get(key))
                 .map(value -> resolveIfPath(key, text(key, value)))
                 .orElse("");
-        final BiFunction<String, String, List<String>> listField =
-                (key, separator) -> Optional.ofNullable(fields.get(key))
-                        .map(value -> texts(key, value, separator))
-                        .orElse(List.of());
         variants.add(new PlannedVariant(
                 name,
                 scalarField.apply("transport"),
                 scalarField.apply("build"),
-                listField.apply("plugin", ""),
+                texts(entries, "plugin", ""),
                 scalarField.apply("java"),
-                listField.apply("jvmArgs", JVM_OPTION_SEPARATOR)));
+                texts(entries, "jvmArgs", JVM_OPTION_SEPARATOR)));
     }
 
     private Object value(final String key, final Node node, final OptionSpec option) {
@@ -256,6 +309,12 @@ final class ExperimentFile {
                         key + " takes one of " + choices.toString().toLowerCase(Locale.ROOT) + ", not '" + text + "'"));
     }
 
+    /** Returns the values of an entry, or an empty list. A non-empty separator also splits each value. */
+    List<String> texts(final Map<String, Node> entries, final String key, final String separator) {
+        final Node node = entries.get(key);
+        return node == null ? List.of() : texts(key, node, separator);
+    }
+
     private List<String> texts(final String key, final Node node, final String separator) {
         return (node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node))
                 .stream()
@@ -282,11 +341,17 @@ final class ExperimentFile {
                 : path.toAbsolutePath().resolveSibling(value).normalize();
         final boolean isPath = switch (key) {
             case "plugin", "serverManifest", "replay", "payload" -> true;
+            case PROFILE -> !Profiles.BUILT_IN.contains(value);
             case "java" -> !JdkLocator.isVersion(value);
             case "build", "against" -> value.endsWith(".jar") || Files.exists(resolved);
             default -> false;
         };
         return isPath ? resolved.toString() : value;
+    }
+
+    /** Returns an error that names the line of an entry. */
+    TransportException error(final Map<String, Node> entries, final String key, final String message) {
+        return error(entries.getOrDefault(key, root), message);
     }
 
     private TransportException error(final Node node, final String message) {
@@ -301,5 +366,9 @@ final class ExperimentFile {
         return Pattern.compile("[-_](\\w)")
                 .matcher(name)
                 .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    private interface Source {
+        Reader open() throws IOException;
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +25,7 @@ final class ExperimentOptions {
             paramLabel = "SPEC",
             description =
                     "the transports to measure, such as tcp-nio,aeron-udp?mtu=8192; default: the plug-in's transports,"
-                            + " otherwise the profile's transports, or as many as fit its time budget")
+                            + " otherwise the profile's")
     List<String> transports = new ArrayList<>();
 
     @Mixin
@@ -177,6 +178,19 @@ final class ExperimentOptions {
     boolean isRemote() {
         return slurmParts != null
                 || !ExperimentException.attributeTo("via", hostsOption::names).isEmpty();
+    }
+
+    /** Returns whether client and server run on other hosts, or this process is the client of such a run. */
+    boolean usesHosts() {
+        return isRemote() || controlSocket != null;
+    }
+
+    /** Returns whether an option selects transports, messages, a baseline, a link or a server. */
+    boolean selectsAnything() {
+        return !Stream.of(transports, impairments, baselines, plugins).allMatch(List::isEmpty)
+                || workloadOptions.selectsAnything()
+                || usesHosts()
+                || !server.equals("process");
     }
 
     ServerLocation serverLocation() {

@@ -9,6 +9,9 @@ interface MeasurementJob {
     /** Returns the lines that describe the job: first its size and estimated duration, then any further details. */
     List<String> description();
 
+    /** Returns the fork times for {@code --dry-run}; empty if the description states them. */
+    List<String> forkDescription();
+
     /** Returns whether the results compare the variants with a baseline. */
     boolean hasBaseline();
 

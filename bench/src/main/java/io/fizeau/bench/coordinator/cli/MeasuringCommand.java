@@ -10,9 +10,11 @@ import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.WorkloadFiles;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import java.nio.file.Path;
@@ -25,9 +27,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.Node;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
@@ -50,14 +55,20 @@ abstract class MeasuringCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "[FILE] [-- JMH]",
             hideParamSyntax = true,
-            description = "an experiment file in YAML, whose keys are these options in camel case, plus 'variants';"
-                    + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
+            description =
+                    "an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
+                            + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
     private List<String> positionalArguments = new ArrayList<>();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     private final List<String> jmh = new ArrayList<>();
+    private final SettingsYaml settingsYaml = new SettingsYaml(options);
+
+    // Written by call.
+    private FileSettings fileSettings = FileSettings.NONE;
+    private @Nullable Profile selectedProfile;
 
     MeasuringCommand(final LaunchSettings settings) {
         this.settings = settings;
@@ -71,12 +82,37 @@ abstract class MeasuringCommand implements Callable<Integer> {
      */
     abstract Experiment experiment(VariantSet variants, List<String> jmhArguments);
 
+    /**
+     * Returns the name or the path of the profile.
+     *
+     * @param selectsAnything whether the shared options, variants or {@code perSuite} select what to measure.
+     */
+    abstract String profileName(boolean selectsAnything);
+
     /** Validates the options that are specific to this command against the plan, and returns the measurement job. */
     abstract MeasurementJob measurementJob(PreparedRun run);
 
     /** Returns the options for JMH, as the user gave them. */
     final List<String> jmhArguments() {
         return jmh;
+    }
+
+    /** Returns the defaults: the selected profile, and the quick profile for what it omits. */
+    final Profile profile() {
+        final Profile profile = Objects.requireNonNull(selectedProfile);
+        return profile.name().equals(Profiles.QUICK)
+                ? profile
+                : profile.withDefaults(Profiles.read(Profiles.QUICK, settingsYaml));
+    }
+
+    /** Returns the settings that the experiment file gives to single suites. */
+    final List<SuiteSettings> perSuite() {
+        return fileSettings.perSuite();
+    }
+
+    /** Returns a line of the plan for each suite that falls back to the settings of a less capable link emulator. */
+    final List<String> linkNotes() {
+        return settingsYaml.notes();
     }
 
     @Override
@@ -90,14 +126,35 @@ abstract class MeasuringCommand implements Callable<Integer> {
         }
         final Optional<ExperimentFile> file =
                 files.stream().findFirst().map(name -> ExperimentFile.read(Path.of(name), spec));
-        file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhArguments()));
-        jmh.addAll(positionalArguments.subList(files.size(), positionalArguments.size()));
+        final List<String> commandLineJmh = positionalArguments.subList(files.size(), positionalArguments.size());
+        file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhArguments(experimentFile.fields())));
+        jmh.addAll(commandLineJmh);
         try {
-            return execute(file.map(ExperimentFile::variants).orElse(List.of()));
+            final List<PlannedVariant> variants =
+                    file.map(ExperimentFile::variants).orElse(List.of());
+            file.ifPresent(
+                    experimentFile -> fileSettings = FileSettings.read(experimentFile, settingsYaml, commandLineJmh));
+            final ParseResult parseResult = spec.commandLine().getParseResult();
+            if (!perSuite().isEmpty() && parseResult.hasMatchedOption("--suites")) {
+                fileSettings = fileSettings.restrictedTo(parseResult.matchedOptionValue("--suites", List.of()));
+            }
+            selectedProfile = readProfile(
+                    file,
+                    options.selectsAnything()
+                            || !variants.isEmpty()
+                            || !perSuite().isEmpty());
+            return execute(variants);
         } catch (final ExperimentException e) {
             throw TransportException.badRequest(
                     file.map(experimentFile -> experimentFile.locate(e.key())).orElse("") + e.getMessage(), e);
         }
+    }
+
+    private Profile readProfile(final Optional<ExperimentFile> file, final boolean selectsAnything) {
+        final Optional<Node> inlineProfile = file.flatMap(ExperimentFile::inlineProfile);
+        return inlineProfile.isPresent()
+                ? Profiles.read(file.orElseThrow(), inlineProfile.get(), settingsYaml)
+                : Profiles.read(profileName(selectsAnything), settingsYaml);
     }
 
     private int execute(final List<PlannedVariant> declaredVariants) {
@@ -119,7 +176,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
             run.printSummary(measurementJob);
         }
         if (options.isDryRun) {
-            run.printDetails();
+            run.printDetails(measurementJob);
             if (options.slurmParts != null) {
                 settings.terminal().out().print(slurmJob().script());
             }
@@ -163,15 +220,27 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 settings,
                 sharedSettings,
                 options.baselines.isEmpty() ? declaredVariants : VariantSet.against(options.baselines, options.plugins),
-                options.transports);
+                Stream.concat(options.transports.stream(), transportsInFiles().stream())
+                        .toList());
+    }
+
+    /** Returns the transports that the user's own files name for single suites, or as defaults. */
+    private List<String> transportsInFiles() {
+        final Profile profile = Objects.requireNonNull(selectedProfile);
+        final List<SuiteSettings> allSettings = new ArrayList<>(perSuite());
+        if (!Profiles.isBuiltIn(profile) && options.transports.isEmpty()) {
+            allSettings.addAll(profile.settings());
+        }
+        return allSettings.stream().flatMap(each -> each.transports().stream()).toList();
     }
 
     /**
      * Returns an experiment with the shared options. If a plug-in provides transports, they are the default transports.
+     *
+     * @param rounds 0 to use the rounds of the profile.
      */
     final Experiment experiment(
             final VariantSet variants,
-            final Profile profile,
             final List<String> suites,
             final List<String> rates,
             final int rounds,
@@ -180,34 +249,37 @@ abstract class MeasuringCommand implements Callable<Integer> {
             final List<String> jmhArguments) {
         final List<PlannedVariant> allVariants = variants.all();
         final List<String> pluginTransports = variants.pluginTransports();
-        if (options.transports.isEmpty() && allVariants.get(0).transport().isEmpty() && !pluginTransports.isEmpty()) {
+        if (options.transports.isEmpty()
+                && transportsInFiles().isEmpty()
+                && allVariants.get(0).transport().isEmpty()
+                && !pluginTransports.isEmpty()) {
             options.transports = new ArrayList<>(pluginTransports);
             if (!allVariants.get(0).isNamed()) {
                 options.transports.add(0, ExperimentOptions.DEFAULT_TRANSPORT);
             }
         }
-        final WorkloadOptions workloadOptions = options.workloadOptions;
-        final List<String> offeredRates = workloadOptions.rates(rates);
-        return new Experiment(
-                profile,
-                suites,
+        final List<SuiteSettings> selections = new ArrayList<>();
+        selections.add(new SuiteSettings(
+                "",
                 options.transports,
-                allVariants,
-                baseline,
-                workloadOptions.singleSizesBytes(),
-                workloadOptions.workload(),
-                offeredRates,
+                options.workloadOptions.sizes(),
+                options.workloadOptions.rates(rates),
                 options.impairments,
                 rounds,
+                fileSettings.warmup(),
+                jmhArguments));
+        selections.addAll(perSuite());
+        return new Experiment(
+                profile(),
+                suites,
+                selections,
+                allVariants,
+                baseline,
+                options.workloadOptions.workload(),
                 Objects.requireNonNull(options.seed),
                 options.serverLocation(),
                 isSliced,
-                options.link,
-                options.isRemote(),
-                ExperimentException.attributeTo(
-                        ExperimentFile.JMH,
-                        () -> JmhArguments.parse(
-                                workloadOptions.withReplayTime(jmhArguments, offeredRates, profile, suites))));
+                options.isRemote());
     }
 
     private int runOnHosts(final PreparedRun run, final VariantSet variants) {
@@ -230,7 +302,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
                         .toList(),
                 samples,
                 variants.jvms(),
-                run.serverTransports(),
+                run.plan().transports().stream().map(ConfiguredTransport::spec).toList(),
                 run.outputDirectory());
         return MultiHostRun.run(request, settings, run.redactedExperiment(), host -> {
             final List<String> command = new ArrayList<>(List.of(spec.name()));
@@ -256,7 +328,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 settings.home());
     }
 
-    private String storedYaml(final VariantSet variants) {
+    /** Returns the experiment as a run folder stores it. Valid once the experiment is planned. */
+    final String storedYaml(final VariantSet variants) {
         final Map<String, Object> document = document(variants.keys());
         document.putAll(options.workloadOptions.fileKeys(options.redact));
         return "# Repeat this run with: fizeau " + spec.name() + ' ' + RunFolder.EXPERIMENT_FILE + '\n'
@@ -273,8 +346,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
     private Map<String, Object> document(final Map<String, Object> variantKeys) {
         final Map<String, Object> document = new LinkedHashMap<>();
         ExperimentFile.keys(spec).forEach((key, option) -> {
-            final Object value = option.getValue();
-            document.put(key, value instanceof Profile profile ? profile.label() : value);
+            final boolean isProfile = key.equals(ExperimentFile.PROFILE);
+            document.put(key, isProfile ? Profiles.toYaml(Objects.requireNonNull(selectedProfile)) : option.getValue());
         });
         document.remove("against");
         if (!options.serverManifest.isEmpty()) {
@@ -283,7 +356,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
                     Path.of(options.serverManifest).toAbsolutePath().toString());
         }
         document.putAll(options.workloadOptions.fileKeys(false));
+        document.put(SettingsYaml.WARMUP, SettingsYaml.toYaml(fileSettings.warmup()));
         document.put(ExperimentFile.JMH, jmh);
+        document.putAll(SettingsYaml.toYaml(perSuite()));
         document.putAll(variantKeys);
         return document;
     }

@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the percentages and durations of options. */
+/** Parses the percentages, durations and counts of options. */
 final class OptionValues {
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3})?)%");
     private static final Pattern TIME = Pattern.compile("(\\d{1,9})(s|m|h)");
+    private static final Pattern WARMUP = Pattern.compile("([1-9]\\d{0,5})(ms|s)");
+    private static final Duration MAX_TIME_LIMIT = Duration.ofDays(2);
 
     private OptionValues() {}
 
@@ -41,5 +43,28 @@ final class OptionValues {
         }
         throw TransportException.badRequest(option + ' ' + text
                 + " is not allowed: it takes a time such as 90s, 10m or 2h, up to " + max.toHours() + "h");
+    }
+
+    /** Parses the time limit of a sequential run. */
+    static Duration parseTimeLimit(final String text) {
+        return parseDuration("--time-limit", text, MAX_TIME_LIMIT);
+    }
+
+    /** Parses a warm-up time such as {@code 600ms}. */
+    static Duration parseWarmup(final String text) {
+        final Matcher matcher = WARMUP.matcher(text);
+        if (!matcher.matches()) {
+            throw TransportException.badRequest("warmup takes a time such as 600ms or 3s, not '" + text + "'");
+        }
+        final long number = Long.parseLong(matcher.group(1));
+        return matcher.group(2).equals("s") ? Duration.ofSeconds(number) : Duration.ofMillis(number);
+    }
+
+    /** Parses a number of rounds. */
+    static int parseRounds(final String text) {
+        if (!text.matches("[1-9]\\d{0,8}")) {
+            throw TransportException.badRequest("rounds takes whole numbers from 1, not '" + text + "'");
+        }
+        return Integer.parseInt(text);
     }
 }

@@ -29,7 +29,6 @@ import io.fizeau.bench.coordinator.runner.Deployment;
 import io.fizeau.bench.coordinator.runner.ForkJvm;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.coordinator.runner.GracefulShutdown;
-import io.fizeau.bench.coordinator.runner.HostProbes;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
@@ -43,7 +42,6 @@ import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.SimulatedServersParams;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.RunResults;
@@ -132,7 +130,9 @@ final class PreparedRun {
                     .forEach(row -> ExperimentException.check(ExperimentFile.JMH, () -> checkParams(row, registry)));
         }
         if (!experiment.isRemote()) {
-            ExperimentException.check(ExperimentFile.JMH, () -> ForkJvm.checkProfilers(experiment.jmh()));
+            plan.jmhByBenchmark()
+                    .values()
+                    .forEach(jmh -> ExperimentException.check(ExperimentFile.JMH, () -> ForkJvm.checkProfilers(jmh)));
             deploy();
         }
     }
@@ -191,19 +191,6 @@ final class PreparedRun {
         return launches;
     }
 
-    /**
-     * Returns the transports for which the client's host may request a server. This includes the skipped default
-     * transports, because the client's host may plan one of them in place of a transport that is unavailable there.
-     */
-    List<TransportSpec> serverTransports() {
-        final Stream<String> skipped =
-                experiment.transports().isEmpty() ? plan.skipped().keySet().stream() : Stream.empty();
-        return Stream.concat(
-                        plan.transports().stream().map(ConfiguredTransport::spec), skipped.map(TransportSpec::parse))
-                .distinct()
-                .toList();
-    }
-
     /** Opens the link and measures, in a child process if the link needs a network namespace. Returns the exit status. */
     int measure(final MeasurementJob measurement) {
         deploy();
@@ -220,6 +207,8 @@ final class PreparedRun {
             }
             return Relaunch.inNamespace(arguments);
         }
+        // The stored experiment names the emulator, because the rows may depend on it.
+        link.ifPresent(kind -> options.link = kind.name());
         return options.lockOption.withLock(settings.terminal(), () -> {
             try (workloadFiles;
                     GracefulShutdown shutdown = new GracefulShutdown();
@@ -297,7 +286,7 @@ final class PreparedRun {
     }
 
     /** Prints the rest of the plan for {@code --dry-run}. */
-    void printDetails() {
+    void printDetails(final MeasurementJob job) {
         final PrintStream out = settings.terminal().out();
         final String hosts = options.slurmParts != null
                 ? options.slurmParts + " Slurm parts of " + options.nodeCount() + " nodes"
@@ -323,20 +312,23 @@ final class PreparedRun {
                 + (options.skipTck ? "skipped" : "once for each transport and build; not in the estimate"));
         out.println("Run folder: " + outputDirectory().resolve("TIME-" + options.label)
                 + (options.redact ? ", redacted" : ""));
-        plan.rows().stream()
-                .map(row ->
-                        "Each fork of " + Suites.forPlanning(row.benchmark()).label() + ": "
-                                + Optional.ofNullable(plan.slices().slicedRows().get(row))
-                                        .map(Slicing::describe)
-                                        .orElseGet(() -> experiment
-                                                .jmh()
-                                                .describe(experiment.profile(), Suites.forPlanning(row.benchmark()))))
-                .distinct()
-                .forEach(out::println);
+        job.forkDescription().forEach(out::println);
         out.println("Rows:");
         for (final PlannedRow row : plan.rows()) {
             out.println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
         }
+    }
+
+    /** Returns the warm-up and the measurement time that the plan gives to the forks of each suite. */
+    List<String> describeForks() {
+        return plan.rows().stream()
+                .map(row ->
+                        "Each fork of " + Suites.forPlanning(row.benchmark()).label() + ": "
+                                + Optional.ofNullable(plan.slices().slicedRows().get(row))
+                                        .map(Slicing::describe)
+                                        .orElseGet(() -> plan.jmh(row).describe(Suites.forPlanning(row.benchmark()))))
+                .distinct()
+                .toList();
     }
 
     /** Returns a rounded duration in seconds or minutes. */
@@ -373,9 +365,6 @@ final class PreparedRun {
                     Map.of(),
                     variantTransports));
         }
-        progress.onStep("probing the clock and the host");
-        final HostProbes probes = new HostProbes(experiment.server().hosts());
-        probes.probeBeforeRun();
         return new RunMetadata(
                 options.label,
                 startedAt,
@@ -388,7 +377,7 @@ final class PreparedRun {
                 entries.get(0).build(),
                 HostManifest.read(),
                 List.copyOf(transports.values()),
-                probes,
+                experiment.server().hosts(),
                 experiment.hasVariants() ? entries : List.of());
     }
 

@@ -4,8 +4,6 @@ import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.PlannedWorkload;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
@@ -17,9 +15,6 @@ import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.SequentialStop;
-import io.fizeau.bench.fork.counters.WireProtocol;
-import io.fizeau.core.cluster.ConfiguredCluster;
-import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
@@ -61,17 +56,13 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class RunCommand extends MeasuringCommand {
-    private static final Duration MAX_TIME_LIMIT = Duration.ofDays(2);
-
     @Option(
             names = "--suites",
             split = ",",
             paramLabel = "SUITE",
             completionCandidates = SuiteNames.class,
             description =
-                    "the suites to run: ${COMPLETION-CANDIDATES}, or Class.method of a benchmark; default: roundtrip,throughput and"
-                            + " loss recovery in the overview profile; otherwise roundtrip,openloop,throughput, or with --impair"
-                            + " losses,goodput,blackout; only those that support the workload")
+                    "the suites to run: ${COMPLETION-CANDIDATES}, or Class.method of a benchmark; default: the profile's suites that support the workload")
     private List<String> suites = new ArrayList<>();
 
     @Option(
@@ -91,10 +82,11 @@ final class RunCommand extends MeasuringCommand {
     @Option(
             names = "--profile",
             paramLabel = "PROFILE",
+            completionCandidates = Profiles.class,
             description =
-                    "the measurement profile: overview (under six minutes; the default if nothing is selected), quick (the default otherwise),"
-                            + " standard (8 min per transport) or thorough (hours)")
-    private @Nullable Profile profile;
+                    "the defaults for rounds, times, suites and transports: one of ${COMPLETION-CANDIDATES} (the files"
+                            + " in config/profiles), or a file; default: overview if nothing is selected, otherwise quick")
+    private String profile = "";
 
     @Option(
             names = "--rounds",
@@ -115,8 +107,7 @@ final class RunCommand extends MeasuringCommand {
             names = "--time-limit",
             paramLabel = "TIME",
             description =
-                    "the maximum time to add rounds for a verdict or --precision, such as 5m; default: 10m in the profiles overview"
-                            + " and quick, 1h in standard, 8h in thorough")
+                    "the maximum time to add rounds for a verdict or --precision, such as 5m; default: set by the profile")
     private String timeLimit = "";
 
     @Option(
@@ -154,11 +145,6 @@ final class RunCommand extends MeasuringCommand {
     private boolean isStrict;
 
     @Option(
-            names = "--trace",
-            description = "record each message of udp and arq-* for 'fizeau show --trace'; up to 64 MiB per fork")
-    private boolean isTracing;
-
-    @Option(
             names = "--flamegraph",
             description =
                     "profile client and server in extra forks, name the frames that grew, and add flame graphs to the report")
@@ -171,11 +157,20 @@ final class RunCommand extends MeasuringCommand {
     }
 
     @Override
+    String profileName(final boolean selectsAnything) {
+        if (!profile.isEmpty()) {
+            return profile;
+        }
+        return selectsAnything || !suites.isEmpty() || !rates.isEmpty() ? Profiles.QUICK : Profiles.OVERVIEW;
+    }
+
+    @Override
     Experiment experiment(final VariantSet variants, final List<String> jmhArguments) {
         if (rounds != null && rounds < 1) {
             throw new ExperimentException("rounds", "--rounds " + rounds + " must be at least 1");
         }
-        if (rounds != null && !precision.isEmpty()) {
+        final boolean hasRounds = rounds != null || perSuite().stream().anyMatch(entry -> entry.rounds() > 0);
+        if (hasRounds && !precision.isEmpty()) {
             throw new ExperimentException(
                     "precision", "--precision cannot be combined with --rounds: it chooses the rounds");
         }
@@ -184,7 +179,7 @@ final class RunCommand extends MeasuringCommand {
                     "precision",
                     "--precision cannot be combined with --slurm, whose parts are independent: use --rounds");
         }
-        usesSequentialStopping = rounds == null
+        usesSequentialStopping = !hasRounds
                 && options.slurmParts == null
                 && (!precision.isEmpty() || variants.all().get(0).isNamed());
         if (!usesSequentialStopping && !timeLimit.isEmpty()) {
@@ -193,31 +188,16 @@ final class RunCommand extends MeasuringCommand {
                     "--time-limit needs --against, variants or --precision, and cannot be combined with --rounds or"
                             + " --slurm");
         }
-        if (profile == null) {
-            profile = suites.isEmpty() && rates.isEmpty() && Overview.applies(options, variants)
-                    ? Profile.OVERVIEW
-                    : Profile.QUICK;
-        }
-        if (profile == Profile.OVERVIEW && suites.isEmpty()) {
-            suites = Overview.configure(options);
-        }
-        final boolean isAaTest = options.baselines.contains(VariantSet.SELF);
-        if (isAaTest && suites.isEmpty() && options.transports.isEmpty() && options.plugins.isEmpty()) {
-            options.transports = List.of(ExperimentOptions.DEFAULT_TRANSPORT, "tcp-blocking");
-        }
         if (suites.isEmpty()) {
-            suites = defaultSuites(variants, isAaTest);
+            suites = variants.pluginSuites();
         }
         // The process that runs a Slurm part cannot tell that it belongs to a Slurm job, and would use sequential
         // stopping unless the number of rounds is fixed.
-        if (rounds == null
-                && !usesSequentialStopping
-                && (failOnRegression || variants.all().get(0).isNamed())) {
-            rounds = profile.rounds();
+        if (!hasRounds && options.slurmParts != null && variants.all().get(0).isNamed()) {
+            rounds = profile().rounds();
         }
         return experiment(
                 variants,
-                profile,
                 suites,
                 rates,
                 usesSequentialStopping ? Verdict.MIN_ROUNDS : Objects.requireNonNullElse(rounds, 0),
@@ -231,36 +211,14 @@ final class RunCommand extends MeasuringCommand {
         return metrics.stream().anyMatch(id -> id.matches("(.*:)?(p99\\.9+|max)"));
     }
 
-    private List<String> defaultSuites(final VariantSet variants, final boolean isAaTest) {
-        if (!variants.pluginSuites().isEmpty()) {
-            return variants.pluginSuites();
-        }
-        final PlannedWorkload workload = options.workloadOptions.workload();
-        if (!options.impairments.isEmpty() && !workload.equals(PlannedWorkload.NONE)) {
-            return List.of("losses");
-        }
-        if (workload.hasTrace()) {
-            return List.of("openloop");
-        }
-        if (isAaTest) {
-            return List.of("roundtrip");
-        }
-        if (!workload.sizes().isEmpty()) {
-            return List.of("roundtrip", "openloop");
-        }
-        return options.impairments.isEmpty()
-                ? List.of("roundtrip", "openloop", "throughput")
-                : List.of("losses", "goodput", "blackout");
-    }
-
     @Override
     MeasurementJob measurementJob(final PreparedRun run) {
         final RunPlan plan = run.plan();
         requireComparison(!precision.isEmpty(), "precision", "--precision", plan);
         requireComparison(failOnRegression, "failOnRegression", "--fail-on-regression", plan);
         requireComparison(!baseline.isEmpty(), "baseline", "--baseline", plan);
-        final ComparisonOptions comparison = comparisonOptions(plan);
-        if (failOnRegression && plan.rounds() < Verdict.MIN_ROUNDS) {
+        final ComparisonOptions comparison = comparisonOptions(run.experiment(), plan);
+        if (failOnRegression && plan.rows().stream().anyMatch(row -> row.rounds() < Verdict.MIN_ROUNDS)) {
             throw new ExperimentException(
                     "rounds",
                     "--fail-on-regression needs at least " + Verdict.MIN_ROUNDS
@@ -272,14 +230,6 @@ final class RunCommand extends MeasuringCommand {
                     "slurm",
                     option + " cannot be combined with --slurm: use 'fizeau show RUN " + option + "' after the job");
         }
-        if (isTracing && run.experiment().usesHosts()) {
-            throw new ExperimentException(
-                    "trace", "--trace cannot be combined with --hosts or --slurm: it needs one clock");
-        }
-        if (isTracing && plan.transports().stream().noneMatch(RunCommand::writesTraces)) {
-            throw new ExperimentException(
-                    "trace", "--trace has no effect: only udp and arq-* write traces, and not in a cluster");
-        }
         final SequentialStoppingRule rule = new SequentialStoppingRule(
                 precision.isEmpty()
                         ? 0
@@ -289,14 +239,18 @@ final class RunCommand extends MeasuringCommand {
                 failOnRegression);
         final Duration limit = timeLimit.isEmpty()
                 ? run.experiment().profile().timeLimit()
-                : ExperimentException.attributeTo(
-                        "timeLimit", () -> OptionValues.parseDuration("--time-limit", timeLimit, MAX_TIME_LIMIT));
+                : ExperimentException.attributeTo("timeLimit", () -> OptionValues.parseTimeLimit(timeLimit));
         // Rejects what cannot be profiled before anything starts.
         profileRunner(run);
         return new MeasurementJob() {
             @Override
             public List<String> description() {
                 return describe(run, limit);
+            }
+
+            @Override
+            public List<String> forkDescription() {
+                return run.describeForks();
             }
 
             @Override
@@ -322,7 +276,7 @@ final class RunCommand extends MeasuringCommand {
                 : Optional.empty();
     }
 
-    private ComparisonOptions comparisonOptions(final RunPlan plan) {
+    private ComparisonOptions comparisonOptions(final Experiment experiment, final RunPlan plan) {
         requireComparison(!metrics.isEmpty(), "metric", "--metric", plan);
         requireComparison(!threshold.isEmpty(), "threshold", "--threshold", plan);
         if (allowUndecided && !failOnRegression) {
@@ -342,10 +296,7 @@ final class RunCommand extends MeasuringCommand {
                 .toList()) {
             final List<String> ids = new ArrayList<>(suite.comparableMetrics());
             if (ids.contains(Metrics.P99.id())) {
-                options.workloadOptions
-                        .workload()
-                        .reportedClasses()
-                        .forEach(sizeClass -> ids.addAll(sizeClass.comparableMetrics()));
+                experiment.reportedClasses().forEach(sizeClass -> ids.addAll(sizeClass.comparableMetrics()));
             }
             knownMetrics.addAll(ids);
             if (!metrics.isEmpty() && Collections.disjoint(ids, metrics)) {
@@ -369,11 +320,6 @@ final class RunCommand extends MeasuringCommand {
                                 "threshold", () -> OptionValues.parseFraction("--threshold", threshold, 0.1, 100))));
     }
 
-    private static boolean writesTraces(final ConfiguredTransport transport) {
-        return WireProtocol.of(transport.transport()) == WireProtocol.DATAGRAMS
-                && ConfiguredCluster.of(transport).isEmpty();
-    }
-
     private static void requireComparison(
             final boolean isNeeded, final String key, final String option, final RunPlan plan) {
         if (isNeeded && !plan.hasComparison()) {
@@ -382,11 +328,20 @@ final class RunCommand extends MeasuringCommand {
         }
     }
 
+    /** Names the suites that run in only some of the rounds; empty if there are none. */
+    private static String fewerRounds(final RunPlan plan) {
+        final List<String> suites = plan.rows().stream()
+                .filter(row -> row.rounds() < plan.rounds())
+                .map(row -> Suites.forPlanning(row.benchmark()).label() + ": " + row.rounds())
+                .distinct()
+                .toList();
+        return suites.isEmpty() ? "" : " (" + String.join(", ", suites) + ')';
+    }
+
     private List<String> describe(final PreparedRun run, final Duration limit) {
         final RunPlan plan = run.plan();
         final String enabledOptions = Document.joinNonEmpty(
                 "; ",
-                isTracing ? "message traces" : "",
                 profileRunner(run)
                         .map(runner -> "flame graphs from " + runner.forkCount() + " extra forks, about "
                                 + PreparedRun.formatRounded(plan.forkTime().multipliedBy(runner.forkCount())))
@@ -395,9 +350,9 @@ final class RunCommand extends MeasuringCommand {
                 threshold.isEmpty() ? "" : "threshold " + threshold,
                 failOnRegression ? "regression gate" + (allowUndecided ? " (undecided allowed)" : "") : "",
                 isStrict ? "invalid rows fail the run" : "");
-        final String sizeLine = "Profile " + run.experiment().profile().label() + ": "
+        final String sizeLine = "Profile " + run.experiment().profile().name() + ": "
                 + NumberFormats.pluralize(plan.rows().size(), "row") + ", "
-                + NumberFormats.pluralize(plan.rounds(), "round") + ", "
+                + NumberFormats.pluralize(plan.rounds(), "round") + fewerRounds(plan) + ", "
                 + NumberFormats.pluralize(plan.forkCount(), "fork") + ", about "
                 + PreparedRun.formatRounded(plan.estimatedDuration())
                 + "; seed " + plan.seed();
@@ -413,8 +368,8 @@ final class RunCommand extends MeasuringCommand {
         if (!enabledOptions.isEmpty()) {
             lines.add("Options: " + enabledOptions);
         }
-        lines.addAll(options.workloadOptions.coverageNotes(
-                run.experiment(), Suites.forPlanning(plan.rows().get(0).benchmark())));
+        lines.addAll(linkNotes());
+        lines.addAll(options.workloadOptions.coverageNotes(plan));
         return lines;
     }
 
@@ -428,17 +383,13 @@ final class RunCommand extends MeasuringCommand {
         final RunFolder folder;
         final RunOutcome outcome;
         try (ProgressListener progress = ProgressListeners.create(settings.terminal(), run.plan())) {
-            final RunMetadata metadata = run.metadata(experiment.profile().label(), progress, shutdown);
+            final RunMetadata metadata = run.metadata(experiment.profile().name(), progress, shutdown);
             if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
             folder = run.createFolder(metadata);
-            if (isTracing) {
-                folder.enableTraces();
-            }
             final Set<PlannedRow> measuredRows = new HashSet<>();
-            final RunOutcome measured = new RoundRunner(
-                            run.plan(), experiment.profile(), experiment.jmh(), link, progress, shutdown)
+            final RunOutcome measured = new RoundRunner(run.plan(), link, progress, shutdown)
                     .run(folder, metadata, run.launches(), sequentialStop, (row, result) -> measuredRows.add(row));
             outcome = profileRunner(run)
                     .filter(runner -> measured.isComplete())

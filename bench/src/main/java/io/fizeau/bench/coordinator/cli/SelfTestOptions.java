@@ -8,7 +8,6 @@ import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.coordinator.runner.GracefulShutdown;
-import io.fizeau.bench.coordinator.runner.HostProbes;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.TransportEntries;
 import io.fizeau.bench.coordinator.selftest.SelfTest;
@@ -18,7 +17,6 @@ import io.fizeau.bench.coordinator.selftest.SelfTestProgress;
 import io.fizeau.bench.coordinator.selftest.SelfTestReport;
 import io.fizeau.bench.coordinator.selftest.SelfTestRunner;
 import io.fizeau.bench.coordinator.selftest.SelfTests;
-import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.cli.ExitStatus;
 import java.lang.management.ManagementFactory;
@@ -31,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,14 +64,6 @@ final class SelfTestOptions {
     private List<String> selectedNames = new ArrayList<>();
 
     @Option(
-            names = "--cases",
-            paramLabel = "REGEX",
-            description =
-                    "with --self-test: run only the matching cases of the stall-correction experiment, unsliced and sliced, such as spin-1ms/client/open/2;"
-                            + " '.' selects all of them")
-    private List<Pattern> cases = new ArrayList<>();
-
-    @Option(
             names = "--format",
             defaultValue = "text",
             paramLabel = "FORMAT",
@@ -96,11 +85,7 @@ final class SelfTestOptions {
 
     /** Runs the selected experiments and returns the exit status. */
     int run() {
-        if (!cases.isEmpty() && !selectedNames.isEmpty()) {
-            throw TransportException.badRequest("--cases cannot be combined with --only");
-        }
-        final List<SelfTest> experiments =
-                cases.isEmpty() ? SelfTests.named(selectedNames) : SelfTests.stallCorrection(cases);
+        final List<SelfTest> experiments = SelfTests.named(selectedNames);
         RunFolder.checkWritable(runsDirectory());
         return lockOption.withLock(progressTerminal(), () -> {
             try (GracefulShutdown shutdown = new GracefulShutdown()) {
@@ -129,7 +114,7 @@ final class SelfTestOptions {
             progressTerminal.out().println("INCOMPLETE: interrupted.");
             return ExitStatus.INTERRUPTED;
         }
-        return report.isOk() ? ExitStatus.OK : ExitStatus.FAILED;
+        return report.exitStatus();
     }
 
     private Path runsDirectory() {
@@ -156,7 +141,7 @@ final class SelfTestOptions {
                 build,
                 host,
                 TransportEntries.of(transports, transport -> TckEntry.notRun("the self-test checks only the harness")),
-                new HostProbes(),
+                List.of(),
                 List.of());
     }
 

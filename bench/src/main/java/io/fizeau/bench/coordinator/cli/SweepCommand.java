@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -11,7 +10,6 @@ import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
-import io.fizeau.bench.coordinator.sweep.SloLimit;
 import io.fizeau.bench.coordinator.sweep.SweepPlan;
 import io.fizeau.bench.coordinator.sweep.SweepRunner;
 import io.fizeau.bench.fork.load.Arrivals;
@@ -19,8 +17,10 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,18 +89,16 @@ final class SweepCommand extends MeasuringCommand {
     }
 
     @Override
+    String profileName(final boolean selectsAnything) {
+        return Profiles.QUICK;
+    }
+
+    @Override
     Experiment experiment(final VariantSet variants, final List<String> jmhArguments) {
         final double initialRate = initialRate();
         ExperimentException.attributeTo("arrivals", () -> Arrivals.parse(arrivals, initialRate, 0));
         return experiment(
-                variants,
-                Profile.QUICK,
-                List.of(suite()),
-                List.of(initialRateText),
-                1,
-                "",
-                false,
-                withArrivals(jmhArguments));
+                variants, List.of(suite()), List.of(initialRateText), 1, "", false, withArrivals(jmhArguments));
     }
 
     @Override
@@ -134,6 +132,11 @@ final class SweepCommand extends MeasuringCommand {
             }
 
             @Override
+            public List<String> forkDescription() {
+                return List.of();
+            }
+
+            @Override
             public boolean hasBaseline() {
                 return false;
             }
@@ -164,7 +167,7 @@ final class SweepCommand extends MeasuringCommand {
     /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */
     private String suite() {
         final List<String> labels = Suites.builtIn().stream()
-                .filter(suite -> suite.loop() == LoadModel.OPEN && !suite.plan().usesEmulatedLink())
+                .filter(suite -> suite.loop() == LoadModel.OPEN && !suite.plan().has(SuiteTrait.NEEDS_LINK))
                 .map(Suite::label)
                 .toList();
         if (suites.size() > 1 || !labels.containsAll(suites)) {

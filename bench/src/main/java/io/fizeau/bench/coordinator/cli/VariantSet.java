@@ -247,15 +247,16 @@ final class VariantSet {
                 .toList();
     }
 
-    /** Rejects a plug-in that no row uses, and a row whose benchmark is missing from the row's variant. */
+    /** Rejects a plug-in of the user that no row uses, and a row whose benchmark is missing from the row's variant. */
     void checkUse(final RunPlan plan) {
         for (final Plugin plugin : plugins.values()) {
             final List<PlannedVariant> usingVariants = all().stream()
                     .filter(variant -> variant.plugins().contains(plugin.path()))
                     .toList();
-            if (usingVariants.stream()
-                    .flatMap(variant -> plan.rows(variant).stream())
-                    .noneMatch(plugin::isUsedBy)) {
+            if (!bundledPaths.contains(plugin.path())
+                    && usingVariants.stream()
+                            .flatMap(variant -> plan.rows(variant).stream())
+                            .noneMatch(plugin::isUsedBy)) {
                 throw new ExperimentException(
                         usingVariants.isEmpty()
                                 ? "plugin"

@@ -1,19 +1,16 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.workload.SamplePayload;
-import io.fizeau.bench.common.workload.SizeDistribution;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.common.workload.TraceParser;
-import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedSizes;
 import io.fizeau.bench.coordinator.plan.PlannedWorkload;
-import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.math.BigDecimal;
@@ -22,11 +19,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /**
@@ -38,9 +37,6 @@ final class WorkloadOptions {
     private static final String SPEED = "speed";
     private static final String PAYLOAD = "payload";
     private static final String REDACTED = "<file>";
-
-    /** The time up to which a fork is extended to cover a whole trace. */
-    private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
 
     private static final long SLOW_TRACE_BYTES = 32 << 20;
     private static final MathContext RATE_PRECISION = new MathContext(6);
@@ -75,7 +71,6 @@ final class WorkloadOptions {
     private List<String> payload = new ArrayList<>();
 
     // Written by load.
-    private final List<Integer> singleSizesBytes = new ArrayList<>();
     private Optional<TraceFile> trace = Optional.empty();
     private PlannedWorkload workload = PlannedWorkload.NONE;
 
@@ -85,21 +80,10 @@ final class WorkloadOptions {
      * @param progress receives a line before a long trace is read.
      */
     void load(final PrintStream progress) {
-        if (!replay.isEmpty() && !sizes.isEmpty()) {
-            throw new ExperimentException(
-                    "sizes", "--sizes cannot be combined with --replay: the trace sets the sizes");
-        }
         if (replay.isEmpty() && !speeds.isEmpty()) {
             throw new ExperimentException(SPEED, "--speed has no effect without --replay");
         }
         final List<PlannedSizes> plannedSizes = new ArrayList<>();
-        for (final String text : sizes) {
-            final SizeDistribution distribution =
-                    ExperimentException.attributeTo("sizes", () -> SizeDistribution.parse(text));
-            distribution
-                    .singleSizeBytes()
-                    .ifPresentOrElse(singleSizesBytes::add, () -> plannedSizes.add(PlannedSizes.of(distribution)));
-        }
         if (!replay.isEmpty()) {
             if (Path.of(replay).toFile().length() > SLOW_TRACE_BYTES) {
                 progress.println("Reading the trace " + replay);
@@ -118,11 +102,15 @@ final class WorkloadOptions {
                                         payload.stream().map(Path::of).toList()))));
     }
 
-    /** Returns the values of {@code --sizes} that are one size for all messages. */
-    List<Integer> singleSizesBytes() {
-        return singleSizesBytes;
+    boolean selectsAnything() {
+        return !sizes.isEmpty() || !replay.isEmpty() || !payload.isEmpty();
     }
 
+    List<String> sizes() {
+        return sizes;
+    }
+
+    /** Returns the trace and the samples. */
     PlannedWorkload workload() {
         return workload;
     }
@@ -161,34 +149,6 @@ final class WorkloadOptions {
         return text;
     }
 
-    /** Returns JMH's arguments, preceded by a measurement time that covers the trace if the profile's is too short. */
-    List<String> withReplayTime(
-            final List<String> jmhArguments,
-            final List<String> rates,
-            final Profile profile,
-            final List<String> suites) {
-        final Duration profileTime = Suites.installed().stream()
-                .filter(suite -> suites.contains(suite.label()) || suites.contains(suite.benchmark()))
-                .map(profile::measurementTime)
-                .max(Duration::compareTo)
-                .orElse(profile.measurementTime(Suites.OPEN_LOOP));
-        final long replayMs = trace.stream()
-                .flatMap(file -> rates.stream().map(rate -> replayTime(file, rate)))
-                .mapToLong(time -> Math.min(time.toMillis(), MAX_DEFAULT_REPLAY_TIME.toMillis()))
-                .max()
-                .orElse(0);
-        return replayMs > profileTime.toMillis()
-                ? Stream.concat(Stream.of("-r", replayMs + "ms"), jmhArguments.stream())
-                        .toList()
-                : jmhArguments;
-    }
-
-    /** Returns the duration of one pass over a trace, rounded up to milliseconds. */
-    private static Duration replayTime(final TraceFile file, final String rate) {
-        final double ratePerSecond = ExperimentException.attributeTo("rates", () -> Arrivals.parseRate(rate));
-        return Duration.ofMillis((long) Math.ceil(1_000 * file.statistics().rowCount() / ratePerSecond));
-    }
-
     /** Returns the lines of the plan that describe the trace and the samples. */
     List<String> describe() {
         final List<String> lines = new ArrayList<>();
@@ -209,19 +169,22 @@ final class WorkloadOptions {
         return lines;
     }
 
-    /** Returns a line of the plan for each rate at which a suite's fork covers only part of the trace. */
-    List<String> coverageNotes(final Experiment experiment, final Suite suite) {
-        final List<String> rates = experiment.rates();
-        final Duration iterationTime = Duration.ofMillis(
-                experiment.jmh().measurementTime(experiment.profile(), suite).convertTo(TimeUnit.MILLISECONDS));
-        return trace.stream()
-                .flatMap(file -> rates.stream().map(rate -> replayTime(file, rate)))
-                .filter(time -> time.compareTo(iterationTime) > 0)
-                .map(time -> "Note: a fork replays the first "
-                        + NumberFormats.duration((double) iterationTime.toNanos())
-                        + " of " + NumberFormats.duration((double) time.toNanos()) + "; to replay all, add '-- -r "
-                        + time.plusMillis(999).toSeconds() + "s' or raise --speed")
-                .toList();
+    /** Returns a line of the plan for each rate at which a fork covers only part of the trace. */
+    List<String> coverageNotes(final RunPlan plan) {
+        final Set<String> notes = new LinkedHashSet<>();
+        for (final PlannedSizes traceSizes : workload.sizes()) {
+            for (final PlannedRow row : plan.rows()) {
+                final Duration time = traceSizes.replayTime(
+                        Objects.requireNonNull(row.params().get("rate")));
+                final long iterationNs = plan.jmh(row).measurementTime().convertTo(TimeUnit.NANOSECONDS);
+                if (time.toNanos() > iterationNs) {
+                    notes.add("Note: a fork replays the first " + NumberFormats.duration((double) iterationNs) + " of "
+                            + NumberFormats.duration((double) time.toNanos()) + "; to replay all, add '-- -r "
+                            + time.plusMillis(999).toSeconds() + "s' or raise --speed");
+                }
+            }
+        }
+        return List.copyOf(notes);
     }
 
     /** Returns the keys of an experiment file that name files: as absolute paths, or redacted. */

@@ -3,20 +3,21 @@ package io.fizeau.bench.coordinator.doctor;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.PinnedThreads;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.stream.Stream;
 
 /**
  * A probe of core-to-core latency: the round trip of a cache line between the client's and the server's CPU. It changes
- * severalfold when a hypervisor moves a virtual CPU to another cache domain. Used by one thread.
+ * severalfold when a hypervisor moves a virtual CPU to another cache domain. Stateless.
  */
-public final class CoreToCoreProbe implements AutoCloseable {
+final class CoreToCoreProbe {
     // Indexes 128 bytes apart, because adjacent cache lines are prefetched together.
     private static final int REQUEST_INDEX = 16;
     private static final int RESPONSE_INDEX = 32;
@@ -27,49 +28,45 @@ public final class CoreToCoreProbe implements AutoCloseable {
     private static final int BATCHES = 12;
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int WARM_UP_PROBES = 60;
+    private static final int PROBES = 60;
 
-    private static boolean isWarm; // Set by the first constructor call that has pinned threads.
-
-    private final List<ExecutorService> executors;
-
-    /** Starts a thread on each CPU. The first probe of a process warms up for some milliseconds. */
-    public CoreToCoreProbe(final CpuPlacement placement) {
-        final List<Integer> cpus = Stream.of(placement.client(), placement.server())
-                .flatMap(cpu -> cpu.stream().boxed())
-                .distinct()
-                .toList();
-        executors = cpus.size() < 2
-                ? List.of()
-                : cpus.stream()
-                        .map(cpu ->
-                                Executors.newSingleThreadExecutor(new PinnedThreads("core-to-core", CpuSet.of(cpu))))
-                        .toList();
-        warmUp(this);
-    }
-
-    private static synchronized void warmUp(final CoreToCoreProbe probe) {
-        for (int i = 0; i < (isWarm ? 1 : WARM_UP_PROBES); i++) {
-            probe.roundTripNs();
-        }
-        isWarm |= !probe.executors.isEmpty();
-    }
+    private CoreToCoreProbe() {}
 
     /**
-     * Measures for about 0.1 ms, and blocks for at most a few milliseconds of CPU time.
+     * Returns the median over many short probes, which take less than a second in total.
      *
-     * @return the lower quartile in nanoseconds; 0 if client and server are not pinned to two CPUs, or the threads did
-     *     not run concurrently.
+     * @return nanoseconds; 0 if client and server are not pinned to two CPUs, or the threads never ran concurrently.
      */
-    public long roundTripNs() {
-        if (executors.isEmpty()) {
+    static long medianRoundTripNs(final CpuPlacement placement) {
+        if (placement.client().isEmpty() || placement.server().isEmpty()) {
             return 0;
         }
-        final AtomicLongArray mailbox = new AtomicLongArray(ARRAY_LENGTH);
-        executors.get(1).execute(() -> echo(mailbox));
-        return CompletableFuture.supplyAsync(() -> measure(mailbox), executors.get(0))
-                .join();
+        final ExecutorService client = pinnedExecutor(placement.client().getAsInt());
+        final ExecutorService server = pinnedExecutor(placement.server().getAsInt());
+        try {
+            final List<Long> roundTripsNs = new ArrayList<>();
+            for (int i = 0; i < WARM_UP_PROBES + PROBES; i++) {
+                final AtomicLongArray mailbox = new AtomicLongArray(ARRAY_LENGTH);
+                server.execute(() -> echo(mailbox));
+                final long roundTripNs = CompletableFuture.supplyAsync(() -> measure(mailbox), client)
+                        .join();
+                if (i >= WARM_UP_PROBES && roundTripNs > 0) {
+                    roundTripsNs.add(roundTripNs);
+                }
+            }
+            Collections.sort(roundTripsNs);
+            return roundTripsNs.isEmpty() ? 0 : roundTripsNs.get(roundTripsNs.size() / 2);
+        } finally {
+            client.shutdown();
+            server.shutdown();
+        }
     }
 
+    private static ExecutorService pinnedExecutor(final int cpu) {
+        return Executors.newSingleThreadExecutor(new PinnedThreads("core-to-core", CpuSet.of(cpu)));
+    }
+
+    /** Returns the lower quartile of the batches, or 0 after the timeout. */
     private static long measure(final AtomicLongArray mailbox) {
         final long[] batchesNs = new long[BATCHES];
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
@@ -106,10 +103,5 @@ public final class CoreToCoreProbe implements AutoCloseable {
             value = mailbox.get(REQUEST_INDEX);
             mailbox.set(RESPONSE_INDEX, value);
         }
-    }
-
-    @Override
-    public void close() {
-        executors.forEach(ExecutorService::shutdown);
     }
 }

@@ -1,8 +1,10 @@
 package io.fizeau.bench.coordinator.doctor;
 
+import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.host.HostManifest;
-import io.fizeau.bench.common.noise.ClockProbe;
-import io.fizeau.bench.common.noise.HiccupProbe;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.Availability;
@@ -26,7 +28,8 @@ import java.util.stream.IntStream;
  * @param files the system files of the host.
  */
 public record Diagnostics(Map<String, String> host, HostFiles files) {
-    private static final Duration HICCUP_PROBE_DURATION = Duration.ofMillis(1_500);
+    private static final Duration STALL_PROBE_DURATION = Duration.ofMillis(1_500);
+    private static final String STALLS = "host stalls";
     private static final double NS_PER_MS = 1e6;
     private static final Duration LOAD_PROBE_DURATION = Duration.ofMillis(500);
     /**
@@ -49,7 +52,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         // Includes the CPU time of the JIT compiler threads.
         final long startCpuNs = osBean.getProcessCpuTime();
         IntStream.range(0, threadCount)
-                .mapToObj(thread -> CompletableFuture.runAsync(() -> HiccupProbe.run(LOAD_PROBE_DURATION)))
+                .mapToObj(thread -> CompletableFuture.runAsync(() -> spin(LOAD_PROBE_DURATION, StallDetector.DISABLED)))
                 .toList()
                 .forEach(CompletableFuture::join);
         final long processCpuNs = osBean.getProcessCpuTime() - startCpuNs;
@@ -65,7 +68,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         }
         return String.format(
                 Locale.ROOT,
-                "Machine: other processes take %.0f %% of the CPU time that client and server need. Raw latencies and"
+                "Machine: other processes take %.0f %% of the CPU time that client and server need. Latencies and"
                         + " throughput include the resulting stalls.",
                 unavailableCpuFraction * 100);
     }
@@ -76,8 +79,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     }
 
     /**
-     * Runs all checks. One thread spins for under two seconds, and then two threads probe the network emulators for
-     * about two seconds.
+     * Runs all checks. One thread spins for under two seconds, and then two threads probe the core-to-core latency
+     * and the network emulators for about two seconds.
      *
      * @return the findings, grouped by subject.
      */
@@ -97,9 +100,9 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     private List<DiagnosticFinding> probeFindings() {
         final ClockProbe clock = ClockProbe.run();
         final CpuTime previous = CpuTime.parse(files.readText("/proc/stat"));
-        final HiccupProbe hiccup = HiccupProbe.run(HICCUP_PROBE_DURATION);
+        final DiagnosticFinding stalls = probeStalls();
         final double steal = CpuTime.parse(files.readText("/proc/stat")).stealFractionSince(previous);
-        return List.of(clockFinding(clock), hiccupFinding(hiccup), stealFinding(steal));
+        return List.of(clockFinding(clock), stalls, stealFinding(steal), probeCoreToCore());
     }
 
     private DiagnosticFinding clockFinding(final ClockProbe clock) {
@@ -118,20 +121,58 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                         "use the tsc clock source, which takes about 20 ns per read");
     }
 
-    private static DiagnosticFinding hiccupFinding(final HiccupProbe hiccup) {
+    private static void spin(final Duration duration, final StallDetector detector) {
+        final long endNs = System.nanoTime() + duration.toNanos();
+        long nowNs;
+        do {
+            nowNs = System.nanoTime();
+            detector.heartbeat(nowNs);
+        } while (nowNs - endNs < 0);
+    }
+
+    private static DiagnosticFinding probeStalls() {
+        try (StallDetector detector = StallDetector.open()) {
+            final long startNs = System.nanoTime();
+            spin(STALL_PROBE_DURATION, detector);
+            final long durationNs = System.nanoTime() - startNs;
+            return detector.drain()
+                    .map(log -> stallFinding(log.intervalsNs(), durationNs))
+                    .orElse(DiagnosticFinding.ok(STALLS, DiagnosticFinding.UNKNOWN));
+        }
+    }
+
+    /** Evaluates the stalls of a spinning thread, given as pairs of start and end. */
+    static DiagnosticFinding stallFinding(final long[] intervalsNs, final long durationNs) {
+        long stalledNs = 0;
+        long maxStallNs = 0;
+        for (int i = 0; i < intervalsNs.length; i += 2) {
+            final long stallNs = intervalsNs[i + 1] - intervalsNs[i];
+            stalledNs += stallNs;
+            maxStallNs = Math.max(maxStallNs, stallNs);
+        }
+        final double fraction = (double) stalledNs / durationNs;
         final String text = String.format(
                 Locale.ROOT,
-                "max %.2f ms, %.2f %% of the time stalled, on a thread that only reads the clock",
-                hiccup.maxGapNs() / NS_PER_MS,
-                hiccup.stalledFraction() * 100);
-        return hiccup.stalledFraction() > 0.2
-                ? DiagnosticFinding.bad(
-                        "hiccups", text, "other processes use these CPUs: stop them, or use another host")
+                "%.2f %% of a spinning thread's time, max %.2f ms",
+                fraction * 100,
+                maxStallNs / NS_PER_MS);
+        return fraction > 0.2
+                ? DiagnosticFinding.bad(STALLS, text, "other processes use these CPUs: stop them, or use another host")
                 : DiagnosticFinding.warnIf(
-                        hiccup.stalledFraction() > 0.01 || hiccup.maxGapNs() > 5_000_000,
-                        "hiccups",
+                        fraction > 0.01 || maxStallNs > 5_000_000,
+                        STALLS,
                         text,
                         "host stalls dominate p99 and higher percentiles: stop other processes");
+    }
+
+    private static DiagnosticFinding probeCoreToCore() {
+        final long roundTripNs = CoreToCoreProbe.medianRoundTripNs(
+                CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed()));
+        return DiagnosticFinding.ok(
+                "core-to-core latency",
+                roundTripNs == 0
+                        ? DiagnosticFinding.UNKNOWN
+                        : roundTripNs + " ns per round trip between the CPUs of client and server");
     }
 
     private static DiagnosticFinding stealFinding(final double fraction) {

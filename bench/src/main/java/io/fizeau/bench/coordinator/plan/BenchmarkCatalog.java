@@ -35,18 +35,28 @@ public final class BenchmarkCatalog {
      * @param suite the name of a {@link Suite}, or {@code Class} or {@code Class.method}.
      * @throws TransportException if no benchmark matches. The message lists the known suites.
      */
-    List<String> find(final String suite) {
+    public List<String> find(final String suite) {
         final List<String> benchmarks = paramsByBenchmark.keySet().stream()
-                .filter(name -> Suite.matchesName(name, suite)
-                        || Suites.installed().stream()
-                                .anyMatch(installedSuite ->
-                                        installedSuite.label().equals(suite) && installedSuite.containsBenchmark(name)))
+                .filter(name -> selects(suite, name))
                 .toList();
         if (benchmarks.isEmpty()) {
             throw TransportException.badRequest("--suites '" + suite + "' is not known: the known ones are "
                     + Suites.labels() + ", and Class or Class.method of any benchmark in the jar");
         }
         return benchmarks;
+    }
+
+    /** Returns whether any benchmark has the parameter. */
+    boolean hasParam(final String name) {
+        return paramsByBenchmark.values().stream().anyMatch(params -> params.containsKey(name));
+    }
+
+    /** Returns whether a suite label, {@code Class} or {@code Class.method} selects a benchmark. */
+    static boolean selects(final String suite, final String benchmark) {
+        return Suite.matchesName(benchmark, suite)
+                || Suites.installed().stream()
+                        .anyMatch(
+                                installed -> installed.label().equals(suite) && installed.containsBenchmark(benchmark));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.zip.ZipFile;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
-/** A reader of the benchmark list that JMH generates for a build. Stateless. */
+/** A reader of the benchmark list that JMH generates for a build. Thread-safe. */
 public final class BenchmarkEntries {
     private static final String LIST_RESOURCE = BenchmarkList.BENCHMARK_LIST.substring(1);
 
@@ -23,6 +23,10 @@ public final class BenchmarkEntries {
 
     /** Returns the entries on the class path by fully qualified name, in list order. */
     public static Map<String, BenchmarkListEntry> installed() {
+        return InstalledHolder.ENTRIES;
+    }
+
+    private static Map<String, BenchmarkListEntry> readInstalled() {
         final Map<String, BenchmarkListEntry> entries = new LinkedHashMap<>();
         try {
             final List<URL> lists =
@@ -71,5 +75,10 @@ public final class BenchmarkEntries {
         for (final BenchmarkListEntry entry : BenchmarkList.readBenchmarkList(list)) {
             entries.put(entry.getUsername(), entry);
         }
+    }
+
+    /** Reads the class path once, on first use. */
+    private static final class InstalledHolder {
+        static final Map<String, BenchmarkListEntry> ENTRIES = Collections.unmodifiableMap(readInstalled());
     }
 }

@@ -1,67 +1,50 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.fork.load.Arrivals;
-import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.results.suite.SizeClass;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The definition of a run: the variants to compare, and the scenarios in which all of them are measured. Immutable.
  *
- * @param suites suite labels, or {@code Class} or {@code Class.method} of a benchmark; not empty.
- * @param transports the transport specs; empty to use the defaults of the suites, or if the variants set the transport.
+ * @param profile the defaults for whatever the user did not select.
+ * @param suites suite labels, or {@code Class} or {@code Class.method} of a benchmark; empty to use the profile's.
+ * @param selections the user's settings: first those of all suites, then those of single suites, which override them.
  * @param variants the compared variants, or a single unnamed variant.
  * @param baseline the name of the baseline variant or, in a run without variants, a value of the compared parameter;
  *     empty to use the first variant or value.
- * @param sizesBytes the message sizes; empty to use the defaults, or if the workload has sizes.
- * @param workload the size distributions, the trace and the sample payload.
- * @param rates the offered rates, in the syntax of {@link Arrivals#parseRate}; empty to use the defaults.
- * @param impairments the network impairments, in the syntax of {@link Impairment#parse}; empty to use the defaults.
- * @param rounds the number of forks of every row; 0 to use the profile's default.
+ * @param workload the trace and the sample payload.
  * @param seed the random seed for the fork order.
  * @param isSliced whether the compared forks are interleaved in time slices where possible.
- * @param link the name of the network emulator; empty to select one automatically.
  * @param isRemote whether the experiment will run on other hosts. If so, the planner ignores the capabilities of this
  *     host.
  */
 public record Experiment(
         Profile profile,
         List<String> suites,
-        List<String> transports,
+        List<SuiteSettings> selections,
         List<PlannedVariant> variants,
         String baseline,
-        List<Integer> sizesBytes,
         PlannedWorkload workload,
-        List<String> rates,
-        List<String> impairments,
-        int rounds,
         long seed,
         ServerLocation server,
         boolean isSliced,
-        String link,
-        boolean isRemote,
-        JmhArguments jmh) {
-    private static final int MAX_ROUNDS = 1_000;
-
-    /** Throws an {@link ExperimentException} if a value is out of range, or if two values conflict. */
+        boolean isRemote) {
+    /** Throws an {@link ExperimentException} if two values conflict. */
     public Experiment {
         suites = List.copyOf(suites);
-        transports = List.copyOf(transports);
+        selections = List.copyOf(selections);
         variants = List.copyOf(variants);
-        sizesBytes = List.copyOf(sizesBytes);
-        rates = List.copyOf(rates);
-        impairments = impairments.stream()
-                .map(text -> ExperimentException.attributeTo(
-                        "impair", () -> Impairment.parse(text).text()))
-                .toList();
-        if (rounds < 0 || rounds > MAX_ROUNDS) {
-            throw new ExperimentException("rounds", "--rounds " + rounds + " must be from 1 to " + MAX_ROUNDS);
+        for (final SuiteSettings selection : selections) {
+            checkVariants(variants, selection);
+            if (workload.hasTrace() && !selection.sizes().isEmpty()) {
+                throw new ExperimentException(
+                        selection.key("sizes"), "--sizes cannot be combined with --replay: the trace sets the sizes");
+            }
         }
-        rates.forEach(rate -> ExperimentException.attributeTo(
-                "rates", () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));
-        checkVariants(variants, transports);
     }
 
-    private static void checkVariants(final List<PlannedVariant> variants, final List<String> transports) {
+    private static void checkVariants(final List<PlannedVariant> variants, final SuiteSettings selection) {
         if (variants.stream().allMatch(variant -> variant.transport().isEmpty())) {
             return;
         }
@@ -72,9 +55,10 @@ public record Experiment(
                         "variant " + variant.name() + " has no transport: set it in all variants or in none");
             }
         }
-        if (!transports.isEmpty()) {
+        if (!selection.transports().isEmpty()) {
             throw new ExperimentException(
-                    "transports", "--transports cannot be combined with variants that set the transport");
+                    selection.key("transports"),
+                    "--transports cannot be combined with variants that set the transport");
         }
     }
 
@@ -88,8 +72,33 @@ public record Experiment(
         return isRemote || !server.hosts().isEmpty();
     }
 
-    /** Returns the transport specs that the user selected for a variant, or an empty list if the defaults apply. */
-    List<String> transports(final PlannedVariant variant) {
-        return variant.transport().isEmpty() ? transports : List.of(variant.transport());
+    /** Returns the size classes that have their own metrics in at least one scenario. */
+    public List<SizeClass> reportedClasses() {
+        return allSettings()
+                .flatMap(settings -> workload.withDistributionsOf(settings.sizes()).sizes().stream())
+                .flatMap(sizes -> sizes.bounds().reportedClasses().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the selected suites, or else the profile's. */
+    List<String> suitesOrDefaults() {
+        if (!suites.isEmpty()) {
+            return suites;
+        }
+        return selections.get(0).impairments().isEmpty() ? profile.suites() : profile.impairedSuites();
+    }
+
+    /** Returns the profile's settings, followed by the user's, which override them. */
+    Stream<SuiteSettings> allSettings() {
+        return Stream.concat(profile.settings().stream(), selections.stream());
+    }
+
+    /** Returns the impairments of a benchmark. Between hosts, the real network takes the place of the profile's. */
+    List<String> impairments(final SelectedBenchmark benchmark) {
+        return usesHosts() && benchmark.impairmentSelection().isEmpty()
+                ? List.of()
+                : benchmark.settings().impairments();
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.ResultsException;
 import java.util.function.Supplier;
 
 /**
@@ -29,13 +30,13 @@ public final class ExperimentException extends RuntimeException {
     }
 
     /**
-     * Runs an action and returns its result. A {@link TransportException} is rethrown as an exception for the given
-     * key.
+     * Runs an action and returns its result. A {@link TransportException} or {@link ResultsException} is rethrown as an
+     * exception for the given key.
      */
     public static <T> T attributeTo(final String key, final Supplier<T> action) {
         try {
             return action.get();
-        } catch (final TransportException e) {
+        } catch (final TransportException | ResultsException e) {
             final ExperimentException attributed = new ExperimentException(key, String.valueOf(e.getMessage()));
             attributed.initCause(e);
             throw attributed;

@@ -2,14 +2,13 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteTrait;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,13 +19,13 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * The arguments that follow {@code --} on the command line, parsed by JMH. Options that would override the rounds, rows
- * or output files of the run are rejected. Immutable.
+ * The JMH options of a fork, parsed by JMH. Options that would override the rounds, rows or output files of the run are
+ * rejected. Immutable.
  *
  * @param options the parsed JMH options.
- * @param paramNames the names of the benchmark parameters given with {@code -p}.
+ * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
  */
-public record JmhArguments(Options options, List<String> paramNames) {
+public record JmhArguments(Options options, Duration warmup) {
     /**
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
@@ -55,9 +54,12 @@ public record JmhArguments(Options options, List<String> paramNames) {
             "-t", "each benchmark has one loop: use -p clientThreads or -p connections",
             "-l", "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
 
+    /** The warm-up and measurement time of a fork for which no profile sets them, such as a self-test's. */
+    private static final Duration DEFAULT_TIME = Duration.ofSeconds(1);
+
     private static final int DEFAULT_WARM_UP_ITERATIONS = 4;
 
-    /** The limit of the adaptive warm-up, as a multiple of the profile's fixed warm-up. */
+    /** The limit of the adaptive warm-up, as a multiple of the fixed warm-up. */
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
     /**
@@ -66,32 +68,83 @@ public record JmhArguments(Options options, List<String> paramNames) {
      */
     static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
 
+    /** Parses JMH's options for a fork without a profile. */
+    public static JmhArguments parse(final List<String> arguments) {
+        return parse(arguments, Duration.ZERO);
+    }
+
     /**
-     * Parses the arguments that follow {@code --}. A repeated option or parameter replaces its earlier value.
+     * Parses JMH's options. A repeated option or parameter replaces its earlier value.
      *
+     * @param warmup the fixed part of the warm-up; zero if no profile sets it.
      * @throws TransportException if an option is not supported, or JMH rejects its value.
      */
-    public static JmhArguments parse(final List<String> arguments) {
-        final List<String> filteredArguments = filterOptions(arguments, option -> true);
+    static JmhArguments parse(final List<String> arguments, final Duration warmup) {
+        final List<String> normalized = normalize(arguments);
         try {
             return new JmhArguments(
-                    new CommandLineOptions(filteredArguments.toArray(new String[0])), paramNames(filteredArguments));
+                    new CommandLineOptions(normalized.toArray(new String[0])), warmup.isZero() ? DEFAULT_TIME : warmup);
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
-                    "JMH cannot parse '" + String.join(" ", filteredArguments) + "': " + firstLine(e.getMessage()), e);
+                    "JMH cannot parse '" + String.join(" ", normalized) + "': " + firstLine(e.getMessage()), e);
         }
     }
 
-    /** Returns the given JMH arguments, which must be valid, without the {@code -jvm} and {@code -jvmArgs*} options. */
+    /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
+    static List<String> normalize(final List<String> arguments) {
+        return filter(arguments, key -> true);
+    }
+
+    /** Returns the arguments without the {@code -jvm} and {@code -jvmArgs*} options. */
     public static List<String> withoutJvmOptions(final List<String> arguments) {
-        return filterOptions(arguments, option -> !option.startsWith("-jvm"));
+        return filter(arguments, key -> !key.startsWith("-jvm"));
+    }
+
+    /** Returns the arguments without the options and parameters that other arguments override. */
+    public static List<String> withoutOverridden(final List<String> arguments, final List<String> overriding) {
+        final Set<String> overridingKeys = byKey(overriding).keySet();
+        return filter(arguments, key -> !overridingKeys.contains(key));
+    }
+
+    /** Returns one option with its value, such as {@code -wi 2}; empty if the arguments do not contain it. */
+    public static List<String> only(final List<String> arguments, final String option) {
+        return filter(arguments, option::equals);
+    }
+
+    /** Returns the arguments without the options that fix the warm-up. */
+    static List<String> withoutWarmUp(final List<String> arguments) {
+        return filter(arguments, key -> !key.equals("-w") && !key.equals("-wi"));
+    }
+
+    /** Returns whether the arguments contain an option, such as {@code -w}. */
+    public static boolean contains(final List<String> arguments, final String option) {
+        return byKey(arguments).containsKey(option);
+    }
+
+    /** Returns the values of each benchmark parameter that the arguments set with {@code -p}. */
+    static Map<String, List<String>> params(final List<String> arguments) {
+        final Map<String, List<String>> params = new LinkedHashMap<>();
+        for (final List<String> pair : byKey(arguments).values()) {
+            final String[] nameAndValues = pair.get(1).split("=", 2);
+            if (pair.get(0).equals("-p") && nameAndValues.length == 2) {
+                params.put(nameAndValues[0], List.of(nameAndValues[1].split(",", -1)));
+            }
+        }
+        return params;
+    }
+
+    private static List<String> filter(final List<String> arguments, final Predicate<String> isIncluded) {
+        final Map<String, List<String>> pairs = byKey(arguments);
+        pairs.keySet().removeIf(isIncluded.negate());
+        return pairs.values().stream().flatMap(List::stream).toList();
     }
 
     /**
-     * Validates the arguments, and returns the options that match the predicate, with their values. Only an option's
-     * exact name followed by a separate value is accepted, so that no other spelling bypasses validation.
+     * Validates the arguments, and returns each option with its last value. The key is the option, followed by the name
+     * of a parameter or profiler. Only an option's exact name followed by a separate value is accepted, so that no
+     * other spelling bypasses validation.
      */
-    private static List<String> filterOptions(final List<String> arguments, final Predicate<String> isIncluded) {
+    private static Map<String, List<String>> byKey(final List<String> arguments) {
         final Map<String, List<String>> pairs = new LinkedHashMap<>();
         for (int i = 0; i < arguments.size(); i += 2) {
             final String option = arguments.get(i);
@@ -110,15 +163,22 @@ public record JmhArguments(Options options, List<String> paramNames) {
             }
             final String value = arguments.get(i + 1);
             final String key = switch (option) {
-                case "-p" -> option + ' ' + value.split("=", 2)[0];
+                case "-p" -> option + ' ' + paramName(value);
                 case "-prof" -> option + ' ' + value;
                 default -> option;
             };
-            if (isIncluded.test(option)) {
-                pairs.put(key, List.of(option, value));
-            }
+            pairs.put(key, List.of(option, value));
         }
-        return pairs.values().stream().flatMap(List::stream).toList();
+        return pairs;
+    }
+
+    private static String paramName(final String assignment) {
+        final String name = assignment.split("=", 2)[0];
+        final String option = Params.OPTION_BY_PARAM.get(name);
+        if (option != null) {
+            throw TransportException.badRequest("-p " + name + "=... is not supported: use " + option);
+        }
+        return name;
     }
 
     /** Returns the JDK and JVM options that JMH's {@code -jvm} and {@code -jvmArgs*} options select. */
@@ -130,34 +190,12 @@ public record JmhArguments(Options options, List<String> paramNames) {
         return new PlannedVariant("", "", "", List.of(), options.getJvm().orElse(""), jvmArgs);
     }
 
-    /** Returns the values given for a benchmark parameter, or an empty list. */
-    Collection<String> param(final String name) {
-        return options.getParameter(name).orElse(List.of());
-    }
-
-    /**
-     * Returns the estimated time of a round-trip fork's iterations: warm-up, JIT compilation and measurement.
-     *
-     * @param profile supplies the defaults.
-     */
-    public Duration forkTime(final Profile profile) {
-        return forkTime(profile, Suites.ROUND_TRIP);
-    }
-
-    /**
-     * Returns the estimated time of the iterations of a suite's fork: warm-up, JIT compilation and measurement.
-     *
-     * @param profile supplies the defaults.
-     */
-    public Duration forkTime(final Profile profile, final Suite suite) {
-        return toDuration(warmupTime(profile, suite))
+    /** Returns the estimated time of the iterations of a suite's fork: warm-up, JIT compilation and measurement. */
+    public Duration forkTime(final Suite suite) {
+        return toDuration(warmupTime(suite))
                 .multipliedBy(warmupIterations(suite))
-                .plus(
-                        warmupIterations(suite) > 1
-                                        || !warmUpLimit(profile, suite).isZero()
-                                ? JIT_WARM_UP_ESTIMATE
-                                : Duration.ZERO)
-                .plus(toDuration(measurementTime(profile, suite)).multipliedBy(measurementIterations()));
+                .plus(warmupIterations(suite) > 1 || !warmUpLimit().isZero() ? JIT_WARM_UP_ESTIMATE : Duration.ZERO)
+                .plus(toDuration(measurementTime()).multipliedBy(measurementIterations()));
     }
 
     /**
@@ -167,19 +205,14 @@ public record JmhArguments(Options options, List<String> paramNames) {
      */
     public int warmupIterations(final Suite suite) {
         final boolean canSplit =
-                !options.getWarmupTime().hasValue() && !suite.plan().usesEmulatedLink();
+                !options.getWarmupTime().hasValue() && !suite.plan().has(SuiteTrait.NEEDS_LINK);
         return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
     }
 
-    /**
-     * Returns the duration of each warm-up iteration.
-     *
-     * @param profile supplies the defaults.
-     */
-    public TimeValue warmupTime(final Profile profile, final Suite suite) {
+    /** Returns the duration of each warm-up iteration. */
+    public TimeValue warmupTime(final Suite suite) {
         final int iterations = options.getWarmupIterations().hasValue() ? 1 : warmupIterations(suite);
-        return options.getWarmupTime()
-                .orElse(TimeValue.milliseconds(profile.warmup(suite).toMillis() / iterations));
+        return options.getWarmupTime().orElse(TimeValue.milliseconds(warmup.toMillis() / iterations));
     }
 
     /** Returns the number of warm-up and measurement iterations of a suite's fork. */
@@ -188,12 +221,11 @@ public record JmhArguments(Options options, List<String> paramNames) {
     }
 
     /** Returns the time limit of the adaptive warm-up; zero if {@code -wi} or {@code -w} fixes the warm-up. */
-    public Duration warmUpLimit(final Profile profile, final Suite suite) {
+    public Duration warmUpLimit() {
         return options.getWarmupIterations().hasValue()
                         || options.getWarmupTime().hasValue()
-                        || profile.isShortened(suite)
                 ? Duration.ZERO
-                : profile.warmup(suite).multipliedBy(WARM_UP_LIMIT_FACTOR);
+                : warmup.multipliedBy(WARM_UP_LIMIT_FACTOR);
     }
 
     /** Returns the number of measurement iterations of a fork. */
@@ -202,50 +234,25 @@ public record JmhArguments(Options options, List<String> paramNames) {
     }
 
     /** Returns the duration of each measurement iteration. */
-    public TimeValue measurementTime(final Profile profile, final Suite suite) {
-        final Duration duration = profile.measurementTime(suite);
-        return options.getMeasurementTime()
-                .orElse(
-                        duration.toMillisPart() == 0
-                                ? TimeValue.seconds(duration.toSeconds())
-                                : TimeValue.milliseconds(duration.toMillis()));
+    public TimeValue measurementTime() {
+        return options.getMeasurementTime().orElse(TimeValue.seconds(DEFAULT_TIME.toSeconds()));
     }
 
-    /**
-     * Returns the duration of the longest iteration of a suite's fork.
-     *
-     * @param profile supplies the defaults.
-     */
-    public Duration maxIterationTime(final Profile profile, final Suite suite) {
-        return Collections.max(
-                List.of(toDuration(warmupTime(profile, suite)), toDuration(measurementTime(profile, suite))));
+    /** Returns the duration of the longest iteration of a suite's fork. */
+    public Duration maxIterationTime(final Suite suite) {
+        return Collections.max(List.of(toDuration(warmupTime(suite)), toDuration(measurementTime())));
     }
 
     /** Returns the warm-up and the measurement of a suite's fork, as text. */
-    public String describe(final Profile profile, final Suite suite) {
-        final Duration limit = warmUpLimit(profile, suite);
-        return warmupIterations(suite) + " x " + warmupTime(profile, suite) + " warm-up"
+    public String describe(final Suite suite) {
+        final Duration limit = warmUpLimit();
+        return warmupIterations(suite) + " x " + warmupTime(suite) + " warm-up"
                 + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
-                + measurementIterations() + " x " + measurementTime(profile, suite) + " measurement";
+                + measurementIterations() + " x " + measurementTime() + " measurement";
     }
 
     private static Duration toDuration(final TimeValue value) {
         return Duration.ofNanos(value.convertTo(TimeUnit.NANOSECONDS));
-    }
-
-    private static List<String> paramNames(final List<String> arguments) {
-        final List<String> names = new ArrayList<>();
-        for (int i = 0; i + 1 < arguments.size(); i++) {
-            if (arguments.get(i).equals("-p")) {
-                final String name = arguments.get(i + 1).split("=", 2)[0];
-                final String option = Params.OPTION_BY_PARAM.get(name);
-                if (option != null) {
-                    throw TransportException.badRequest("-p " + name + "=... is not supported: use " + option);
-                }
-                names.add(name);
-            }
-        }
-        return List.copyOf(names);
     }
 
     private static String firstLine(final @Nullable String text) {

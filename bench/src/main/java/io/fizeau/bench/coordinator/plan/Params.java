@@ -16,15 +16,13 @@ final class Params {
     static final String ARRIVALS = "arrivals";
     static final String SEED = "seed";
     static final String SERVER = "server";
-    static final String SENDS = "sends";
     static final String RATE = "rate";
     static final String CONNECTIONS = "connections";
-    static final String CLIENT_THREADS = "clientThreads";
     static final String IMPAIR = "impair";
     static final String CONGESTION = "congestion";
     static final String RTO_MIN = "rtoMin";
 
-    /** The parameters that each {@link LinkConfig} of a {@link LinkGrid} sets. */
+    /** The parameters that describe an emulated link. */
     static final Set<String> LINK_PARAMS = Set.of(IMPAIR, CONGESTION, RTO_MIN);
 
     /** Maps a parameter to the option that sets it. */

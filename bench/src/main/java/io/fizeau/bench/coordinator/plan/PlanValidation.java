@@ -13,15 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Validation that rejects every option that would have no effect. An option that changes the placement or the network
- * must apply to all suites, because it labels the whole run. A workload option must apply to at least one suite. All
- * methods throw {@link ExperimentException}.
+ * must apply to all suites for which it is given. A workload option must apply to at least one of them. All methods
+ * throw {@link ExperimentException}.
  */
 record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks) {
     private static final String PROCESS = "process";
@@ -29,7 +29,6 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     /** Checks the options against each other and against the suites' declarations. */
     void checkSupport() {
         final String server = experiment.server().text();
-        final boolean isImpaired = !experiment.impairments().isEmpty();
         final boolean hasServerOption = !server.equals(PROCESS);
         final String hostOptions = "--hosts or --slurm";
         rejectIf(
@@ -38,10 +37,6 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                 "--server " + server + " cannot be combined with " + hostOptions
                         + ": the server is a process on the second host");
         rejectIf(
-                experiment.usesHosts() && isImpaired,
-                "impair",
-                "--impair cannot be combined with " + hostOptions + ": links are emulated on one host only");
-        rejectIf(
                 experiment.server().isExternal()
                         && experiment.variants().stream()
                                 .anyMatch(variant -> !variant.java().isEmpty()
@@ -49,30 +44,32 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                 "server",
                 "--server " + server
                         + " cannot be combined with a JDK or JVM options, which would not reach that server: use --hosts");
-        rejectIf(
-                isImpaired
-                        && experiment.profile() == Profile.OVERVIEW
-                        && benchmarks.stream()
-                                .noneMatch(benchmark -> benchmark.suite().plan().usesEmulatedLink()),
-                "impair",
-                "in the overview profile, --impair applies only to suites that need a link: use --profile quick");
         for (final SelectedBenchmark benchmark : benchmarks) {
             final String suite = "suite " + benchmark.suiteName();
             final boolean hasServer = benchmark.has(Params.SERVER);
+            final boolean isImpaired = !experiment.impairments(benchmark).isEmpty();
+            final Optional<SuiteSettings> impairmentSelection = benchmark.impairmentSelection();
+            final String impairKey = impairmentSelection
+                    .map(selection -> selection.key("impair"))
+                    .orElse("profile");
+            rejectIf(
+                    experiment.usesHosts() && isImpaired,
+                    impairKey,
+                    "--impair cannot be combined with " + hostOptions + ": links are emulated on one host only");
             rejectIf(
                     hasServerOption && !hasServer,
                     "server",
                     "--server " + server + " does not apply to " + suite + ": the location of its server is fixed");
             rejectIf(
                     isImpaired && !hasServer && !benchmark.has(SuiteTrait.CLUSTER),
-                    "impair",
+                    impairKey,
                     "--impair does not apply to " + suite + ": its messages do not cross the emulated link");
             rejectIf(
-                    isImpaired && benchmark.has(SuiteTrait.REPLACES_IMPAIRMENT),
-                    "impair",
+                    impairmentSelection.isPresent() && benchmark.has(SuiteTrait.REPLACES_IMPAIRMENT),
+                    impairKey,
                     "--impair does not apply to " + suite + ": it varies the link itself");
             rejectIf(
-                    hasServerOption && (isImpaired || benchmark.suite().plan().usesEmulatedLink()),
+                    hasServerOption && (isImpaired || benchmark.has(SuiteTrait.NEEDS_LINK)),
                     "server",
                     "--server " + server + " cannot be combined with an emulated link (" + suite
                             + "): the server must be a process behind the link");
@@ -83,7 +80,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
             rejectIf(
                     experiment.usesHosts()
                             && !hasServer
-                            && experiment.jmh().paramNames().contains("serverCpu"),
+                            && benchmark.selection("serverCpu").isPresent(),
                     "jmh",
                     "-p serverCpu cannot be combined with " + hostOptions + " in " + suite
                             + ": its remote servers are not pinned");
@@ -93,13 +90,23 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     suite + " cannot be combined with " + hostOptions + ": it needs an emulated link");
             rejectIf(benchmark.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
         }
-        selectedParams().forEach((param, option) -> {
-            final String hint = option.startsWith("-p") ? "; their parameters are " + settableParams() : "";
+        for (final SuiteSettings selection : experiment.selections()) {
             rejectIf(
-                    benchmarks.stream().noneMatch(benchmark -> benchmark.has(param)),
-                    experimentKey(option),
-                    option + " does not apply to the selected suites (" + suiteNames(benchmarks.stream()) + ')' + hint);
-        });
+                    benchmarks.stream().noneMatch(benchmark -> selection.appliesTo(benchmark.benchmark())),
+                    SuiteSettings.PER_SUITE + '.' + selection.suite(),
+                    "the settings for " + selection.suite() + " have no effect: the run's suites are "
+                            + suiteNames(benchmarks.stream()));
+        }
+        for (final SelectedParam param : selectedParams()) {
+            final String hint = Params.OPTION_BY_PARAM.containsKey(param.name())
+                    ? ""
+                    : "; their parameters are " + settableParams(param.targets());
+            rejectIf(
+                    param.accepting().isEmpty(),
+                    param.key(),
+                    param.option() + " does not apply to the selected suites (" + suiteNames(param.targets().stream())
+                            + ')' + hint);
+        }
     }
 
     /** Checks that every selected suite, message size and parameter value occurs in at least one row. */
@@ -109,15 +116,17 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining("; "));
         for (final PlannedVariant variant : experiment.variants()) {
-            for (final String name : experiment.suites()) {
+            for (final String name : benchmarks.stream()
+                    .map(SelectedBenchmark::suiteName)
+                    .distinct()
+                    .toList()) {
                 final List<String> benchmarkNames = benchmarks.stream()
                         .filter(benchmark -> benchmark.suiteName().equals(name))
                         .map(SelectedBenchmark::benchmark)
                         .toList();
-                final boolean isPlanned = benchmarkNames.isEmpty()
-                        || rows.stream()
-                                .anyMatch(row -> row.variant().equals(variant.name())
-                                        && benchmarkNames.contains(row.benchmark()));
+                final boolean isPlanned = rows.stream()
+                        .anyMatch(row ->
+                                row.variant().equals(variant.name()) && benchmarkNames.contains(row.benchmark()));
                 rejectIf(
                         !isPlanned,
                         "suites",
@@ -127,26 +136,15 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                                 + "; change --suites or the transports");
             }
         }
-        for (final int size : experiment.sizesBytes()) {
-            rejectIf(
-                    !contains(rows, Params.MESSAGE_BYTES, Integer.toString(size)),
-                    "sizes",
-                    "--sizes " + size + " fits no transport: " + reasons);
+        for (final SelectedParam param : selectedParams()) {
+            checkValues(param, rows, reasons);
         }
-        for (final PlannedSizes sizes : experiment.workload().sizes()) {
-            rejectIf(
-                    !contains(rows, Params.WORKLOAD, sizes.param()),
-                    sizes.key(),
-                    sizes.option() + " fits no transport: " + reasons);
-        }
-        for (final String param : experiment.jmh().paramNames()) {
-            for (final String value : experiment.jmh().param(param)) {
+        for (final SelectedBenchmark benchmark : benchmarks) {
+            for (final PlannedSizes sizes : benchmark.workload().sizes()) {
                 rejectIf(
-                        !contains(rows, param, value),
-                        "jmh",
-                        "-p " + param + '=' + value
-                                + " has no effect: it applies to TCP over an emulated link with an impairment, not to other"
-                                + " transports, --hosts or --slurm");
+                        !contains(rows, Params.WORKLOAD, sizes.param()),
+                        sizes.key(),
+                        sizes.option() + " fits no transport: " + reasons);
             }
         }
         final List<String> subjects =
@@ -158,6 +156,30 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                         + " serves one transport with one build and JVM, but the run has " + subjects.size() + ": "
                         + String.join(", ", subjects.subList(0, Math.min(3, subjects.size())))
                         + "; select one with --transports");
+    }
+
+    private static void checkValues(final SelectedParam param, final List<PlannedRow> allRows, final String reasons) {
+        final List<PlannedRow> rows = allRows.stream()
+                .filter(row -> param.targets().stream()
+                        .anyMatch(target -> target.benchmark().equals(row.benchmark())))
+                .toList();
+        if (param.name().equals(Params.MESSAGE_BYTES)) {
+            for (final String size : PlannedWorkload.singleSizes(param.values())) {
+                rejectIf(
+                        !contains(rows, Params.MESSAGE_BYTES, size),
+                        param.key(),
+                        "--sizes " + size + " fits no transport: " + reasons);
+            }
+        } else if (!Params.OPTION_BY_PARAM.containsKey(param.name())) {
+            for (final String value : param.values()) {
+                rejectIf(
+                        !contains(rows, param.name(), value),
+                        param.key(),
+                        param.option() + '=' + value
+                                + " has no effect: it applies to TCP over an emulated link with an impairment, not to other"
+                                + " transports, --hosts or --slurm");
+            }
+        }
     }
 
     /** Checks that a suite adds the same layers to the transport of every variant. */
@@ -239,43 +261,39 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     /** Returns one warning for each workload option that applies to only some of the selected suites. */
     List<String> partialOptionWarnings() {
         final List<String> lines = new ArrayList<>();
-        selectedParams().forEach((param, option) -> {
-            final Predicate<SelectedBenchmark> applies = benchmark -> benchmark.has(param);
-            final Set<String> affectedSuites = benchmarks.stream()
-                    .filter(applies)
-                    .map(SelectedBenchmark::suiteName)
-                    .collect(Collectors.toSet());
-            if (!affectedSuites.containsAll(
-                    benchmarks.stream().map(SelectedBenchmark::suiteName).toList())) {
-                lines.add(option + " applies only to "
-                        + suiteNames(benchmarks.stream().filter(applies)));
+        for (final SelectedParam param : selectedParams()) {
+            final String affectedSuites = suiteNames(param.accepting().stream());
+            if (!affectedSuites.equals(suiteNames(param.targets().stream()))) {
+                lines.add(param.option() + " applies only to " + affectedSuites);
             }
-        });
+        }
         return lines;
     }
 
-    /** Maps each parameter that the user set to the command-line option that sets it. */
-    private Map<String, String> selectedParams() {
-        final Map<String, String> params = new LinkedHashMap<>();
-        if (!experiment.transports(experiment.variants().get(0)).isEmpty()) {
-            params.put(Params.TRANSPORT, "--transports");
+    /** Returns the parameters that the user set, except where more specific settings override them in all suites. */
+    private List<SelectedParam> selectedParams() {
+        final List<SelectedParam> params = new ArrayList<>();
+        final PlannedVariant variant = experiment.variants().get(0);
+        if (!variant.transport().isEmpty()) {
+            params.add(new SelectedParam(Params.TRANSPORT, List.of(), variant.key("transport"), benchmarks));
         }
-        if (!experiment.sizesBytes().isEmpty()) {
-            params.put(Params.MESSAGE_BYTES, "--sizes");
+        for (final SuiteSettings selection : experiment.selections()) {
+            selection.params().forEach((name, values) -> {
+                final List<SelectedBenchmark> targets = benchmarks.stream()
+                        .filter(benchmark -> benchmark.selection(name).equals(Optional.of(selection)))
+                        .toList();
+                final String option = Params.OPTION_BY_PARAM.get(name);
+                if (!targets.isEmpty()) {
+                    params.add(new SelectedParam(
+                            name, values, selection.key(option == null ? "jmh" : option.substring(2)), targets));
+                }
+            });
         }
-        if (!experiment.rates().isEmpty()) {
-            params.put(Params.RATE, "--rates");
-        }
-        experiment.jmh().paramNames().forEach(name -> params.put(name, "-p " + name));
         return params;
     }
 
-    private static String experimentKey(final String option) {
-        return option.startsWith("--") ? option.substring(2) : "jmh";
-    }
-
-    private List<String> settableParams() {
-        return benchmarks.stream()
+    private static List<String> settableParams(final List<SelectedBenchmark> targets) {
+        return targets.stream()
                 .flatMap(benchmark -> benchmark.params().keySet().stream())
                 .filter(param -> !Params.OPTION_BY_PARAM.containsKey(param))
                 .distinct()
@@ -294,6 +312,23 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     private static void rejectIf(final boolean isInvalid, final String experimentKey, final String message) {
         if (isInvalid) {
             throw new ExperimentException(experimentKey, message);
+        }
+    }
+
+    /**
+     * A benchmark parameter that the user set.
+     *
+     * @param key the key of the experiment file that sets it.
+     * @param targets the benchmarks for which it is given.
+     */
+    private record SelectedParam(String name, List<String> values, String key, List<SelectedBenchmark> targets) {
+        String option() {
+            return Params.OPTION_BY_PARAM.getOrDefault(name, "-p " + name);
+        }
+
+        /** Returns the targets that have the parameter. */
+        List<SelectedBenchmark> accepting() {
+            return targets.stream().filter(benchmark -> benchmark.has(name)).toList();
         }
     }
 }

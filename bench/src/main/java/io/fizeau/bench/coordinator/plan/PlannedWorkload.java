@@ -1,7 +1,8 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.common.workload.SamplePayload;
-import io.fizeau.results.suite.SizeClass;
+import io.fizeau.bench.common.workload.SizeDistribution;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,13 +26,27 @@ public record PlannedWorkload(List<PlannedSizes> sizes, Optional<SamplePayload> 
         return sizes.stream().anyMatch(PlannedSizes::isTrace);
     }
 
-    /** Returns the size classes that have their own metrics in at least one scenario. */
-    public List<SizeClass> reportedClasses() {
-        return sizes.stream()
-                .flatMap(each -> each.bounds().reportedClasses().stream())
-                .distinct()
-                .sorted()
-                .toList();
+    /** Returns a copy with those values of {@code --sizes} that are distributions, unless a trace sets the sizes. */
+    PlannedWorkload withDistributionsOf(final List<String> sizeValues) {
+        return hasTrace()
+                ? this
+                : new PlannedWorkload(
+                        sizeValues.stream()
+                                .map(SizeDistribution::parse)
+                                .filter(distribution ->
+                                        distribution.singleSizeBytes().isEmpty())
+                                .map(PlannedSizes::of)
+                                .toList(),
+                        samples);
+    }
+
+    /** Returns those values of {@code --sizes} that are one size for all messages, in bytes. */
+    static List<String> singleSizes(final List<String> sizeValues) {
+        final List<String> singleSizes = new ArrayList<>();
+        for (final String text : sizeValues) {
+            SizeDistribution.parse(text).singleSizeBytes().ifPresent(bytes -> singleSizes.add(String.valueOf(bytes)));
+        }
+        return singleSizes;
     }
 
     boolean isSupportedBy(final SelectedBenchmark benchmark) {

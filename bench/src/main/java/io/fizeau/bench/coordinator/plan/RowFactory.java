@@ -5,27 +5,20 @@ import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.core.cluster.ConfiguredCluster;
-import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.results.run.WorkloadLabel;
-import io.fizeau.results.suite.LinkConfig;
-import io.fizeau.results.suite.LinkGrid;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.transports.datagram.node.DatagramTransport;
-import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +27,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the rows of one variant. Not thread-safe.
@@ -44,34 +36,51 @@ import org.jspecify.annotations.Nullable;
  *     transport.
  */
 record RowFactory(Experiment experiment, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
-    /** The noise floor (an in-process transport) is not compared with other transports, so two forks are enough. */
-    private static final int NOISE_FLOOR_ROUNDS = 2;
+    /** Linux's default minimum retransmission timeout, which a scenario's label omits. */
+    private static final String LINUX_RTO_MIN = "200ms";
 
-    private static final int MAX_MULTI_THREADED_CONNECTIONS = 1_000;
+    /** Returns the key with which the user selected a benchmark's transports; empty if they are defaults. */
+    Optional<String> transportKey(final SelectedBenchmark benchmark) {
+        return variant.transport().isEmpty()
+                ? benchmark.selection(Params.TRANSPORT).map(selection -> selection.key("transports"))
+                : Optional.of(variant.key("transport"));
+    }
 
-    /** Returns whether a transport is one of Fizeau's built-in protocols over UDP. */
-    static boolean isBuiltInArq(final ConfiguredTransport transport) {
-        return WireProtocol.of(transport.transport()) == WireProtocol.DATAGRAMS;
+    /**
+     * Returns the transports of a benchmark by canonical spec; none if it has no such parameter.
+     *
+     * @param key the key to which an error is attributed.
+     */
+    Map<String, ConfiguredTransport> transports(final SelectedBenchmark benchmark, final String key) {
+        final Map<String, ConfiguredTransport> transports = new LinkedHashMap<>();
+        if (!benchmark.has(Params.TRANSPORT)) {
+            return transports;
+        }
+        for (final String spec :
+                variant.transport().isEmpty() ? benchmark.values(Params.TRANSPORT) : List.of(variant.transport())) {
+            final ConfiguredTransport transport = ExperimentException.attributeTo(key, () -> registry.resolve(spec));
+            if (transports.put(transport.spec().text(), transport) != null) {
+                throw new ExperimentException(key, "--transports names '" + spec + "' twice");
+            }
+        }
+        return transports;
     }
 
     /** Returns the rows of a benchmark that has no transport. */
     List<PlannedRow> rows(final SelectedBenchmark benchmark) {
-        return rows(benchmark, linkParams(benchmark, null), benchmark::defaults, rounds(benchmark));
+        return crossProduct(benchmark, linkParams(benchmark, false), param -> values(benchmark, param));
     }
 
     /**
-     * Returns the rows for a transport that the user selected. If the transport has none of the suite's layers, each
-     * layer is added in a separate row.
+     * Returns the rows for one of a benchmark's transports. If the transport has none of the suite's layers, each layer
+     * is added in a separate row.
      */
-    Map<PlannedRow, ConfiguredTransport> selectedRows(
+    Map<PlannedRow, ConfiguredTransport> rows(
             final SelectedBenchmark benchmark,
             final ConfiguredTransport transport,
-            final Collection<ConfiguredTransport> selectedTransports) {
-        if (!benchmark.has(Params.TRANSPORT)) {
-            return Map.of();
-        }
+            final Collection<ConfiguredTransport> allTransports) {
         final boolean isBaselineOfAnother = benchmark.measuresOverhead()
-                && selectedTransports.stream()
+                && allTransports.stream()
                         .filter(other -> !needsLayers(benchmark, other))
                         .flatMap(other -> registry.baselineOf(other).stream())
                         .anyMatch(baseline -> baseline.spec().equals(transport.spec()));
@@ -89,25 +98,6 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             }
         }
         return rows;
-    }
-
-    /** Returns the rows for a default transport; none if the suite does not measure it by default. */
-    Map<PlannedRow, ConfiguredTransport> defaultRows(final SelectedBenchmark benchmark, final String spec) {
-        final ConfiguredTransport transport;
-        try {
-            transport = registry.resolve(spec);
-        } catch (final TransportException e) {
-            skipped.put(spec, String.valueOf(e.getMessage()));
-            return Map.of();
-        }
-        final boolean isNoiseFloor = !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
-        final boolean isStopAndWait = transport.transport() instanceof DatagramTransport datagramTransport
-                && transport.guarantees().has(Guarantee.RELIABLE)
-                && !datagramTransport.isWindowed();
-        final boolean isExcluded =
-                (isNoiseFloor && !benchmark.has(SuiteTrait.NOISE_FLOOR) && !benchmark.has(SuiteTrait.OWN_DEFAULTS))
-                        || (isStopAndWait && benchmark.has(SuiteTrait.PIPELINED));
-        return isExcluded ? Map.of() : rowsWithBaseline(benchmark, transport);
     }
 
     /**
@@ -159,30 +149,26 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         if (!isMeasurable(benchmark, transport)) {
             return rows;
         }
-        final boolean isNoiseFloor = usesDefaultTransports()
-                && experiment.rounds() == 0
-                && benchmark.has(SuiteTrait.NOISE_FLOOR)
-                && !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
-        final int rounds = isNoiseFloor ? NOISE_FLOOR_ROUNDS : rounds(benchmark);
-        for (final Map<String, String> sizeParams : sizeParams(transport)) {
-            final List<Map<String, String>> fixedParams = linkParams(benchmark, transport).stream()
+        final boolean isTcp = WireProtocol.of(transport.transport()) == WireProtocol.TCP;
+        for (final Map<String, String> sizeParams : sizeParams(benchmark, transport)) {
+            final List<Map<String, String>> fixedParams = linkParams(benchmark, isTcp).stream()
                     .map(link -> merged(link, sizeParams))
                     .toList();
-            rows(benchmark, fixedParams, param -> values(benchmark, transport, param), rounds)
+            crossProduct(benchmark, fixedParams, param -> values(benchmark, transport, param))
                     .forEach(row -> rows.put(row, transport));
         }
-        multiThreadedRows(benchmark, transport, rows.keySet()).forEach(row -> rows.put(row, transport));
         return rows;
     }
 
     /** Returns the parameters of each size distribution or trace, preceded by an empty map for the plain sizes. */
-    private List<Map<String, String>> sizeParams(final ConfiguredTransport transport) {
+    private List<Map<String, String>> sizeParams(
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
         final List<Map<String, String>> params = new ArrayList<>();
-        if (experiment.workload().sizes().isEmpty() || !experiment.sizesBytes().isEmpty()) {
+        if (!benchmark.workload().hasTrace()) {
             params.add(Map.of());
         }
-        for (final PlannedSizes sizes : experiment.workload().sizes()) {
-            if (fits(sizes, transport)) {
+        for (final PlannedSizes sizes : benchmark.workload().sizes()) {
+            if (fits(benchmark, sizes, transport)) {
                 params.add(Map.of(
                         Params.WORKLOAD,
                         sizes.param(),
@@ -194,14 +180,15 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     }
 
     /** Skips a default transport that cannot carry the largest message, and rejects one that the user selected. */
-    private boolean fits(final PlannedSizes sizes, final ConfiguredTransport transport) {
+    private boolean fits(
+            final SelectedBenchmark benchmark, final PlannedSizes sizes, final ConfiguredTransport transport) {
         final int limitBytes = transport.guarantees().maxMessageBytes();
         if (sizes.bounds().maxBytes() <= limitBytes) {
             return true;
         }
         final String message = "a message of " + sizes.bounds().maxBytes() + " B";
         final String limit = " exceeds its max message size of " + limitBytes + " B";
-        if (experiment.transports(variant).isEmpty()) {
+        if (transportKey(benchmark).isEmpty()) {
             // The reason is stored with the run, so it names the line but not the file.
             return skip(transport, message + sizes.lineText() + limit);
         }
@@ -213,8 +200,8 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     private boolean isMeasurable(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
         final Guarantees guarantees = transport.guarantees();
         final boolean needsNetwork = experiment.usesHosts()
-                || !impairments(benchmark).isEmpty()
-                || benchmark.suite().plan().usesEmulatedLink();
+                || !experiment.impairments(benchmark).isEmpty()
+                || benchmark.has(SuiteTrait.NEEDS_LINK);
         if (!guarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             return skip(transport, "it does not preserve message boundaries; it can only be checked and served");
         }
@@ -228,21 +215,15 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             return skip(transport, transport.availability().reason());
         }
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
-            // The overview profile measures this transport in its other suites, so it is not reported as skipped.
-            return !isShortened(benchmark) && skip(transport, "its messages never cross a network");
-        }
-        if (isShortened(benchmark) && !isSupportedByLink(transport)) {
-            return skip(
-                    transport,
-                    "no loss recovery, because link " + experiment.link() + " cannot drop its packets;"
-                            + " link tun can" + tunHint());
+            return skip(transport, "its messages never cross a network");
         }
         if (benchmark.has(SuiteTrait.NEEDS_RELIABLE) && !guarantees.has(Guarantee.RELIABLE)) {
             return skip(
                     transport, benchmark.suiteName() + " (" + benchmark.methodName() + ") needs guaranteed delivery");
         }
+        final WireProtocol protocol = WireProtocol.of(transport.transport());
         if (benchmark.has(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
-                && (isBuiltInArq(transport) || WireProtocol.of(transport.transport()) == WireProtocol.AERON)) {
+                && (protocol == WireProtocol.DATAGRAMS || protocol == WireProtocol.AERON)) {
             return skip(
                     transport,
                     benchmark.suiteName() + " needs a TCP-based transport that can fill a link of several Gbit/s");
@@ -254,222 +235,113 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                         benchmark.suiteName() + " (" + benchmark.methodName() + ") needs a duplex transport");
     }
 
-    private boolean isShortened(final SelectedBenchmark benchmark) {
-        return experiment.profile().isShortened(benchmark.suite());
-    }
-
-    private boolean isSupportedByLink(final ConfiguredTransport transport) {
-        return experiment.link().isEmpty()
-                || Links.named(experiment.link())
-                        .unsupportedReason(Impairment.NONE, transport.spec().text())
-                        .isEmpty();
-    }
-
-    private static String tunHint() {
-        final Availability tun = Links.named("tun").availability();
-        return tun.isAvailable() ? ": use --link tun" : ", but " + tun.reason();
-    }
-
-    /** Returns the selected impairments that apply to a suite. */
-    private List<String> impairments(final SelectedBenchmark benchmark) {
-        return experiment.profile() == Profile.OVERVIEW && !isShortened(benchmark)
-                ? List.of()
-                : experiment.impairments();
-    }
-
     /** Records why a transport is skipped, and returns false. */
     private boolean skip(final ConfiguredTransport transport, final String reason) {
         skipped.put(transport.spec().text(), reason);
         return false;
     }
 
-    /** Returns whether the user selected neither transports nor variants. */
-    private boolean usesDefaultTransports() {
-        return experiment.transports().isEmpty() && !experiment.hasVariants();
-    }
-
-    private int rounds(final SelectedBenchmark benchmark) {
-        if (experiment.rounds() > 0) {
-            return experiment.rounds();
-        }
-        return usesDefaultTransports()
-                ? experiment.profile().roundsWithDefaultTransports(benchmark.suite())
-                : experiment.profile().rounds(benchmark.suite());
-    }
-
-    private List<PlannedRow> rows(
+    /** Combines each set of fixed parameters with all values of the benchmark's other parameters. */
+    private List<PlannedRow> crossProduct(
             final SelectedBenchmark benchmark,
-            final List<Map<String, String>> linkParams,
-            final Function<String, List<String>> defaults,
-            final int rounds) {
-        List<Map<String, String>> combinations = linkParams;
+            final List<Map<String, String>> fixedParams,
+            final Function<String, List<String>> valuesOfParam) {
+        List<Map<String, String>> combinations = fixedParams;
         for (final String param : benchmark.params().keySet()) {
-            if (linkParams.stream().noneMatch(link -> link.containsKey(param))) {
-                final List<String> values = selectedValues(benchmark, param).orElseGet(() -> defaults.apply(param));
+            if (fixedParams.stream().noneMatch(fixed -> fixed.containsKey(param))) {
+                final List<String> values = valuesOfParam.apply(param);
                 combinations = combinations.stream()
-                        .flatMap(combination -> values.stream().map(value -> with(combination, param, value)))
+                        .flatMap(combination -> values.stream().map(value -> merged(combination, Map.of(param, value))))
                         .toList();
             }
         }
-        return combinations.stream()
-                .map(values -> row(benchmark, values, rounds))
-                .toList();
+        return combinations.stream().map(values -> row(benchmark, values)).toList();
     }
 
-    /**
-     * Returns the values of a parameter if they are the same for all transports, or empty if the caller must supply
-     * defaults.
-     */
-    private Optional<List<String>> selectedValues(final SelectedBenchmark benchmark, final String param) {
-        final List<String> values = switch (param) {
+    private List<String> values(final SelectedBenchmark benchmark, final String param) {
+        final Optional<SamplePayload> samples = benchmark.workload().samples();
+        final List<String> values = benchmark.values(param);
+        return switch (param) {
             case Params.SERVER -> List.of(experiment.server().text());
-            case Params.RATE ->
-                experiment.rates().isEmpty() && isShortened(benchmark)
-                        ? List.of(Profile.OVERVIEW_RATE)
-                        : experiment.rates();
-            case Params.PAYLOAD ->
-                experiment.workload().samples().stream().map(SamplePayload::id).toList();
-            case Params.DATA ->
-                experiment.workload().samples().isPresent()
-                        ? List.of("samples")
-                        : List.copyOf(experiment.jmh().param(param));
-            case Params.MESSAGE_BYTES -> benchmark.has(Params.TRANSPORT) ? List.of() : sizes(benchmark);
-            default -> withBaselineValue(benchmark, param, experiment.jmh().param(param));
+            case Params.PAYLOAD -> samples.map(payload -> List.of(payload.id())).orElse(values);
+            case Params.DATA -> samples.isPresent() ? List.of("samples") : values;
+            case Params.MESSAGE_BYTES ->
+                benchmark.settings().sizes().isEmpty() ? values : PlannedWorkload.singleSizes(values);
+            // The values are compared with none. Variants are compared with each other instead.
+            default ->
+                benchmark.measuresEffectOf(param) && !experiment.hasVariants()
+                        ? Stream.concat(Stream.of(Suite.NONE), values.stream())
+                                .distinct()
+                                .toList()
+                        : values;
         };
-        return Optional.of(values).filter(selected -> !selected.isEmpty());
     }
 
-    /** Adds {@code none} if the values are compared with it. Variants are compared with each other instead. */
-    private List<String> withBaselineValue(
-            final SelectedBenchmark benchmark, final String param, final Collection<String> values) {
-        return benchmark.measuresEffectOf(param) && !experiment.hasVariants()
-                ? Stream.concat(Stream.of(Suite.NONE), values.stream())
-                        .distinct()
-                        .toList()
-                : List.copyOf(values);
-    }
-
+    /** Returns the values of a parameter that a transport can be measured with on this host. */
     private List<String> values(
             final SelectedBenchmark benchmark, final ConfiguredTransport transport, final String param) {
         final int maxBytes = transport.guarantees().maxMessageBytes();
+        final List<String> values = values(benchmark, param);
         return switch (param) {
             case Params.TRANSPORT -> List.of(transport.spec().text());
             case Params.MESSAGE_BYTES ->
-                sizes(benchmark).stream()
+                values.stream()
                         .filter(size -> Integer.parseInt(size) <= maxBytes
                                 || skip(transport, size + " B exceeds its max message size of " + maxBytes + " B"))
                         .toList();
-            case Params.SENDS ->
-                benchmark.has(SuiteTrait.OWN_DEFAULTS)
-                        ? benchmark.defaults(param)
-                        : experiment.profile().sends();
+            // A count that the user selected is rejected later, instead of being skipped.
             case Params.CONNECTIONS ->
-                experiment.profile().connections(benchmark.defaults(param)).stream()
-                        .filter(count -> experiment.isRemote()
-                                || OpenFiles.limitError(
-                                                Long.parseLong(count),
-                                                experiment.server().localEndpointsPerConnection())
-                                        .map(reason -> skip(transport, reason))
-                                        .orElse(true))
-                        .toList();
-            default -> benchmark.defaults(param);
+                experiment.isRemote() || benchmark.selection(param).isPresent()
+                        ? values
+                        : values.stream()
+                                .filter(count -> canOpen(count, transport))
+                                .toList();
+            default -> values;
         };
     }
 
-    private List<String> sizes(final SelectedBenchmark benchmark) {
-        if (experiment.sizesBytes().isEmpty() && benchmark.has(SuiteTrait.OWN_DEFAULTS)) {
-            return benchmark.defaults(Params.MESSAGE_BYTES);
+    private boolean canOpen(final String connectionCount, final ConfiguredTransport transport) {
+        if (!connectionCount.matches("\\d{1,9}")) {
+            throw new ExperimentException("profile", "connections=" + connectionCount + " is not a whole number");
         }
-        return (experiment.sizesBytes().isEmpty() ? experiment.profile().sizesBytes() : experiment.sizesBytes())
-                .stream().map(String::valueOf).toList();
-    }
-
-    /** Returns the link parameters of each scenario; one empty map for plain loopback. */
-    private List<Map<String, String>> linkParams(
-            final SelectedBenchmark benchmark, final @Nullable ConfiguredTransport transport) {
-        if (transport == null || !benchmark.suite().plan().usesEmulatedLink()) {
-            return impairments(benchmark).isEmpty()
-                    ? List.of(Map.of())
-                    : impairments(benchmark).stream()
-                            .map(impairment -> Map.of(Params.IMPAIR, impairment))
-                            .toList();
-        }
-        final boolean isTcp = WireProtocol.of(transport.transport()) == WireProtocol.TCP;
-        final Set<Map<String, String>> linkParams = new LinkedHashSet<>();
-        for (final LinkConfig linkConfig : linkConfigs(benchmark.suite().plan().grid(), transport)) {
-            final boolean hasTcpSettings =
-                    isTcp && !Impairment.parse(linkConfig.impairment()).isNone();
-            for (final String congestion : jmhValues(Params.CONGESTION, linkConfig.congestion())) {
-                for (final String rtoMin : jmhValues(Params.RTO_MIN, linkConfig.rtoMin())) {
-                    linkParams.add(Map.of(
-                            Params.IMPAIR, linkConfig.impairment(),
-                            Params.CONGESTION, hasTcpSettings ? congestion : WireProtocol.HOST_DEFAULT,
-                            Params.RTO_MIN, hasTcpSettings ? rtoMin : WireProtocol.HOST_DEFAULT));
-                }
-            }
-        }
-        return List.copyOf(linkParams);
-    }
-
-    private List<LinkConfig> linkConfigs(final LinkGrid grid, final ConfiguredTransport transport) {
-        final boolean isThorough = experiment.profile() == Profile.THOROUGH;
-        if (experiment.usesHosts()) {
-            return List.of(LinkConfig.of(Impairment.NONE.text()));
-        }
-        if (experiment.impairments().isEmpty()) {
-            if (isBuiltInArq(transport) && experiment.transports(variant).isEmpty()) {
-                return grid.minimal();
-            }
-            return isThorough ? grid.thorough() : grid.standard();
-        }
-        final List<String> congestionControls =
-                grid.thorough().stream().map(LinkConfig::congestion).distinct().toList();
-        return experiment.impairments().stream()
-                .flatMap(text -> grid.addsLossless() && experiment.profile() != Profile.OVERVIEW
-                        ? Stream.of(Impairment.parse(text).withoutLoss().text(), text)
-                        : Stream.of(text))
-                .map(LinkConfig::of)
-                .flatMap(linkConfig -> isThorough
-                        ? congestionControls.stream().map(linkConfig::withCongestion)
-                        : Stream.of(linkConfig))
-                .toList();
-    }
-
-    private Collection<String> jmhValues(final String param, final String defaultValue) {
-        final Collection<String> selected = experiment.jmh().param(param);
-        return selected.isEmpty() ? List.of(defaultValue) : selected;
+        return OpenFiles.limitError(
+                        Long.parseLong(connectionCount), experiment.server().localEndpointsPerConnection())
+                .map(reason -> skip(transport, reason))
+                .orElse(true);
     }
 
     /**
-     * Returns additional rows with two client threads, at the highest eligible connection count. The list is empty if
-     * the user set the thread count or the connection count.
+     * Returns the link parameters of each scenario; one empty map for plain loopback. The TCP settings apply only to TCP
+     * over an impaired link.
      */
-    private List<PlannedRow> multiThreadedRows(
-            final SelectedBenchmark benchmark, final ConfiguredTransport transport, final Collection<PlannedRow> rows) {
-        final List<String> selectedParams = experiment.jmh().paramNames();
-        if (!benchmark.has(Params.CLIENT_THREADS)
-                || selectedParams.contains(Params.CLIENT_THREADS)
-                || selectedParams.contains(Params.CONNECTIONS)
-                || transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION)
-                || transport.guarantees().has(Guarantee.THREAD_CONFINED)) {
-            return List.of();
+    private List<Map<String, String>> linkParams(final SelectedBenchmark benchmark, final boolean isTcp) {
+        final List<String> impairments = experiment.impairments(benchmark).isEmpty()
+                ? benchmark.defaults(Params.IMPAIR)
+                : experiment.impairments(benchmark);
+        final List<Map<String, String>> linkParams = new ArrayList<>();
+        for (final String impairment : impairments) {
+            final boolean hasTcpSettings =
+                    isTcp && !Impairment.parse(impairment).isNone();
+            for (final String congestion : tcpValues(benchmark, Params.CONGESTION, hasTcpSettings)) {
+                for (final String rtoMin : tcpValues(benchmark, Params.RTO_MIN, hasTcpSettings)) {
+                    linkParams.add(
+                            Map.of(Params.IMPAIR, impairment, Params.CONGESTION, congestion, Params.RTO_MIN, rtoMin));
+                }
+            }
         }
-        final int maxConnections = rows.stream()
-                .mapToInt(PlannedRow::connections)
-                .filter(count -> count > 1 && count <= MAX_MULTI_THREADED_CONNECTIONS)
-                .max()
-                .orElse(-1);
-        return rows.stream()
-                .filter(row -> row.connections() == maxConnections)
-                .map(row -> row(benchmark, with(row.params(), Params.CLIENT_THREADS, "2"), row.rounds()))
-                .toList();
+        return linkParams.isEmpty() ? List.of(Map.of()) : linkParams;
     }
 
-    private PlannedRow row(final SelectedBenchmark benchmark, final Map<String, String> values, final int rounds) {
+    private static List<String> tcpValues(
+            final SelectedBenchmark benchmark, final String param, final boolean hasTcpSettings) {
+        return hasTcpSettings && benchmark.has(param) ? benchmark.values(param) : List.of(WireProtocol.HOST_DEFAULT);
+    }
+
+    private PlannedRow row(final SelectedBenchmark benchmark, final Map<String, String> values) {
         final Map<String, String> params = new LinkedHashMap<>();
         Stream.concat(benchmark.params().keySet().stream(), Stream.of(Params.IMPAIR))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
-        // Without these defaults, a row has the same identity as in runs of builds without workloads.
+        // A row names only the workload parameters that are in use.
         params.remove(Params.WORKLOAD, Workload.NO_SIZES);
         params.remove(Params.PAYLOAD, Workload.RANDOM_PAYLOAD);
         if (experiment.workload().hasTrace()) {
@@ -481,7 +353,11 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         if (variant.isNamed()) {
             params.put(Params.VARIANT, variant.name());
         }
-        return new PlannedRow(benchmark.benchmark(), params, label.toString(), rounds);
+        return new PlannedRow(
+                benchmark.benchmark(),
+                params,
+                label.toString(),
+                benchmark.settings().rounds());
     }
 
     /**
@@ -489,8 +365,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
      */
     private String label(final SelectedBenchmark benchmark, final String name, final String value) {
         if (Params.LINK_PARAMS.contains(name)) {
-            final boolean isDefault = List.of(
-                            WireProtocol.HOST_DEFAULT, Impairment.NONE.text(), LinkConfig.LINUX_RTO_MIN)
+            final boolean isDefault = List.of(WireProtocol.HOST_DEFAULT, Impairment.NONE.text(), LINUX_RTO_MIN)
                     .contains(value);
             return isDefault ? "" : ' ' + value;
         }
@@ -505,12 +380,6 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     private static Map<String, String> merged(final Map<String, String> params, final Map<String, String> more) {
         final Map<String, String> copy = new LinkedHashMap<>(params);
         copy.putAll(more);
-        return copy;
-    }
-
-    private static Map<String, String> with(final Map<String, String> params, final String name, final String value) {
-        final Map<String, String> copy = new LinkedHashMap<>(params);
-        copy.put(name, value);
         return copy;
     }
 }

@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
  * @param forkTime the estimated mean duration of a fork, including its start-up.
  * @param variants the compared variants, or a single unnamed variant.
  * @param baseline the selected baseline; empty to use the first variant or value.
+ * @param jmhByBenchmark the JMH options of the forks of each benchmark.
  */
 public record RunPlan(
         List<PlannedRow> rows,
@@ -38,7 +39,8 @@ public record RunPlan(
         Duration forkTime,
         List<PlannedVariant> variants,
         String baseline,
-        SlicePlan slices) {
+        SlicePlan slices,
+        Map<String, JmhArguments> jmhByBenchmark) {
     /** The increment of SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014). */
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
@@ -48,26 +50,48 @@ public record RunPlan(
         transports = List.copyOf(transports);
         skipped = Collections.unmodifiableMap(new LinkedHashMap<>(skipped));
         variants = List.copyOf(variants);
+        jmhByBenchmark = Map.copyOf(jmhByBenchmark);
     }
 
-    /** Creates a plan without variants and slices. */
+    /** Creates a plan without variants and slices, whose forks all have the same JMH options. */
     public RunPlan(
             final List<PlannedRow> rows,
             final int rounds,
             final long seed,
             final List<ConfiguredTransport> transports,
-            final Duration forkTime) {
-        this(rows, rounds, seed, transports, Map.of(), forkTime, List.of(PlannedVariant.DEFAULT), "", SlicePlan.NONE);
+            final Duration forkTime,
+            final JmhArguments jmh) {
+        this(
+                rows,
+                rounds,
+                seed,
+                transports,
+                Map.of(),
+                forkTime,
+                List.of(PlannedVariant.DEFAULT),
+                "",
+                SlicePlan.NONE,
+                rows.stream()
+                        .map(PlannedRow::benchmark)
+                        .distinct()
+                        .collect(Collectors.toMap(name -> name, name -> jmh)));
+    }
+
+    /** Returns the JMH options of a row's forks. */
+    public JmhArguments jmh(final PlannedRow row) {
+        return Objects.requireNonNull(jmhByBenchmark.get(row.benchmark()), row.benchmark());
     }
 
     /** Returns a copy with the given rows and number of rounds. */
     public RunPlan withRows(final List<PlannedRow> newRows, final int newRounds) {
-        return new RunPlan(newRows, newRounds, seed, transports, skipped, forkTime, variants, baseline, slices);
+        return new RunPlan(
+                newRows, newRounds, seed, transports, skipped, forkTime, variants, baseline, slices, jmhByBenchmark);
     }
 
     /** Returns a copy with the given slice plan and estimated fork duration. */
     public RunPlan withSlices(final SlicePlan newSlices, final Duration newForkTime) {
-        return new RunPlan(rows, rounds, seed, transports, skipped, newForkTime, variants, baseline, newSlices);
+        return new RunPlan(
+                rows, rounds, seed, transports, skipped, newForkTime, variants, baseline, newSlices, jmhByBenchmark);
     }
 
     /** Returns the rows of a variant. */
@@ -147,19 +171,13 @@ public record RunPlan(
 
     /** Returns whether a benchmark has rows for two variants, or for two values of its compared parameter. */
     public boolean hasComparison() {
-        final Set<String> noiseFloors = transports.stream()
-                .filter(transport -> !transport.guarantees().has(Guarantee.CROSSES_PROCESSES))
-                .map(transport -> transport.spec().text())
-                .collect(Collectors.toSet());
         final Map<String, Set<String>> values = new HashMap<>();
         for (final PlannedRow row : rows) {
             final String param = variants.get(0).isNamed()
                     ? Params.VARIANT
                     : Suites.forPlanning(row.benchmark()).comparedParameter();
-            if (!param.equals(Params.TRANSPORT) || !noiseFloors.contains(row.transport())) {
-                values.computeIfAbsent(row.benchmark(), any -> new HashSet<>())
-                        .add(row.params().getOrDefault(param, ""));
-            }
+            values.computeIfAbsent(row.benchmark(), any -> new HashSet<>())
+                    .add(row.params().getOrDefault(param, ""));
         }
         return hasEffectComparison() || values.values().stream().anyMatch(comparedValues -> comparedValues.size() > 1);
     }

@@ -2,16 +2,11 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,13 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * Expands an experiment into rows. The plan depends only on the experiment, the build and the available transports, so
- * a run can be reproduced from its stored experiment. Immutable.
+ * Expands an experiment into rows: the cross product of its variants, benchmarks, transports and parameters. The plan
+ * depends only on the experiment, the build and the available transports, so a run can be reproduced from its stored
+ * experiment. Immutable.
  */
 public final class RunPlanner {
     /** The estimated time of a fork outside its iterations: two JVM starts and the verification passes. */
@@ -39,11 +34,8 @@ public final class RunPlanner {
      */
     private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
 
-    /**
-     * The default transports with the highest priority. They are the last to be skipped if the time budget is exceeded.
-     */
-    private static final List<String> PREFERRED_TRANSPORTS =
-            List.of("tcp-nio", "aeron-udp", "aeron-ipc", "tcp-blocking", "tcp-nio?wait=select");
+    /** The time up to which a fork is extended to cover a whole trace. */
+    private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
 
     private static final double MS_PER_SECOND = 1e3;
 
@@ -70,7 +62,7 @@ public final class RunPlanner {
         final PlanValidation validation = new PlanValidation(experiment, benchmarks);
         validation.checkSupport();
         final WorkloadValidation workloadValidation = new WorkloadValidation(experiment);
-        workloadValidation.checkOptions();
+        benchmarks.forEach(workloadValidation::checkOptions);
         final Map<String, String> skipped = new LinkedHashMap<>();
         final Map<PlannedRow, Optional<ConfiguredTransport>> rows = new LinkedHashMap<>();
         for (final PlannedVariant variant : experiment.variants()) {
@@ -78,10 +70,7 @@ public final class RunPlanner {
             benchmarks.stream()
                     .filter(benchmark -> !benchmark.has(Params.TRANSPORT))
                     .forEach(benchmark -> factory.rows(benchmark).forEach(row -> rows.put(row, Optional.empty())));
-            final Map<PlannedRow, ConfiguredTransport> variantRows =
-                    experiment.transports(variant).isEmpty()
-                            ? defaultRows(factory, benchmarks)
-                            : selectedRows(factory, benchmarks);
+            final Map<PlannedRow, ConfiguredTransport> variantRows = transportRows(factory, benchmarks);
             PlanValidation.checkProperties(variant, variantRows.values());
             variantRows.forEach(
                     (row, transport) -> workloadValidation.checkSamples(row, transport, factory.registry()));
@@ -96,26 +85,24 @@ public final class RunPlanner {
         validation.checkScenarios(plannedRows);
         final long forkCount =
                 plannedRows.stream().mapToLong(PlannedRow::rounds).sum();
+        final Map<String, JmhArguments> jmhByBenchmark = new HashMap<>();
+        benchmarks.forEach(benchmark -> jmhByBenchmark.put(benchmark.benchmark(), jmh(benchmark)));
         final RunPlan plan = new RunPlan(
                 plannedRows,
-                experiment.rounds() > 0
-                        ? experiment.rounds()
-                        : experiment.profile().rounds(),
+                plannedRows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
                 experiment.seed(),
                 List.copyOf(transports.values()),
                 skipped,
                 Duration.ZERO,
                 experiment.variants(),
                 validation.baseline(plannedRows),
-                SlicePlan.NONE);
+                SlicePlan.NONE,
+                jmhByBenchmark);
         final Map<String, Transports> registryByVariant = new HashMap<>();
         experiment.variants().forEach(variant -> registryByVariant.put(variant.name(), registries.apply(variant)));
-        final SlicePlan slices = SlicePlan.of(
-                experiment, plan.scenarios(), row -> Objects.requireNonNull(registryByVariant.get(row.variant())));
-        return plan.withSlices(
-                slices,
-                duration(experiment, plannedRows, slices.slicedRows()::containsKey)
-                        .dividedBy(forkCount));
+        final SlicePlan slices =
+                SlicePlan.of(experiment, plan, row -> Objects.requireNonNull(registryByVariant.get(row.variant())));
+        return plan.withSlices(slices, duration(plan, slices).dividedBy(forkCount));
     }
 
     /** Returns one warning for each selected workload option that applies to only some of the suites. */
@@ -124,162 +111,149 @@ public final class RunPlanner {
     }
 
     private List<SelectedBenchmark> selectBenchmarks(final Experiment experiment) {
+        for (final SuiteSettings settings : experiment.profile().settings()) {
+            if (!settings.isShared()) {
+                ExperimentException.attributeTo("profile", () -> catalog.find(settings.suite()));
+            }
+            for (final String param : JmhArguments.params(settings.jmh()).keySet()) {
+                if (!catalog.hasParam(param)) {
+                    throw new ExperimentException(
+                            "profile", "the profile sets -p " + param + ", which no benchmark has");
+                }
+            }
+        }
         final Map<String, SelectedBenchmark> benchmarks = new LinkedHashMap<>();
-        for (final String name : experiment.suites()) {
+        final List<List<SelectedBenchmark>> unsupportedSuites = new ArrayList<>();
+        for (final String name : experiment.suitesOrDefaults()) {
             final List<SelectedBenchmark> suiteBenchmarks =
                     ExperimentException.attributeTo("suites", () -> catalog.find(name)).stream()
-                            .map(benchmark -> new SelectedBenchmark(
-                                    name, benchmark, Suites.forPlanning(benchmark), catalog.params(benchmark)))
+                            .map(benchmark -> select(experiment, name, benchmark))
                             .toList();
-            new WorkloadValidation(experiment)
-                    .supported(suiteBenchmarks)
-                    .forEach(benchmark -> benchmarks.putIfAbsent(benchmark.benchmark(), benchmark));
+            // For example, a trace excludes the closed loop of a suite that also has an open loop.
+            final List<SelectedBenchmark> supported = suiteBenchmarks.stream()
+                    .filter(benchmark -> benchmark.workload().isSupportedBy(benchmark))
+                    .toList();
+            supported.forEach(benchmark -> benchmarks.putIfAbsent(benchmark.benchmark(), benchmark));
+            if (supported.isEmpty()) {
+                unsupportedSuites.add(suiteBenchmarks);
+            }
+        }
+        // Skips the profile's suites that do not support the workload.
+        if (!unsupportedSuites.isEmpty() && (!experiment.suites().isEmpty() || benchmarks.isEmpty())) {
+            throw WorkloadValidation.unsupported(unsupportedSuites.get(0));
         }
         return List.copyOf(benchmarks.values());
     }
 
-    private static Map<PlannedRow, ConfiguredTransport> selectedRows(
-            final RowFactory factory, final List<SelectedBenchmark> benchmarks) {
-        final PlannedVariant variant = factory.variant();
-        final String key = variant.transport().isEmpty() ? "transports" : variant.key("transport");
-        final Map<String, ConfiguredTransport> selectedTransports = new LinkedHashMap<>();
-        for (final String spec : factory.experiment().transports(variant)) {
-            final ConfiguredTransport transport = ExperimentException.attributeTo(
-                    key, () -> factory.registry().resolve(spec));
-            if (selectedTransports.put(transport.spec().text(), transport) != null) {
-                throw new ExperimentException(key, "--transports names '" + spec + "' twice");
-            }
-        }
-        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
-        final Set<String> measuredSpecs = new HashSet<>();
-        selectedTransports.forEach((spec, transport) -> {
-            for (final SelectedBenchmark benchmark : benchmarks) {
-                final Map<PlannedRow, ConfiguredTransport> benchmarkRows = ExperimentException.attributeTo(
-                        key, () -> factory.selectedRows(benchmark, transport, selectedTransports.values()));
-                rows.putAll(benchmarkRows);
-                benchmarkRows
-                        .values()
-                        .forEach(rowTransport -> measuredSpecs.addAll(
-                                List.of(spec, rowTransport.spec().text())));
-            }
-        });
-        for (final String spec : selectedTransports.keySet()) {
-            if (!measuredSpecs.contains(spec)) {
-                throw new ExperimentException(
-                        key,
-                        spec + " cannot be measured: "
-                                + factory.skipped().getOrDefault(spec, "no selected suite has a row for it"));
-            }
-        }
-        return rows;
+    private SelectedBenchmark select(final Experiment experiment, final String suiteName, final String benchmark) {
+        final SuiteSettings settings =
+                SuiteSettings.merge(experiment.allSettings().filter(each -> each.appliesTo(benchmark)));
+        return new SelectedBenchmark(
+                suiteName,
+                benchmark,
+                Suites.forPlanning(benchmark),
+                catalog.params(benchmark),
+                experiment.selections().stream()
+                        .filter(selection -> selection.appliesTo(benchmark))
+                        .toList(),
+                settings,
+                experiment.workload().withDistributionsOf(settings.sizes()));
     }
 
-    private static Map<PlannedRow, ConfiguredTransport> defaultRows(
+    /** Returns a benchmark's JMH options. The profile's measurement time is extended to cover a trace. */
+    private static JmhArguments jmh(final SelectedBenchmark benchmark) {
+        final SuiteSettings settings = benchmark.settings();
+        final JmhArguments jmh =
+                ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(settings.jmh(), settings.warmup()));
+        long replayMs = 0;
+        for (final PlannedSizes sizes : benchmark.workload().sizes()) {
+            for (final String rate : settings.rates()) {
+                replayMs = Math.max(replayMs, sizes.replayTime(rate).toMillis());
+            }
+        }
+        replayMs = Math.min(replayMs, MAX_DEFAULT_REPLAY_TIME.toMillis());
+        if (replayMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS)
+                || benchmark.selections().stream().anyMatch(each -> JmhArguments.contains(each.jmh(), "-r"))) {
+            return jmh;
+        }
+        final List<String> arguments = new ArrayList<>(settings.jmh());
+        arguments.addAll(List.of("-r", replayMs + "ms"));
+        return JmhArguments.parse(arguments, settings.warmup());
+    }
+
+    /**
+     * Returns the rows of the benchmarks that have a transport, ordered by transport. A default transport may have no
+     * row, but one that the user selected must have one.
+     */
+    private static Map<PlannedRow, ConfiguredTransport> transportRows(
             final RowFactory factory, final List<SelectedBenchmark> benchmarks) {
-        final Experiment experiment = factory.experiment();
-        final Map<String, List<SelectedBenchmark>> benchmarksBySpec = new LinkedHashMap<>();
-        final List<String> defaultSpecs = defaultSpecsByPriority(factory.registry());
+        final Map<String, Map<PlannedRow, ConfiguredTransport>> rowsBySpec = new LinkedHashMap<>();
+        final Map<String, Set<String>> selectedSpecsByKey = new LinkedHashMap<>();
+        final Map<String, Set<String>> measuredSpecsByKey = new HashMap<>();
         for (final SelectedBenchmark benchmark : benchmarks) {
-            if (benchmark.has(Params.TRANSPORT)) {
-                (benchmark.has(SuiteTrait.OWN_DEFAULTS) ? benchmark.defaults(Params.TRANSPORT) : defaultSpecs)
-                        .forEach(spec -> benchmarksBySpec
-                                .computeIfAbsent(spec, any -> new ArrayList<>())
-                                .add(benchmark));
+            final Optional<String> selectionKey = factory.transportKey(benchmark);
+            final String key = selectionKey.orElse("profile");
+            final Map<String, ConfiguredTransport> transports = factory.transports(benchmark, key);
+            if (selectionKey.isPresent()) {
+                selectedSpecsByKey
+                        .computeIfAbsent(key, any -> new LinkedHashSet<>())
+                        .addAll(transports.keySet());
             }
+            final Set<String> measuredSpecs = measuredSpecsByKey.computeIfAbsent(key, any -> new HashSet<>());
+            transports.forEach((spec, transport) -> {
+                final Map<PlannedRow, ConfiguredTransport> rows = ExperimentException.attributeTo(
+                        key, () -> factory.rows(benchmark, transport, transports.values()));
+                rowsBySpec.computeIfAbsent(spec, any -> new LinkedHashMap<>()).putAll(rows);
+                for (final ConfiguredTransport measured : rows.values()) {
+                    measuredSpecs.addAll(List.of(spec, measured.spec().text()));
+                }
+            });
         }
-        final Duration budget = experiment
-                .profile()
-                .budget(benchmarks.stream().map(SelectedBenchmark::suite).toList());
-        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
-        benchmarksBySpec.forEach((spec, specBenchmarks) -> {
-            final Map<PlannedRow, ConfiguredTransport> candidateRows = new LinkedHashMap<>(rows);
-            specBenchmarks.forEach(benchmark -> candidateRows.putAll(factory.defaultRows(benchmark, spec)));
-            if (candidateRows.size() == rows.size()
-                    || !hasTwoComparableTransports(rows.values())
-                    || duration(experiment, candidateRows.keySet(), row -> false)
-                                    .compareTo(budget)
-                            <= 0) {
-                rows.putAll(candidateRows);
-            } else {
-                factory.skipped()
-                        .put(
-                                spec,
-                                "exceeds the " + experiment.profile().label() + " profile's budget of "
-                                        + budget.toSeconds() + " s" + (experiment.hasVariants() ? " per variant" : "")
-                                        + "; select with --transports");
+        selectedSpecsByKey.forEach((key, specs) -> {
+            for (final String spec : specs) {
+                if (!measuredSpecsByKey.getOrDefault(key, Set.of()).contains(spec)) {
+                    throw new ExperimentException(
+                            key,
+                            spec + " cannot be measured: "
+                                    + factory.skipped().getOrDefault(spec, "no selected suite has a row for it"));
+                }
             }
         });
+        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
+        rowsBySpec.values().forEach(rows::putAll);
         return rows;
     }
 
-    /**
-     * Returns whether at least two inter-process transports are planned. The time budget never excludes the first two,
-     * because a comparison needs both.
-     */
-    private static boolean hasTwoComparableTransports(final Collection<ConfiguredTransport> plannedTransports) {
-        return plannedTransports.stream()
-                        .filter(transport -> transport.guarantees().has(Guarantee.CROSSES_PROCESSES))
-                        .map(ConfiguredTransport::spec)
-                        .distinct()
-                        .count()
-                >= 2;
+    private static Duration duration(final RunPlan plan, final SlicePlan slices) {
+        Duration duration = Duration.ZERO;
+        for (final PlannedRow row : plan.rows()) {
+            final Slicing slicing = slices.slicedRows().get(row);
+            final Duration forkTime =
+                    slicing == null ? iterationTime(row, plan.jmh(row)) : slicedTime(row, plan.jmh(row), slicing);
+            duration = duration.plus(forkTime.plus(FORK_OVERHEAD).multipliedBy(row.rounds()));
+        }
+        return duration;
     }
 
-    /**
-     * Returns the specs of all transports in priority order: the noise floor first, then the preferred transports, then
-     * the others, with the ARQ protocols last.
-     */
-    private static List<String> defaultSpecsByPriority(final Transports registry) {
-        final Map<Boolean, List<String>> byCrossesProcesses = registry.transports().keySet().stream()
-                .map(registry::resolve)
-                .sorted(Comparator.comparing(RowFactory::isBuiltInArq)
-                        .thenComparing(transport -> transport.guarantees().has(Guarantee.ALLOCATES)))
-                .collect(Collectors.partitioningBy(
-                        transport -> transport.guarantees().has(Guarantee.CROSSES_PROCESSES),
-                        Collectors.mapping(transport -> transport.spec().text(), Collectors.toList())));
-        final Set<String> specs = new LinkedHashSet<>(byCrossesProcesses.getOrDefault(false, List.of()));
-        PREFERRED_TRANSPORTS.stream()
-                .filter(spec -> registry.transports()
-                        .containsKey(TransportSpec.parse(spec).transport().name()))
-                .forEach(specs::add);
-        specs.addAll(byCrossesProcesses.getOrDefault(true, List.of()));
-        return List.copyOf(specs);
-    }
-
-    private static Duration duration(
-            final Experiment experiment, final Collection<PlannedRow> rows, final Predicate<PlannedRow> isSliced) {
-        return rows.stream()
-                .map(row -> (isSliced.test(row) ? slicedTime(experiment, row) : iterationTime(experiment, row))
-                        .plus(FORK_OVERHEAD)
-                        .multipliedBy(row.rounds()))
-                .reduce(Duration.ZERO, Duration::plus);
-    }
-
-    private static Duration slicedTime(final Experiment experiment, final PlannedRow row) {
-        final Slicing slicing = Slicing.of(row, experiment.profile(), experiment.jmh());
-        final boolean isAdaptive = !experiment
-                .jmh()
-                .warmUpLimit(experiment.profile(), Suites.forPlanning(row.benchmark()))
-                .isZero();
+    private static Duration slicedTime(final PlannedRow row, final JmhArguments jmh, final Slicing slicing) {
         final Duration adaptiveWarmUpTime =
                 row.params().containsKey(Params.RATE) ? JmhArguments.JIT_WARM_UP_ESTIMATE : SLICED_WARM_UP_ESTIMATE;
         return slicing.sliceTime()
                 .multipliedBy(slicing.slices())
                 .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
-                .plus(isAdaptive ? adaptiveWarmUpTime : Duration.ZERO);
+                .plus(jmh.warmUpLimit().isZero() ? Duration.ZERO : adaptiveWarmUpTime);
     }
 
-    private static Duration iterationTime(final Experiment experiment, final PlannedRow row) {
+    private static Duration iterationTime(final PlannedRow row, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final Duration plannedDuration = experiment.jmh().forkTime(experiment.profile(), suite);
+        final Duration plannedDuration = jmh.forkTime(suite);
         final String rate = row.params().get(Params.RATE);
         if (rate == null) {
             return plannedDuration;
         }
         // An iteration cannot end before its first message is sent.
         final double ratePerSecond = Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
-        final Duration minDuration =
-                Duration.ofMillis((long) (experiment.jmh().iterations(suite) * MS_PER_SECOND / ratePerSecond));
+        final Duration minDuration = Duration.ofMillis((long) (jmh.iterations(suite) * MS_PER_SECOND / ratePerSecond));
         return plannedDuration.compareTo(minDuration) > 0 ? plannedDuration : minDuration;
     }
 }

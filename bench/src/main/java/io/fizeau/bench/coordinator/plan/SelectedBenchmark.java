@@ -5,15 +5,27 @@ import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteTrait;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * A benchmark that the user selected.
+ * A benchmark of a run, with its settings.
  *
  * @param suiteName the value of {@code --suites} that selected the benchmark.
  * @param benchmark the fully qualified name.
- * @param params the default values of each parameter.
+ * @param params the values of each parameter, as the benchmark declares them.
+ * @param selections the user's settings that apply to the benchmark; a later element overrides an earlier one.
+ * @param settings the profile's settings, overridden by the user's.
+ * @param workload the size distributions or the trace, and the samples.
  */
-record SelectedBenchmark(String suiteName, String benchmark, Suite suite, Map<String, List<String>> params) {
+record SelectedBenchmark(
+        String suiteName,
+        String benchmark,
+        Suite suite,
+        Map<String, List<String>> params,
+        List<SuiteSettings> selections,
+        SuiteSettings settings,
+        PlannedWorkload workload) {
     boolean has(final String param) {
         return params.containsKey(param);
     }
@@ -24,6 +36,25 @@ record SelectedBenchmark(String suiteName, String benchmark, Suite suite, Map<St
 
     List<String> defaults(final String param) {
         return params.getOrDefault(param, List.of());
+    }
+
+    /** Returns the values of a parameter: those of the settings, or else the benchmark's own. */
+    List<String> values(final String param) {
+        return settings.params().getOrDefault(param, defaults(param));
+    }
+
+    /** Returns the user's settings that determine a parameter; empty if its values are defaults. */
+    Optional<SuiteSettings> selection(final String param) {
+        return selection(selection -> selection.params().containsKey(param));
+    }
+
+    /** Returns the user's settings that determine the impairments; empty if they are defaults. */
+    Optional<SuiteSettings> impairmentSelection() {
+        return selection(selection -> !selection.impairments().isEmpty());
+    }
+
+    private Optional<SuiteSettings> selection(final Predicate<SuiteSettings> setsValue) {
+        return selections.stream().filter(setsValue).reduce((earlier, later) -> later);
     }
 
     /** Returns whether each transport is compared with itself without layers and security. */

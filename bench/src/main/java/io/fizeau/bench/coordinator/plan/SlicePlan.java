@@ -38,28 +38,27 @@ public record SlicePlan(
      * @param registries returns the transports of a row's variant.
      */
     static SlicePlan of(
-            final Experiment experiment,
-            final List<List<PlannedRow>> scenarios,
-            final Function<PlannedRow, Transports> registries) {
+            final Experiment experiment, final RunPlan plan, final Function<PlannedRow, Transports> registries) {
         if (!experiment.isSliced()) {
             return NONE;
         }
         final Map<PlannedRow, Slicing> slicedRows = new HashMap<>();
         final Map<PlannedRow, String> exclusionReasons = new HashMap<>();
         final Map<String, List<String>> suitesByStatus = new LinkedHashMap<>();
-        for (final List<PlannedRow> rows : scenarios) {
-            final Optional<String> exclusionReason = Slicing.exclusionReason(experiment, rows.get(0))
+        for (final List<PlannedRow> rows : plan.scenarios()) {
+            final Optional<String> exclusionReason = Slicing.exclusionReason(
+                            experiment, rows.get(0), plan.jmh(rows.get(0)))
                     .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))
                         .ifPresentOrElse(
                                 reason -> exclusionReasons.put(row, reason),
-                                () -> slicedRows.put(row, Slicing.of(row, experiment.profile(), experiment.jmh()))));
+                                () -> slicedRows.put(row, Slicing.of(row, plan.jmh(row)))));
             }
             suitesByStatus
                     .computeIfAbsent(
                             exclusionReason
-                                    .or(() -> Optional.of("a transport cannot be stopped")
+                                    .or(() -> Optional.of("a transport cannot be suspended")
                                             .filter(reason -> rows.stream()
                                                             .filter(slicedRows::containsKey)
                                                             .count()

@@ -44,9 +44,9 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     /** Returns the slicing of a row's fork. The slices add up to the fork's measurement time. */
-    public static Slicing of(final PlannedRow row, final Profile profile, final JmhArguments jmh) {
+    public static Slicing of(final PlannedRow row, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final long iterationNs = jmh.measurementTime(profile, suite).convertTo(TimeUnit.NANOSECONDS);
+        final long iterationNs = jmh.measurementTime().convertTo(TimeUnit.NANOSECONDS);
         final long sliceNs = row.params().containsKey(Params.RATE)
                 ? MAX_SLICE_TIME.toNanos()
                 : Math.max(
@@ -54,8 +54,8 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
                         Math.min(MAX_SLICE_TIME.toNanos(), iterationNs / MAX_SLICES_PER_ITERATION));
         final int slicesPerIteration = (int) Math.max(1, iterationNs / sliceNs);
         final int slices = slicesPerIteration * jmh.measurementIterations();
-        final Duration warmUp = Duration.ofNanos(jmh.warmupTime(profile, suite).convertTo(TimeUnit.NANOSECONDS));
-        final boolean isAdaptive = !jmh.warmUpLimit(profile, suite).isZero();
+        final Duration warmUp = Duration.ofNanos(jmh.warmupTime(suite).convertTo(TimeUnit.NANOSECONDS));
+        final boolean isAdaptive = !jmh.warmUpLimit().isZero();
         return new Slicing(
                 isAdaptive ? WARM_UP_SLICES : jmh.warmupIterations(suite),
                 // The slice boundaries and the adaptive warm-up take most of the warm-up time, so the slices are
@@ -67,10 +67,10 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     }
 
     /** Returns why a row of an experiment cannot be sliced; empty if it can. */
-    static Optional<String> exclusionReason(final Experiment experiment, final PlannedRow row) {
+    static Optional<String> exclusionReason(final Experiment experiment, final PlannedRow row, final JmhArguments jmh) {
         final SuitePlan plan = Suites.forPlanning(row.benchmark()).plan();
         final String reason;
-        if (plan.usesEmulatedLink() || row.params().containsKey(Params.IMPAIR)) {
+        if (plan.has(SuiteTrait.NEEDS_LINK) || row.params().containsKey(Params.IMPAIR)) {
             reason = "emulated link";
         } else if (Suites.of(row.benchmark()).isEmpty()) {
             reason = "a plain JMH benchmark";
@@ -78,8 +78,8 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
             reason = "the suite needs continuous operation";
         } else if (experiment.usesHosts() || experiment.server().isExternal()) {
             reason = "remote server";
-        } else if (!experiment.jmh().options().getProfilers().isEmpty()
-                || experiment.jmh().options().shouldDoGC().orElse(false)) {
+        } else if (!jmh.options().getProfilers().isEmpty()
+                || jmh.options().shouldDoGC().orElse(false)) {
             reason = "-prof and -gc act on every iteration";
         } else if (experiment.workload().hasTrace()) {
             reason = "slices would cut the bursts of the trace";

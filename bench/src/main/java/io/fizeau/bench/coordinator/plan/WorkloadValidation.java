@@ -11,21 +11,13 @@ import java.util.List;
 
 /** Rejects a workload that a suite, a server or a transport cannot measure. Throws {@link ExperimentException}. */
 record WorkloadValidation(Experiment experiment) {
-    /**
-     * Returns those benchmarks of a suite that can send the workload. For example, a trace excludes the closed loop of a
-     * suite that also has an open loop.
-     */
-    List<SelectedBenchmark> supported(final List<SelectedBenchmark> benchmarks) {
-        final PlannedWorkload workload = experiment.workload();
-        final List<SelectedBenchmark> supported =
-                benchmarks.stream().filter(workload::isSupportedBy).toList();
-        if (!supported.isEmpty()) {
-            return supported;
-        }
+    /** Returns the error for a suite of which no benchmark can send its workload. */
+    static ExperimentException unsupported(final List<SelectedBenchmark> benchmarks) {
+        final PlannedWorkload workload = benchmarks.get(0).workload();
         final String suite = " does not apply to suite " + benchmarks.get(0).suiteName();
         for (final PlannedSizes sizes : workload.sizes()) {
             if (benchmarks.stream().noneMatch(sizes::isSupportedBy)) {
-                throw new ExperimentException(
+                return new ExperimentException(
                         sizes.key(),
                         sizes.option()
                                 + suite
@@ -34,17 +26,16 @@ record WorkloadValidation(Experiment experiment) {
                                         : ", which has one message size: use --suites roundtrip, openloop or losses"));
             }
         }
-        throw new ExperimentException(
+        return new ExperimentException(
                 "payload",
                 "--payload" + suite + ": use --suites roundtrip, openloop, throughput, losses or compression");
     }
 
-    /** Checks the workload against the other options. */
-    void checkOptions() {
-        final PlannedWorkload workload = experiment.workload();
-        final List<String> params = experiment.jmh().paramNames();
+    /** Checks a benchmark's workload against the other options. */
+    void checkOptions(final SelectedBenchmark benchmark) {
+        final PlannedWorkload workload = benchmark.workload();
         for (final String param : List.of(Params.ARRIVALS, Params.SEED)) {
-            if (workload.hasTrace() && params.contains(param)) {
+            if (workload.hasTrace() && benchmark.selection(param).isPresent()) {
                 throw new ExperimentException(
                         "replay", param + " cannot be combined with --replay: the trace sets the send times");
             }
@@ -52,7 +43,7 @@ record WorkloadValidation(Experiment experiment) {
         if (workload.samples().isEmpty()) {
             return;
         }
-        if (params.contains(Params.DATA)) {
+        if (benchmark.selection(Params.DATA).isPresent()) {
             throw new ExperimentException("payload", "-p data cannot be combined with --payload, which replaces it");
         }
         if (experiment.server().isExternal()

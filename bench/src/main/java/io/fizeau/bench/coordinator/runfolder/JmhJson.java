@@ -9,7 +9,6 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
-import io.fizeau.transports.datagram.trace.TraceSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -112,7 +111,7 @@ public final class JmhJson {
 
     /**
      * Returns a fork's parameters without the JVM options that vary between runs, such as the paths of its notes,
-     * traces, plug-ins and CDS archive.
+     * plug-ins and CDS archive.
      */
     public static BenchmarkParams normalize(final BenchmarkParams params) {
         return withForks(params, params.getForks(), Map.of());
@@ -232,7 +231,6 @@ public final class JmhJson {
                         && !argument.startsWith(LINK_RESET_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
-                        && !argument.startsWith("-D" + TraceSettings.DIRECTORY_PROPERTY + '=')
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();
     }

@@ -10,11 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param spec the spec string.
  * @param name the transport's name.
  * @param guarantees the labels of the transport's guarantees.
- * @param maxMessageBytes the maximum message size.
  * @param waitStrategy the wait strategy: {@code spinning}, {@code blocking} or {@code library threads}. Only transports
  *     with the same wait strategy are compared.
- * @param crossProcess whether the transport connects separate processes; false for the noise floor of the harness.
- * @param datagrams whether the transport sends datagrams, which a host may drop.
  * @param available whether the transport can run on this host.
  * @param reason why the transport is unavailable, or empty.
  * @param tck the TCK result.
@@ -24,10 +21,7 @@ public record MeasuredTransportEntry(
         String spec,
         String name,
         List<String> guarantees,
-        int maxMessageBytes,
         String waitStrategy,
-        boolean crossProcess,
-        boolean datagrams,
         boolean available,
         String reason,
         TckEntry tck,

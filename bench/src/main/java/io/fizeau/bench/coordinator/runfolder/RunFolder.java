@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
@@ -36,9 +35,6 @@ public final class RunFolder {
     /** The file with the resolved experiment. */
     public static final String EXPERIMENT_FILE = "experiment.yaml";
 
-    /** The directory that contains one subdirectory of traces for each fork. */
-    public static final String TRACES_DIRECTORY = "traces";
-
     /** The disk space to reserve, which is enough for the files of one fork and the manifest of a long run. */
     private static final int RESERVE_BYTES = 256 << 10;
 
@@ -53,7 +49,6 @@ public final class RunFolder {
     private final Redaction redaction;
     private final Map<Object, String> mergedJsonByRow = new LinkedHashMap<>();
     private int remoteManifestCount;
-    private boolean isTracing;
 
     private RunFolder(final Path path, final Redaction redaction) {
         this.path = path;
@@ -182,23 +177,6 @@ public final class RunFolder {
         return path.resolve("histograms");
     }
 
-    /** Enables connection traces for all subsequent forks. */
-    public void enableTraces() {
-        isTracing = true;
-    }
-
-    /**
-     * Returns the directory for the traces of a fork and its server; empty if tracing is disabled. It is created with
-     * the first trace.
-     *
-     * @param index the fork's position in execution order.
-     */
-    public Optional<Path> traceDirectory(final int index) {
-        return isTracing
-                ? Optional.of(path.toAbsolutePath().resolve(TRACES_DIRECTORY).resolve(forkPrefix(index)))
-                : Optional.empty();
-    }
-
     /** Returns the prefix of a fork's file names: its position in execution order, padded to three digits. */
     public static String forkPrefix(final int index) {
         return String.format(Locale.ROOT, "%03d", index);
@@ -262,11 +240,6 @@ public final class RunFolder {
         write(
                 remoteManifestCount == 1 ? "remote/manifest.json" : "remote/manifest-" + remoteManifestCount + ".json",
                 json);
-    }
-
-    /** Writes the noise metrics of all forks so far. */
-    public void writeNoise(final NoiseFile noise) {
-        writeObject("noise.json", noise);
     }
 
     /** Returns the redaction of this run, for files that other classes write. */

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param rounds the round counts and the seed of their order.
  * @param transports the measured transports and their guarantees.
  * @param skipped the skipped transports, with reasons.
- * @param probes the probe results by name; a probe that could not run is absent.
- * @param probeNotes the reason for each absent probe.
+ * @param hosts the hosts of {@code --hosts}, the client's first; absent for a single-host run.
  * @param forks all forks in execution order.
  * @param stopping how a sequential run chose its number of rounds; null if that was fixed.
  * @param sweep the settings and results of a sweep; null for other runs.
@@ -56,8 +55,7 @@ public record RunManifest(
         RoundsEntry rounds,
         List<MeasuredTransportEntry> transports,
         List<SkippedEntry> skipped,
-        Map<String, Double> probes,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> probeNotes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HostEntry> hosts,
         List<ManifestForkEntry> forks,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StoppingStatus stopping,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SweepEntry sweep,

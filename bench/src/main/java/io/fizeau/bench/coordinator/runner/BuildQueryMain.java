@@ -94,10 +94,7 @@ public final class BuildQueryMain {
         fields.put("spec", transport.spec().text());
         fields.put("name", transport.transport().name());
         fields.put("guarantees", guarantees.all().stream().map(Guarantee::label).toList());
-        fields.put("maxMessageBytes", guarantees.maxMessageBytes());
         fields.put("waitStrategy", ConfiguredCluster.of(transport).isPresent() ? "polling" : waitStrategy(guarantees));
-        fields.put("crossProcess", guarantees.has(Guarantee.CROSSES_PROCESSES));
-        fields.put("datagrams", transport.transport().sendsDatagrams());
         fields.put("available", availability.isAvailable());
         fields.put("reason", availability.reason());
         return fields;

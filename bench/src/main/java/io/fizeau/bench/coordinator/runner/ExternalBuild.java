@@ -24,15 +24,10 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * @param benchmarks its JMH benchmark list, by fully qualified name.
  */
 public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<String, BenchmarkListEntry> benchmarks) {
-    /**
-     * The classes that a compatible build must contain. The first class serves as a version marker for the current SPI,
-     * parameter names and serialized classes. The others are the profilers that the coordinator's JMH instructs each
-     * fork to load.
-     */
+    /** The profilers that the coordinator's JMH instructs each fork to load. */
     private static final List<String> REQUIRED_CLASSES = List.of(
-            "io.fizeau.core.transport.ThreadingSupport",
             "io.fizeau.bench.jmh.LatencyProfiler",
-            "io.fizeau.bench.jmh.NoiseProfiler",
+            "io.fizeau.bench.jmh.PauseProfiler",
             "io.fizeau.bench.jmh.ServerProfiler");
 
     private static final String JMH = "jmh";
@@ -78,7 +73,7 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
                 if (!containsClass(absoluteJar, className)) {
                     throw unusableBuildError(
                             name,
-                            "is too old to run together with this build (it has no " + className
+                            "is incompatible with this build (it has no " + className
                                     + "): run that build on its own, then use 'fizeau compare'");
                 }
             }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ public final class ForkJvm {
 
     private static final Set<String> ALWAYS_RECORDED_FLAGS = Set.of(
             "MaxHeapSize", "InitialHeapSize", "MaxDirectMemorySize", "AlwaysPreTouch", "UseTransparentHugePages");
+
+    /** The commands that have started a JVM for this process, so that each is tried only once. */
+    private static final Set<List<String>> STARTED_COMMANDS = ConcurrentHashMap.newKeySet();
 
     private ForkJvm() {}
 
@@ -57,8 +61,11 @@ public final class ForkJvm {
                 .map(row -> Stream.concat(
                                 Stream.of(launch.java(row.benchmark())), launch.jvmArgs(row.benchmark()).stream())
                         .toList())
-                .distinct()
-                .forEach(ForkJvm::requireStart);
+                .filter(command -> !STARTED_COMMANDS.contains(command))
+                .forEach(command -> {
+                    requireStart(command);
+                    STARTED_COMMANDS.add(command);
+                });
     }
 
     private static void requireStart(final List<String> jvmCommand) {

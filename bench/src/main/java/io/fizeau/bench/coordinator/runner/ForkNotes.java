@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.protocol.ForkFiles;
@@ -59,22 +58,6 @@ final class ForkNotes implements AutoCloseable {
             return notes;
         } catch (final IOException e) {
             return Map.of("notes", "unavailable: " + e.getMessage());
-        }
-    }
-
-    /**
-     * Reads and deletes the noise metrics of a fork that has exited. Returns an array with one element per
-     * measurement iteration; empty if there are none.
-     */
-    static JsonNode readAndDeleteNoise(final Path file) {
-        final Path noiseFile = ForkFiles.noiseFile(file);
-        try {
-            final JsonNode iterations = JSON.readTree(Files.readString(noiseFile));
-            Files.delete(noiseFile);
-            return iterations;
-        } catch (final IOException e) {
-            // The file is missing or truncated, which readers see as absent metrics.
-            return JSON.createArrayNode();
         }
     }
 

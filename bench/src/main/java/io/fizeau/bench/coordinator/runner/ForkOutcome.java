@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +12,6 @@ import org.openjdk.jmh.results.RunResult;
  * @param result the result, or null if the fork failed.
  * @param reason the cause of the failure in one line, or empty.
  * @param notes metadata about its setup.
- * @param noise an array with the noise metrics of each measurement iteration.
  * @param serverMetadata the JVM metadata of the first queried server, or an empty map.
  * @param startedAt the start time.
  * @param endedAt the end time.
@@ -22,7 +20,6 @@ public record ForkOutcome(
         @Nullable RunResult result,
         String reason,
         Map<String, String> notes,
-        JsonNode noise,
         Map<String, String> serverMetadata,
         Instant startedAt,
         Instant endedAt) {
@@ -35,11 +32,11 @@ public record ForkOutcome(
     public ForkOutcome withNotes(final Map<String, String> extraNotes) {
         final Map<String, String> merged = new TreeMap<>(notes);
         merged.putAll(extraNotes);
-        return new ForkOutcome(result, reason, merged, noise, serverMetadata, startedAt, endedAt);
+        return new ForkOutcome(result, reason, merged, serverMetadata, startedAt, endedAt);
     }
 
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
     public ForkOutcome asInterrupted() {
-        return new ForkOutcome(null, "interrupted", notes, noise, serverMetadata, startedAt, Instant.now());
+        return new ForkOutcome(null, "interrupted", notes, serverMetadata, startedAt, Instant.now());
     }
 }

@@ -1,15 +1,12 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
-import io.fizeau.bench.coordinator.doctor.CoreToCoreProbe;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -17,14 +14,13 @@ import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.FlameGraphProfiler;
 import io.fizeau.bench.jmh.LatencyProfiler;
-import io.fizeau.bench.jmh.NoiseProfiler;
+import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
-import io.fizeau.transports.datagram.trace.TraceSettings;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -36,10 +32,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +56,6 @@ public final class ForkRunner implements AutoCloseable {
     private static final int ITERATION_TIMEOUT_MARGIN_S = 60;
 
     private static final int CONNECTS_PER_SECOND = 50;
-
-    private static final String CORE_TO_CORE_NOTE = "coreToCoreNs";
-    private static final String CPU_PATTERN = "\\d{1,4}";
 
     /** Makes a JVM write a CDS archive of its loaded classes on exit. */
     private static final String ARCHIVE_CLASSES_OPTION = "-XX:ArchiveClassesAtExit=";
@@ -88,8 +80,7 @@ public final class ForkRunner implements AutoCloseable {
      */
     private static final int LOG_BUFFER_BYTES = 256 << 10;
 
-    private final Profile profile;
-    private final JmhArguments jmh;
+    private final Function<PlannedRow, JmhArguments> jmhByRow;
     private final RunFolder folder;
     private final RunLink link;
     private final ForkLaunch launch;
@@ -99,18 +90,16 @@ public final class ForkRunner implements AutoCloseable {
     /**
      * Creates a runner.
      *
-     * @param profile supplies the iteration times that the JMH arguments do not set.
+     * @param jmhByRow returns the JMH options of a row's forks.
      * @param folder receives logs and histograms.
      * @param link the link that the forks use; the caller keeps ownership.
      */
     public ForkRunner(
-            final Profile profile,
-            final JmhArguments jmh,
+            final Function<PlannedRow, JmhArguments> jmhByRow,
             final RunFolder folder,
             final RunLink link,
             final ForkLaunch launch) {
-        this.profile = profile;
-        this.jmh = jmh;
+        this.jmhByRow = jmhByRow;
         this.folder = folder;
         this.link = link;
         this.launch = launch;
@@ -118,15 +107,14 @@ public final class ForkRunner implements AutoCloseable {
 
     /**
      * Creates a CDS archive by running a short fork whose result is discarded, so that later forks start faster. Does
-     * nothing if the class path contains directories, which HotSpot cannot archive, or if the fork would write traces
-     * or profiler output.
+     * nothing if the class path contains directories, which HotSpot cannot archive, or if the fork would write
+     * profiler output.
      *
      * @param row the row of the training fork. Only the classes that this fork loads are archived.
      */
     public void archiveClasses(final PlannedRow row) {
         final String classPath = launch.classPath();
-        if (folder.traceDirectory(0).isPresent()
-                || !jmh.options().getProfilers().isEmpty()
+        if (!jmhByRow.apply(row).options().getProfilers().isEmpty()
                 || Stream.of(classPath.split(File.pathSeparator))
                         .anyMatch(entry -> !Files.isRegularFile(Path.of(entry)))) {
             return;
@@ -173,7 +161,7 @@ public final class ForkRunner implements AutoCloseable {
     }
 
     /**
-     * Runs a row in one profiled fork, which writes no results, histograms or traces. Repeats the fork if the run was
+     * Runs a row in one profiled fork, which writes no results or histograms. Repeats the fork if the run was
      * suspended meanwhile.
      *
      * @param round the zero-based round, which determines the seed of an impaired link.
@@ -181,7 +169,7 @@ public final class ForkRunner implements AutoCloseable {
      */
     ProfiledFork profile(final PlannedRow row, final int round) {
         final Options options = baseOptions(row, ProcessProfiler.JVM_OPTIONS)
-                .jvmArgsAppend(appendedJvmArgs(row, 0, Optional.empty(), Optional.empty()))
+                .jvmArgsAppend(appendedJvmArgs(row, 0, Optional.empty()))
                 .addProfiler(FlameGraphProfiler.class)
                 .build();
         final ForkOutcome outcome = runWithoutSuspension(row, round, options);
@@ -215,10 +203,7 @@ public final class ForkRunner implements AutoCloseable {
         final RunResult result = fork.result();
         final ForkOutcome outcome =
                 outcome(notes.file(), result == null ? null : JmhJson.memoize(result), failure, startedAt);
-        return outcome.withNotes(link.afterFork())
-                .withNotes(coreToCoreNotes(
-                        outcome.notes().getOrDefault("clientCpu", ""),
-                        outcome.notes().getOrDefault("serverCpu", "")));
+        return outcome.withNotes(link.afterFork());
     }
 
     /**
@@ -267,25 +252,13 @@ public final class ForkRunner implements AutoCloseable {
                 result,
                 result == null ? failure : "",
                 ForkNotes.readAndDelete(notesFile),
-                ForkNotes.readAndDeleteNoise(notesFile),
                 notes.serverMetadata(),
                 startedAt,
                 Instant.now());
     }
 
-    /** Measures the core-to-core latency if client and server were pinned to different CPUs. */
-    private static Map<String, String> coreToCoreNotes(final String clientCpu, final String serverCpu) {
-        if (!clientCpu.matches(CPU_PATTERN) || !serverCpu.matches(CPU_PATTERN) || clientCpu.equals(serverCpu)) {
-            return Map.of();
-        }
-        try (CoreToCoreProbe probe = new CoreToCoreProbe(new CpuPlacement(
-                OptionalInt.of(Integer.parseInt(clientCpu)), OptionalInt.of(Integer.parseInt(serverCpu))))) {
-            final long roundTripNs = probe.roundTripNs();
-            return roundTripNs == 0 ? Map.of() : Map.of(CORE_TO_CORE_NOTE, Long.toString(roundTripNs));
-        }
-    }
-
     private ChainedOptionsBuilder baseOptions(final PlannedRow row, final List<String> extraJvmArgs) {
+        final JmhArguments jmh = jmhByRow.apply(row);
         final Suite suite = Suites.forPlanning(row.benchmark());
         final ChainedOptionsBuilder options = new OptionsBuilder()
                 .parent(jmh.options())
@@ -294,9 +267,9 @@ public final class ForkRunner implements AutoCloseable {
                 .warmupForks(0)
                 .shouldFailOnError(true)
                 .warmupIterations(jmh.warmupIterations(suite))
-                .warmupTime(jmh.warmupTime(profile, suite))
+                .warmupTime(jmh.warmupTime(suite))
                 .measurementIterations(jmh.measurementIterations())
-                .measurementTime(jmh.measurementTime(profile, suite))
+                .measurementTime(jmh.measurementTime())
                 .jvm(launch.java(row.benchmark()))
                 .jvmArgsPrepend()
                 .jvmArgs(Stream.concat(launch.jvmArgs(row.benchmark()).stream(), extraJvmArgs.stream())
@@ -311,15 +284,15 @@ public final class ForkRunner implements AutoCloseable {
             final int index,
             final Path histogramDirectory,
             final Optional<SliceSettings> sliceSettings) {
-        final ChainedOptionsBuilder options = baseOptions(row, List.of())
-                .jvmArgsAppend(appendedJvmArgs(row, index, sliceSettings, folder.traceDirectory(index)));
+        final ChainedOptionsBuilder options =
+                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, index, sliceSettings));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
         // benchmark.
-        options.addProfiler(NoiseProfiler.class);
+        options.addProfiler(PauseProfiler.class);
         // JMH's GC profiler is omitted for sliced forks, because its rates would include the time spent waiting for the
         // next slice.
         if (sliceSettings.isEmpty()
-                && jmh.options().getProfilers().stream()
+                && jmhByRow.apply(row).options().getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
         }
@@ -335,25 +308,28 @@ public final class ForkRunner implements AutoCloseable {
      */
     private Duration iterationTimeout(final PlannedRow row) {
         final org.openjdk.jmh.util.Optional<TimeValue> userTimeout =
-                jmh.options().getTimeout();
+                jmhByRow.apply(row).options().getTimeout();
         return userTimeout.hasValue()
                 ? Duration.ofMillis(userTimeout.get().convertTo(TimeUnit.MILLISECONDS))
-                : jmh.maxIterationTime(profile, Suites.forPlanning(row.benchmark()))
+                : jmhByRow.apply(row)
+                        .maxIterationTime(Suites.forPlanning(row.benchmark()))
                         .plus(OpenLoopParams.maxOverrun(row.params()))
                         .plus(warmUpLimit(row))
                         .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectTimeSeconds(row));
     }
 
     private Duration warmUpLimit(final PlannedRow row) {
-        return jmh.warmUpLimit(profile, Suites.forPlanning(row.benchmark()));
+        return jmhByRow.apply(row).warmUpLimit();
     }
 
     private Duration forkTimeout(final PlannedRow row) {
-        final Duration plannedDuration = jmh.forkTime(profile, Suites.forPlanning(row.benchmark()))
+        final Duration plannedDuration = jmhByRow.apply(row)
+                .forkTime(Suites.forPlanning(row.benchmark()))
                 .plus(OpenLoopParams.maxOverrun(row.params())
-                        .multipliedBy(jmh.iterations(Suites.forPlanning(row.benchmark()))));
-        final Duration userTimeout = jmh.options().getTimeout().hasValue()
-                ? iterationTimeout(row).multipliedBy(jmh.iterations(Suites.forPlanning(row.benchmark())))
+                        .multipliedBy(jmhByRow.apply(row).iterations(Suites.forPlanning(row.benchmark()))));
+        final Duration userTimeout = jmhByRow.apply(row).options().getTimeout().hasValue()
+                ? iterationTimeout(row)
+                        .multipliedBy(jmhByRow.apply(row).iterations(Suites.forPlanning(row.benchmark())))
                 : Duration.ZERO;
         return (plannedDuration.compareTo(userTimeout) > 0 ? plannedDuration : userTimeout)
                 .plus(warmUpLimit(row))
@@ -370,10 +346,7 @@ public final class ForkRunner implements AutoCloseable {
     }
 
     private String[] appendedJvmArgs(
-            final PlannedRow row,
-            final int index,
-            final Optional<SliceSettings> sliceSettings,
-            final Optional<Path> traceDirectory) {
+            final PlannedRow row, final int index, final Optional<SliceSettings> sliceSettings) {
         final List<String> arguments = new ArrayList<>();
         // This property must come first, because JvmCommand treats it as the end of the options that servers inherit.
         arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
@@ -389,7 +362,6 @@ public final class ForkRunner implements AutoCloseable {
         if (launch.isThreadConfined(row)) {
             arguments.addAll(EventLoopExecutor.jvmArguments(row.transport()));
         }
-        traceDirectory.ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
         arguments.addAll(link.jvmArguments(row));
         return arguments.toArray(new String[0]);
     }

@@ -8,16 +8,10 @@ import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.ProfileFiles;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.jmh.FlameGraphProfiler;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
-import java.io.File;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -27,15 +21,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Runs the extra forks of {@code --flamegraph}, after the measured rounds. They are not in the manifest, so no verdict,
- * history or export sees them. Not thread-safe.
+ * Runs the extra forks of {@code --flamegraph}, after the measured rounds. They are not in the manifest, so no verdict
+ * or export sees them. Not thread-safe.
  */
 public final class ProfileRunner {
     /** The number of profiled forks of each row. Their variance is part of the test whether a frame grew. */
     public static final int ROUNDS = 3;
 
     private final RunPlan plan;
-    private final Experiment experiment;
     private final Map<String, ForkLaunch> launches;
 
     /**
@@ -46,12 +39,12 @@ public final class ProfileRunner {
      */
     public ProfileRunner(final RunPlan plan, final Experiment experiment, final Map<String, ForkLaunch> launches) {
         this.plan = plan;
-        this.experiment = experiment;
         this.launches = launches;
         if (experiment.server().isExternal()) {
             throw rejection("cannot profile a server that this run does not start: use --hosts instead of --server");
         }
-        if (!experiment.jmh().options().getProfilers().isEmpty()) {
+        if (plan.rows().stream()
+                .anyMatch(row -> !plan.jmh(row).options().getProfilers().isEmpty())) {
             throw rejection("cannot be combined with JMH's -prof: use one profiler in each run");
         }
         for (final PlannedRow row : plan.rows()) {
@@ -64,30 +57,10 @@ public final class ProfileRunner {
                         + ": select others with --suites");
             }
         }
-        launches.forEach((variant, launch) -> {
-            if (!hasProfiler(launch)) {
-                throw rejection("cannot profile variant " + variant
-                        + ", whose build is older than this option: select a newer build");
-            }
-        });
     }
 
     private static ExperimentException rejection(final String reason) {
         return new ExperimentException("flamegraph", "--flamegraph " + reason);
-    }
-
-    private static boolean hasProfiler(final ForkLaunch launch) {
-        try {
-            final List<URL> classPath = new ArrayList<>();
-            for (final String entry : launch.classPath().split(File.pathSeparator, -1)) {
-                classPath.add(Path.of(entry).toUri().toURL());
-            }
-            try (URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new), null)) {
-                return loader.findResource(FlameGraphProfiler.class.getName().replace('.', '/') + ".class") != null;
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + launch.classPath() + ": " + e.getMessage(), e);
-        }
     }
 
     /** Returns the number of forks if all rows are profiled. */
@@ -125,8 +98,7 @@ public final class ProfileRunner {
                     }
                     progress.onStep("profiling " + startedCount + '/' + ROUNDS * order.size() + ": " + row);
                     final ForkLaunch launch = Objects.requireNonNull(launches.get(row.variant()));
-                    try (ForkRunner runner =
-                            new ForkRunner(experiment.profile(), experiment.jmh(), folder, link, launch)) {
+                    try (ForkRunner runner = new ForkRunner(plan::jmh, folder, link, launch)) {
                         files.write(row, profileWithOneRetry(runner, row, round, progress, shutdown));
                     } catch (final TransportException e) {
                         failedRows.add(row);

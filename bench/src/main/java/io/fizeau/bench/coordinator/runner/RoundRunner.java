@@ -1,16 +1,13 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,8 +34,6 @@ public final class RoundRunner {
     private static final int MIN_FORKS_FOR_CDS = 10;
 
     private final RunPlan plan;
-    private final Profile profile;
-    private final JmhArguments jmh;
     private final RunLink link;
     private final ProgressListener progress;
     private final GracefulShutdown shutdown;
@@ -48,20 +43,12 @@ public final class RoundRunner {
     /**
      * Creates a runner.
      *
-     * @param profile supplies the iteration times that the JMH arguments do not set.
      * @param link the link that the forks use; the caller keeps ownership.
      * @param shutdown signals when to stop early.
      */
     public RoundRunner(
-            final RunPlan plan,
-            final Profile profile,
-            final JmhArguments jmh,
-            final RunLink link,
-            final ProgressListener progress,
-            final GracefulShutdown shutdown) {
+            final RunPlan plan, final RunLink link, final ProgressListener progress, final GracefulShutdown shutdown) {
         this.plan = plan;
-        this.profile = profile;
-        this.jmh = jmh;
         this.link = link;
         this.progress = progress;
         this.shutdown = shutdown;
@@ -83,7 +70,7 @@ public final class RoundRunner {
         final RunRecorder recorder = new RunRecorder(folder, plan, metadata);
         int plannedForks = plan.forkCount();
         try {
-            launches.forEach((name, launch) -> runners.put(name, new ForkRunner(profile, jmh, folder, link, launch)));
+            launches.forEach((name, launch) -> runners.put(name, new ForkRunner(plan::jmh, folder, link, launch)));
             archiveClasses();
             final ScenarioRunner scenarioRunner = new ScenarioRunner(
                     plan,
@@ -114,10 +101,6 @@ public final class RoundRunner {
             runners.values().forEach(ForkRunner::close);
         }
         final boolean isComplete = !isStopped(recorder);
-        if (isComplete) {
-            progress.onStep("probing the host again");
-            metadata.probes().probeAfterRun();
-        }
         final String forkCountText = recorder.forkCount() + " of " + plannedForks + " forks";
         recorder.finish(isComplete, isComplete ? "" : RunRecorder.stopReason(forkCountText, recorder.writeError()));
         return new RunOutcome(!isStopped(recorder), recorder.writeError(), recorder.failedCount());
@@ -134,9 +117,10 @@ public final class RoundRunner {
         }
         plan.rows().stream()
                 .filter(row -> Suites.of(row.benchmark())
-                        .filter(suite -> suite.plan().has(SuiteTrait.NOISE_FLOOR))
+                        .filter(List.of(Suites.ROUND_TRIP, Suites.OPEN_LOOP)::contains)
                         .isPresent())
-                // Selects the last row, because the first row is the noise floor, which loads no server classes.
+                // The last row is selected because an in-process transport, which loads no server classes, is usually
+                // first.
                 .reduce((first, second) -> second)
                 .ifPresent(row -> {
                     progress.onStep("creating a class data archive, so that forks start faster");

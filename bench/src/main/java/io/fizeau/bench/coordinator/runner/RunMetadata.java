@@ -19,7 +19,7 @@ import java.util.Map;
  * @param build the running build.
  * @param host the host metadata.
  * @param transports the measured transports, with their TCK results.
- * @param probes the host probes, which gain results during the run.
+ * @param hostManifests the manifests of the hosts of {@code --hosts}, the client's first; empty for a single-host run.
  * @param variants the compared variants, without their JVM metadata; empty if there are none.
  */
 public record RunMetadata(
@@ -32,5 +32,5 @@ public record RunMetadata(
         BuildInfo build,
         Map<String, String> host,
         List<MeasuredTransportEntry> transports,
-        HostProbes probes,
+        List<String> hostManifests,
         List<VariantEntry> variants) {}

@@ -1,11 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.coordinator.hosts.MultiHostRun;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.ManifestForkEntry;
-import io.fizeau.bench.coordinator.runfolder.NoiseFile;
-import io.fizeau.bench.coordinator.runfolder.NoiseForkEntry;
 import io.fizeau.bench.coordinator.runfolder.RoundsEntry;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunManifest;
@@ -39,7 +38,6 @@ public final class RunRecorder {
     private final RunMetadata metadata;
     private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
     private final List<ManifestForkEntry> forks = new ArrayList<>();
-    private final List<NoiseForkEntry> noise = new ArrayList<>();
     private final List<SkippedEntry> skipped = new ArrayList<>();
     /** The metadata of the client's and the server's JVM, by variant. */
     private final Map<String, Map<String, String>> clientJvmByVariant = new HashMap<>();
@@ -59,7 +57,7 @@ public final class RunRecorder {
         this.metadata = metadata;
         this.plannedRounds = plan.rounds();
         plan.skipped().forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
-        metadata.probes().hostManifests().stream()
+        metadata.hostManifests().stream()
                 .skip(1)
                 .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
         tryWrite(this::writeInterimManifest);
@@ -97,7 +95,6 @@ public final class RunRecorder {
         if (!outcome.serverMetadata().isEmpty()) {
             serverJvmByVariant.put(row.variant(), outcome.serverMetadata());
         }
-        noise.add(new NoiseForkEntry(index, row.benchmark(), row.params(), outcome.noise()));
         forks.add(new ManifestForkEntry(
                 index,
                 round,
@@ -111,7 +108,6 @@ public final class RunRecorder {
                 outcome.endedAt().toString(),
                 outcome.notes()));
         tryWrite(this::writeInterimManifest);
-        tryWrite(() -> folder.writeNoise(new NoiseFile(NoiseFile.SCHEMA, List.copyOf(noise))));
         tryWrite(() -> folder.redactHistograms(index));
         if (result != null && isStored && writeError.isEmpty()) {
             final List<BenchmarkResult> rowForks = results.computeIfAbsent(row, any -> new ArrayList<>());
@@ -221,8 +217,7 @@ public final class RunRecorder {
                 new RoundsEntry(plannedRounds, finishedRounds, plan.seed()),
                 metadata.transports(),
                 List.copyOf(skipped),
-                metadata.probes().values(),
-                metadata.probes().probeNotes(),
+                MultiHostRun.entries(metadata.hostManifests()),
                 List.copyOf(forks),
                 stoppingStatus,
                 sweep,

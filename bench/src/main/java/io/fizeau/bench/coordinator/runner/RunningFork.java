@@ -120,10 +120,7 @@ final class RunningFork implements AutoCloseable {
      * reaper is not available.
      */
     boolean guardProcesses() {
-        processes = Stream.concat(processes.stream(), processTree().stream())
-                .distinct()
-                .filter(ProcessHandle::isAlive)
-                .toList();
+        processes = liveProcesses();
         try {
             if (reaper == null) {
                 reaper = new ProcessReaper();
@@ -135,14 +132,21 @@ final class RunningFork implements AutoCloseable {
         }
     }
 
-    private List<ProcessHandle> processTree() {
-        return rootProcesses.stream()
+    /** Includes the processes that were found earlier, because an orphan is no longer a descendant. */
+    private List<ProcessHandle> liveProcesses() {
+        final Stream<ProcessHandle> tree = rootProcesses.stream()
                 .filter(ProcessHandle::isAlive)
-                .flatMap(root -> Stream.concat(root.descendants(), Stream.of(root)))
+                .flatMap(root -> Stream.concat(root.descendants(), Stream.of(root)));
+        return Stream.concat(tree, processes.stream())
+                .distinct()
+                .filter(ProcessHandle::isAlive)
                 .toList();
     }
 
-    /** Returns the processes that {@link #guardProcesses()} has found. */
+    /**
+     * Returns the processes that {@link #guardProcesses()} has found, the server before the client. Resume them in this
+     * order: a spinning client can preempt the thread that resumes them, and would then wait for its stopped server.
+     */
     List<ProcessHandle> processes() {
         return processes;
     }
@@ -188,10 +192,7 @@ final class RunningFork implements AutoCloseable {
     /** Terminates the fork's remaining processes, whether running or stopped, and waits for JMH's runner to return. */
     @Override
     public void close() {
-        ChildProcesses.terminate(Stream.concat(processes.stream(), processTree().stream())
-                .distinct()
-                .filter(ProcessHandle::isAlive)
-                .toList());
+        ChildProcesses.terminate(liveProcesses());
         awaitExit(Duration.ofSeconds(10));
         CloseHelper.close(reaper);
     }

@@ -1,8 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.pin.CpuAffinity;
-import io.fizeau.bench.common.pin.CpuPlacement;
-import io.fizeau.bench.coordinator.doctor.CoreToCoreProbe;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
@@ -178,13 +175,7 @@ final class ScenarioRunner {
                 forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR
                         * new HostMemory(HostFiles.ofThisHost()).residentBytes(fork.processes())));
             }
-            final Map<String, String> params = rows.get(0).params();
-            try (CoreToCoreProbe probe = new CoreToCoreProbe(CpuPlacement.choose(
-                    params.getOrDefault("clientCpu", CpuPlacement.AUTO),
-                    params.getOrDefault("serverCpu", CpuPlacement.AUTO),
-                    CpuAffinity.allowed()))) {
-                group.run(new Random(plan.seed() + ((long) round << Integer.SIZE) + firstIndex), probe::roundTripNs);
-            }
+            group.run(new Random(plan.seed() + ((long) round << Integer.SIZE) + firstIndex));
         }
         return forks;
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * A group of forks that are alive at the same time and are interleaved in time slices. One fork runs while the others
@@ -45,18 +44,15 @@ final class SliceGroup implements AutoCloseable {
      * Runs cycles until all forks have ended. Each cycle gives every fork one turn, in random order. The first cycle is
      * the adaptive warm-up. It runs in launch order, so that every fork has been stopped for a long time before its
      * turn.
-     *
-     * @param coreToCoreProbe measures the core-to-core latency before each cycle; returns 0 if it cannot be measured.
      */
-    void run(final Random random, final LongSupplier coreToCoreProbe) {
+    void run(final Random random) {
         final List<SlicedFork> order = new ArrayList<>(forks);
         long previousEndNs = 0;
         while (order.stream().anyMatch(SlicedFork::isStopped) && !isAborted.getAsBoolean()) {
-            final long coreToCoreLatencyNs = coreToCoreProbe.getAsLong();
             for (final SlicedFork fork : order) {
                 keepAlive();
                 if (fork.isStopped() && !isAborted.getAsBoolean()) {
-                    fork.resumeForSlice(previousEndNs, coreToCoreLatencyNs);
+                    fork.resumeForSlice(previousEndNs);
                     awaitTurnEnd(fork);
                     previousEndNs = fork.sliceEndNs();
                 }

@@ -48,7 +48,7 @@ final class SlicedFork implements AutoCloseable {
     }
 
     /** The measurements of one slice, which are reported under the labels in {@link Slices}. */
-    private record Slice(long durationNs, long medianNs, long boundaryNs, long coreToCoreNs) {}
+    private record Slice(long durationNs, long medianNs, long boundaryNs) {}
 
     private final Selector selector = Selector.open();
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -61,7 +61,6 @@ final class SlicedFork implements AutoCloseable {
     private Duration timeout;
     private final List<Slice> slices = new ArrayList<>();
     private long previousEndNs;
-    private long coreToCoreNs;
     private long sliceEndNs;
     private boolean wasStopped;
     private String abortReason = "";
@@ -94,11 +93,9 @@ final class SlicedFork implements AutoCloseable {
      * Resumes the stopped fork for its next slice.
      *
      * @param previousSliceEndNs when the group's previous slice ended; 0 before the first one.
-     * @param coreToCoreLatencyNs the core-to-core round trip of this cycle.
      */
-    void resumeForSlice(final long previousSliceEndNs, final long coreToCoreLatencyNs) {
+    void resumeForSlice(final long previousSliceEndNs) {
         previousEndNs = previousSliceEndNs;
-        coreToCoreNs = coreToCoreLatencyNs;
         grant(SliceTurn.PROCEED);
     }
 
@@ -146,8 +143,7 @@ final class SlicedFork implements AutoCloseable {
             slices.add(new Slice(
                     ready.endNs() - ready.startNs(),
                     ready.medianNs(),
-                    previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs,
-                    coreToCoreNs));
+                    previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs));
         }
         final boolean isGuarded = wasStopped || fork.guardProcesses();
         wasStopped = true;
@@ -216,8 +212,7 @@ final class SlicedFork implements AutoCloseable {
         return List.of(
                 result(Slices.DURATION, slice.durationNs),
                 result(Slices.MEDIAN, slice.medianNs),
-                result(Slices.BOUNDARY, slice.boundaryNs),
-                result(Slices.CORE_TO_CORE, slice.coreToCoreNs));
+                result(Slices.BOUNDARY, slice.boundaryNs));
     }
 
     private static Result<?> result(final String label, final long valueNs) {

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.bench.common.noise.ClockProbe;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
@@ -22,14 +21,11 @@ import org.agrona.MutableDirectBuffer;
  * A layer that busy-spins for a known time in each send and leaves the message unchanged, so that its effect on the
  * round-trip time is known. It applies only on the client side, so each round trip is delayed once.
  *
- * <p>The spin loop adds one clock read at the start, and overshoots by half a read on average. The spin time is
- * therefore reduced by 1.5 times the cost of a clock read, which is measured on connect.
+ * <p>The layer and its clock reads add a cost of their own, so only the difference between two delays is exact.
  */
 public final class BurnLayer implements TransformLayer {
     static final Option<Integer> SPIN_NS_OPTION =
             Option.integer("ns", 500, 0, 1_000_000, "the time for which each client-side send spins, in nanoseconds");
-
-    private static final double OVERHEAD_CLOCK_READS = 1.5;
 
     /** Creates the layer; called by the service loader. */
     public BurnLayer() {}
@@ -71,8 +67,7 @@ public final class BurnLayer implements TransformLayer {
         private final long spinNs;
 
         BurnTransform(final int spinTimeNs) {
-            this.spinNs = spinTimeNs
-                    - Math.round(OVERHEAD_CLOCK_READS * ClockProbe.run().costNs());
+            this.spinNs = spinTimeNs;
         }
 
         @Override

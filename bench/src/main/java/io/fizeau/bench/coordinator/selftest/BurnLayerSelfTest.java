@@ -21,25 +21,32 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A self-test that checks that a layer which spins for 500 ns in each send raises the median round-trip time by that
  * amount.
  *
  * <p>The test uses {@code inproc}, whose round-trip time is shorter than the added delay. Two connections to one
- * server, with and without the layer, are interleaved in 10 ms slices in this JVM. The result is the median difference
+ * server, with a delay of 500 and of 1,000 ns, are interleaved in 10 ms slices in this JVM. The result is the median difference
  * over all pairs of slices. Separate forks would be too noisy: on a virtual machine, CPU placement changed the
  * round-trip time from 0.2 to 0.7 us within seconds, which exceeds the added delay. Such drift cancels out within a
  * pair.
  */
 final class BurnLayerSelfTest extends SelfTest {
     private static final int SPIN_NS = 500;
+
+    /** Without any delay, a request would also wait until the server has finished with the previous one. */
+    private static final int BASELINE_SPIN_NS = 500;
+
     private static final int TOLERANCE_NS = 50;
     private static final String TRANSPORT = "inproc";
     private static final int MESSAGE_BYTES = 32;
-    private static final int PAIRS = 150;
-    /** The first pairs run code that is not yet compiled. */
-    private static final int WARM_UP_PAIRS = 50;
+    /** The cache lines of a connection's rings change its RTT by up to 60 ns, so several connections are sampled. */
+    private static final int CONNECTION_PAIRS = 10;
+
+    private static final int PAIRS = 15;
+    private static final int WARM_UP_PAIRS = 5;
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -53,8 +60,12 @@ final class BurnLayerSelfTest extends SelfTest {
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-        final double[] increasesNs = runner.runInProcess(BurnLayerSelfTest::measure);
+        final double[] increasesNs = runner.runInProcess(() -> Stream.generate(BurnLayerSelfTest::measure)
+                .limit(CONNECTION_PAIRS)
+                .flatMapToDouble(Arrays::stream)
+                .toArray());
         return List.of(Expectation.within(SPIN_NS, TOLERANCE_NS, "ns")
+                .withSensitivity(StallSensitivity.ROBUST)
                 .evaluate(
                         name(),
                         "increase of the closed-loop p50 over " + TRANSPORT,
@@ -64,12 +75,12 @@ final class BurnLayerSelfTest extends SelfTest {
                                 + Expectation.format(percentile(increasesNs, P90), "ns")));
     }
 
-    /** Returns, for each pair of slices, the median with the layer minus the median without it. */
+    /** Returns, for each pair of slices, the median with the longer delay minus that with the shorter one. */
     private static double[] measure() {
         final Transports transports = Transports.installed();
-        final ConfiguredTransport baselineTransport = transports.resolve(TRANSPORT);
-        final ConfiguredTransport burnTransport =
-                transports.resolve(TRANSPORT + "+burn?" + BurnLayer.SPIN_NS_OPTION.name() + '=' + SPIN_NS);
+        final String spec = TRANSPORT + "+burn?" + BurnLayer.SPIN_NS_OPTION.name() + '=';
+        final ConfiguredTransport baselineTransport = transports.resolve(spec + BASELINE_SPIN_NS);
+        final ConfiguredTransport burnTransport = transports.resolve(spec + (BASELINE_SPIN_NS + SPIN_NS));
         final CpuSet allowedCpus = CpuAffinity.allowed();
         final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowedCpus);
         final ServerSettings settings = ServerSettings.forMeasurement(placement.server(), allowedCpus, IdleMode.SPIN);

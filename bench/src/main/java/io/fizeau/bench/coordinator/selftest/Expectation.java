@@ -12,11 +12,29 @@ import java.math.MathContext;
  * @param upperBound the upper bound of the tolerance.
  * @param unit the unit of all values; may be empty.
  * @param toleranceText the tolerance, as text.
+ * @param sensitivity which misses host stalls can explain.
  */
 record Expectation(
-        String expectedText, double value, double lowerBound, double upperBound, String unit, String toleranceText) {
+        String expectedText,
+        double value,
+        double lowerBound,
+        double upperBound,
+        String unit,
+        String toleranceText,
+        StallSensitivity sensitivity) {
     private static final MathContext DISPLAY_PRECISION = new MathContext(4);
     private static final double HUNDRED = 100.0;
+
+    /** Creates an expectation that holds whatever the host does. */
+    Expectation(
+            final String expectedText,
+            final double value,
+            final double lowerBound,
+            final double upperBound,
+            final String unit,
+            final String toleranceText) {
+        this(expectedText, value, lowerBound, upperBound, unit, toleranceText, StallSensitivity.NONE);
+    }
 
     /**
      * Returns an expectation with an absolute tolerance.
@@ -51,6 +69,21 @@ record Expectation(
     }
 
     /**
+     * Returns the expectation of a range, with an absolute tolerance at both bounds.
+     *
+     * @param unit the unit of all values; may be empty.
+     */
+    static Expectation between(final double min, final double max, final double absoluteTolerance, final String unit) {
+        return new Expectation(
+                format(min, "") + " to " + format(max, unit),
+                (min + max) / 2,
+                min - absoluteTolerance,
+                max + absoluteTolerance,
+                unit,
+                "+-" + format(absoluteTolerance, unit));
+    }
+
+    /**
      * Returns the expectation of a range, with a relative tolerance at both bounds.
      *
      * @param min the positive lower bound.
@@ -65,6 +98,10 @@ record Expectation(
                 max * (1 + percent / HUNDRED),
                 unit,
                 "+-" + format(percent, "%"));
+    }
+
+    Expectation withSensitivity(final StallSensitivity newSensitivity) {
+        return new Expectation(expectedText, value, lowerBound, upperBound, unit, toleranceText, newSensitivity);
     }
 
     /**
@@ -85,7 +122,11 @@ record Expectation(
                 format(measuredValue, unit),
                 new SelfTestOutcome.SelfTestValues(value, lowerBound, upperBound, measuredValue, unit),
                 isWithin ? SelfTestVerdict.OK : SelfTestVerdict.FAILED,
-                note);
+                note,
+                isWithin || !Double.isFinite(measuredValue)
+                        ? StallSensitivity.NEVER
+                        : sensitivity.explainingFraction(
+                                measuredValue, measuredValue > upperBound ? upperBound : lowerBound));
     }
 
     /**

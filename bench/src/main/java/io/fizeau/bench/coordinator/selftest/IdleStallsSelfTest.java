@@ -70,9 +70,7 @@ final class IdleStallsSelfTest extends SelfTest {
                     Locale.ROOT, "%.1f/%.1f %% (%s)", forkPercent, spinnersPercent, NumberFormats.duration((double)
                             fork.latency(IterationMetrics.RESPONSE).percentileNs(99))));
         }
-        // This test measures stalls, so a failure must not be attributed to host noise.
-        runner.resetNoise();
-        return List.of(evaluate(excessPercentagePoints, "fork/spinners (raw p99): " + String.join(", ", pairs)));
+        return List.of(evaluate(excessPercentagePoints, "fork/spinners (p99): " + String.join(", ", pairs)));
     }
 
     SelfTestOutcome evaluate(final double[] excessPercentagePoints, final String note) {
@@ -80,7 +78,9 @@ final class IdleStallsSelfTest extends SelfTest {
                 Arrays.stream(excessPercentagePoints).sorted().toArray()[excessPercentagePoints.length / 2];
         final SelfTestOutcome outcome =
                 Expectation.within(0, TOLERANCE_PERCENTAGE_POINTS, "points").evaluate(name(), METRIC, median, note);
-        return median < -TOLERANCE_PERCENTAGE_POINTS ? outcome.asUndetermined("the machine was not idle") : outcome;
+        return median < -TOLERANCE_PERCENTAGE_POINTS
+                ? outcome.withVerdict(SelfTestVerdict.HOST_TOO_NOISY, "the plain threads were stalled more")
+                : outcome;
     }
 
     /** Returns the fraction of the time in which either of two pinned threads was stalled, or NaN if it is unknown. */
@@ -93,8 +93,8 @@ final class IdleStallsSelfTest extends SelfTest {
                 spin(placement.server().orElseThrow(), endNs);
         return client.thenCombine(
                         server,
-                        (first, second) -> first.flatMap(clientLog ->
-                                        second.map(serverLog -> StallLog.union(clientLog, serverLog, true)))
+                        (first, second) -> first.flatMap(
+                                        clientLog -> second.map(serverLog -> StallLog.union(clientLog, serverLog)))
                                 .map(log -> new StallWindow(log, startNs, endNs).stalledFraction())
                                 .orElse(Double.NaN))
                 .join();

@@ -74,7 +74,9 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         List.of("tun"),
                         LinkSelfTestProbe.DELAY,
                         new LinkExpectation(
-                                "increase of the median RTT", Expectation.withinPercent(20, 5, MS), "added.ms")),
+                                "increase of the median RTT",
+                                Expectation.withinPercent(20, 5, MS).withSensitivity(StallSensitivity.ROBUST),
+                                "added.ms")),
                 // One lost segment delays the response by one RTO (RFC 6298). The test sets the minimum RTO to a fixed
                 // value.
                 new ImpairedLinkSelfTest(
@@ -86,7 +88,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         new LinkExpectation("slow responses", Expectation.within(1, 0, ""), "slow"),
                         new LinkExpectation(
                                 "slowest response",
-                                new Expectation("200 to 230 ms", 215, 200, 230, MS, ""),
+                                new Expectation("200 to 230 ms", 215, 200, 230, MS, "", StallSensitivity.LONG_LATENCY),
                                 "slowest.ms"),
                         new LinkExpectation("increase of RetransSegs", Expectation.within(1, 0, ""), "retransmitted")),
                 // The limit applies to frames. Of 1514 bytes, 66 are headers for TCP with timestamps, and 42 for UDP.
@@ -96,8 +98,14 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         14,
                         List.of("nft"),
                         LinkSelfTestProbe.RATE,
-                        new LinkExpectation("TCP goodput", Expectation.withinPercent(47.8, 1, MBIT), "tcp.mbit"),
-                        new LinkExpectation("UDP goodput", Expectation.withinPercent(48.6, 1, MBIT), "udp.mbit")),
+                        new LinkExpectation(
+                                "TCP goodput",
+                                Expectation.withinPercent(47.8, 1, MBIT).withSensitivity(StallSensitivity.PROPORTIONAL),
+                                "tcp.mbit"),
+                        new LinkExpectation(
+                                "UDP goodput",
+                                Expectation.withinPercent(48.6, 1, MBIT).withSensitivity(StallSensitivity.PROPORTIONAL),
+                                "udp.mbit")),
                 // Reno's goodput falls with the square root of the loss (M. Mathis et al., ACM CCR 27(3), 1997).
                 new ImpairedLinkSelfTest(
                         "link-reno",
@@ -107,7 +115,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         LinkSelfTestProbe.RENO,
                         new LinkExpectation(
                                 "slope of goodput over loss, log-log",
-                                Expectation.within(-0.50, 0.06, ""),
+                                Expectation.within(-0.50, 0.06, "").withSensitivity(StallSensitivity.ROBUST),
                                 ImpairedLinkSelfTest::slope)));
     }
 

@@ -8,18 +8,19 @@ import io.fizeau.bench.protocol.MessageCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A self-test of Little's law: with a fixed number of messages in flight, throughput times mean latency equals that
  * number, for any distribution. Throughput comes from a counter and latency from a histogram, so the two measurements
  * are independent except for the clock.
  *
- * <p>With a mean service time of 100 us, the time that the client needs to send the next message is negligible. The
- * client runs in this JVM.
+ * <p>Between a response and the next send, a slot of the window is empty for a few microseconds. Small windows therefore get
+ * a long service time. Large ones get a short one, so that filling and draining the window is negligible. They come
+ * first, and get the code compiled. The client runs in
+ * this JVM.
  */
 final class LittlesLawSelfTest extends SelfTest {
-    private static final int[] WINDOW_SIZES = {1, 2, 4, 8, 16, 32, 64};
-    private static final String SERVICE_TIME = "exponential:100us";
     private static final double TOLERANCE_PERCENT = 2;
     private static final long WARM_UP_NS = Duration.ofMillis(500).toNanos();
     private static final long MEASUREMENT_NS = Duration.ofMillis(1_500).toNanos();
@@ -31,16 +32,19 @@ final class LittlesLawSelfTest extends SelfTest {
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-        return runner.runInProcess(this::measure);
+        return runner.runInProcess(
+                () -> Stream.of(measure("exponential:100us", 64, 32, 16, 8), measure("exponential:1ms", 4, 2, 1))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
-    private List<SelfTestOutcome> measure() {
+    private List<SelfTestOutcome> measure(final String serviceTime, final int... windows) {
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
         final OpenLoopParams params = OpenLoopParams.parse("10k", "constant", 1, "auto", "1s", 1);
-        try (BenchmarkFixture fixture = SelfTestFixtures.create(SERVICE_TIME);
+        try (BenchmarkFixture fixture = SelfTestFixtures.create(serviceTime);
                 OpenLoop loop = fixture.connectOpenLoop(params)) {
             run(loop, 1, WARM_UP_NS);
-            for (final int window : WINDOW_SIZES) {
+            for (final int window : windows) {
                 outcomes.add(evaluate(window, run(loop, window, MEASUREMENT_NS)));
             }
         }
@@ -51,6 +55,7 @@ final class LittlesLawSelfTest extends SelfTest {
         final double ratePerSecond = report.counts().accepted() * NS_PER_SECOND / report.elapsedNs();
         final double meanNs = report.responseTime().meanNs();
         return Expectation.withinPercent(window, TOLERANCE_PERCENT, "")
+                .withSensitivity(StallSensitivity.PROPORTIONAL)
                 .evaluate(
                         name(),
                         "rate * mean, " + window + " in flight",

@@ -76,7 +76,7 @@ final class PoissonQueueSelfTest extends SelfTest {
                 .firstFork(row);
         final LindleyModel lindley = new LindleyModel(
                 Arrivals.parse("poisson", RATE_PER_SECOND, SEED), ServiceTime.parse(service), MEASURED_PHASE);
-        return evaluate(fork.responseLowerBound(), lindley, fork.messageCount("scheduled"), overheadNs);
+        return evaluate(fork.latency(IterationMetrics.RESPONSE), lindley, fork.messageCount("scheduled"), overheadNs);
     }
 
     /**
@@ -119,29 +119,38 @@ final class PoissonQueueSelfTest extends SelfTest {
         final LatencyDistribution upperBound = lindley.replay(messageCount, overheadNs);
         final double meanMs = responseTimes.meanNs() / NS_PER_MS;
         final double p99Ms = responseTimes.percentileNs(P99) / NS_PER_MS;
-        final String note = "stall-corrected (lower bound), over " + messageCount
+        final String note = "over " + messageCount
                 + " messages; median without service time " + overheadNs
                 + " ns; the same messages by Lindley's recursion: mean "
                 + Expectation.format(lowerBound.meanNs() / NS_PER_MS, MS) + ", p99 "
                 + Expectation.format(lowerBound.percentileNs(P99) / NS_PER_MS, MS);
+        final double minMeanMs = lowerBound.meanNs() / NS_PER_MS;
+        final double maxMeanMs = upperBound.meanNs() / NS_PER_MS;
+        final double minP99Ms = lowerBound.percentileNs(P99) / NS_PER_MS;
+        final double maxP99Ms = upperBound.percentileNs(P99) / NS_PER_MS;
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        outcomes.add(Expectation.withinPercent(expectedMeanMs(), MEAN_TOLERANCE_PERCENT, MS)
+        // The models know no transport, so its overhead may add as much as it does in the replay.
+        outcomes.add(between(expectedMeanMs(), expectedMeanMs() + maxMeanMs - minMeanMs, MEAN_TOLERANCE_PERCENT)
+                .withSensitivity(StallSensitivity.MEAN_LATENCY)
                 .evaluate(name(), "mean response time, by model", meanMs, note));
         if (isExponential()) {
             // The response time of M/M/1 is itself exponential.
-            outcomes.add(Expectation.withinPercent(expectedMeanMs() * Math.log(100), P99_TOLERANCE_PERCENT, MS)
+            final double expectedP99Ms = expectedMeanMs() * Math.log(100);
+            outcomes.add(between(expectedP99Ms, expectedP99Ms + maxP99Ms - minP99Ms, P99_TOLERANCE_PERCENT)
+                    .withSensitivity(StallSensitivity.TAIL)
                     .evaluate(name(), "p99 response time, by model", p99Ms, note));
         }
-        outcomes.add(Expectation.betweenWithinPercent(
-                        lowerBound.meanNs() / NS_PER_MS, upperBound.meanNs() / NS_PER_MS, REPLAY_TOLERANCE_PERCENT, MS)
+        outcomes.add(between(minMeanMs, maxMeanMs, REPLAY_TOLERANCE_PERCENT)
+                .withSensitivity(StallSensitivity.MEAN_LATENCY)
                 .evaluate(name(), "mean, by replay of each message", meanMs, note));
-        outcomes.add(Expectation.betweenWithinPercent(
-                        lowerBound.percentileNs(P99) / NS_PER_MS,
-                        upperBound.percentileNs(P99) / NS_PER_MS,
-                        REPLAY_TOLERANCE_PERCENT,
-                        MS)
+        outcomes.add(between(minP99Ms, maxP99Ms, REPLAY_TOLERANCE_PERCENT)
+                .withSensitivity(StallSensitivity.TAIL)
                 .evaluate(name(), "p99, by replay of each message", p99Ms, note));
         return outcomes;
+    }
+
+    private static Expectation between(final double minMs, final double maxMs, final double tolerancePercent) {
+        return Expectation.betweenWithinPercent(minMs, maxMs, tolerancePercent, MS);
     }
 
     /**

@@ -3,6 +3,8 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs self-tests sequentially. If a self-test throws, the error is recorded as its outcome, and the remaining
@@ -32,9 +34,9 @@ public final class SelfTestExecutor {
         for (int i = 0; i < selfTests.size() && !runner.isInterrupted(); i++) {
             final SelfTest selfTest = selfTests.get(i);
             progress.onSelfTestStart(i, selfTest.name(), selfTest.description());
-            runner.resetNoise();
+            final DoubleSupplier hostProbe = HostProbe.fromNowOn();
             try {
-                outcomes.addAll(attributeToNoise(selfTest.run(runner)));
+                outcomes.addAll(decide(() -> selfTest.run(runner), () -> runner.runInProcess(hostProbe::getAsDouble)));
             } catch (final TransportException e) {
                 if (!runner.isInterrupted()) {
                     outcomes.add(SelfTestOutcome.failed(selfTest.name(), String.valueOf(e.getMessage())));
@@ -44,16 +46,36 @@ public final class SelfTestExecutor {
         return List.copyOf(outcomes);
     }
 
-    /** Marks failed outcomes as undetermined if the host was noisy. */
-    private List<SelfTestOutcome> attributeToNoise(final List<SelfTestOutcome> outcomes) {
-        if (outcomes.stream().noneMatch(outcome -> outcome.verdict() == SelfTestVerdict.FAILED)) {
+    /**
+     * Runs an experiment, and probes the host if stalls could explain a miss. The noise may have ended before the
+     * probe, so such a miss on a quiet host fails only if the experiment also misses when it is repeated.
+     *
+     * @param hostProbe measures the host's stalled fraction.
+     */
+    static List<SelfTestOutcome> decide(
+            final Supplier<List<SelfTestOutcome>> experiment, final DoubleSupplier hostProbe) {
+        final List<SelfTestOutcome> first = attempt(experiment, hostProbe);
+        final List<SelfTestOutcome> failures =
+                first.stream().filter(SelfTestOutcome::isFailed).toList();
+        if (failures.isEmpty() || !failures.stream().allMatch(SelfTestOutcome::canBeHostNoise)) {
+            return first;
+        }
+        final List<SelfTestOutcome> second = new ArrayList<>(attempt(experiment, hostProbe));
+        for (final SelfTestOutcome failure : failures) {
+            second.replaceAll(outcome -> outcome.metric().equals(failure.metric()) ? outcome.after(failure) : outcome);
+        }
+        return second;
+    }
+
+    private static List<SelfTestOutcome> attempt(
+            final Supplier<List<SelfTestOutcome>> experiment, final DoubleSupplier hostProbe) {
+        final List<SelfTestOutcome> outcomes = experiment.get();
+        if (outcomes.stream().noneMatch(SelfTestOutcome::canBeHostNoise)) {
             return outcomes;
         }
-        final String noiseWarnings = String.join("; ", runner.noiseWarnings());
+        final double stalledFraction = hostProbe.getAsDouble();
         return outcomes.stream()
-                .map(outcome -> outcome.verdict() == SelfTestVerdict.FAILED && !noiseWarnings.isEmpty()
-                        ? outcome.asUndetermined(noiseWarnings)
-                        : outcome)
+                .map(outcome -> outcome.givenHostStalls(stalledFraction))
                 .toList();
     }
 }

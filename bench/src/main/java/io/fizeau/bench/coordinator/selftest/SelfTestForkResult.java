@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -39,17 +38,6 @@ public record SelfTestForkResult(RunResult result) {
     /** Returns the fraction of the time in which client or server was stalled, or 0 if it was not measured. */
     public double stalledFraction() {
         return secondaryResults().containsKey(StallMetrics.FRACTION) ? metric(StallMetrics.FRACTION) : 0;
-    }
-
-    /**
-     * Returns the stall-corrected response times (lower bound), or the raw response times if stall detection is not
-     * available.
-     */
-    public LatencyDistribution responseLowerBound() {
-        return latency(
-                secondaryResults().containsKey(StallMetrics.CORRECTED_LOW)
-                        ? StallMetrics.CORRECTED_LOW
-                        : IterationMetrics.RESPONSE);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param values the numeric values, or null for a categorical result.
  * @param verdict whether the measurement matches the expectation.
  * @param note additional information, such as the reason for a skip; may be empty.
+ * @param explainingStalledFraction the host's stalled fraction above which noise can explain a miss; 1 if it cannot.
  */
 public record SelfTestOutcome(
         String experiment,
@@ -22,7 +25,8 @@ public record SelfTestOutcome(
         String measured,
         @Nullable SelfTestValues values,
         SelfTestVerdict verdict,
-        String note) {
+        String note,
+        @JsonIgnore double explainingStalledFraction) {
     /**
      * The numeric values of an outcome.
      *
@@ -34,11 +38,37 @@ public record SelfTestOutcome(
      */
     public record SelfTestValues(double expected, double low, double high, double measured, String unit) {}
 
-    /**
-     * Returns a copy marked as undetermined: host noise may explain the result, so it allows no conclusion about the
-     * harness.
-     */
-    SelfTestOutcome asUndetermined(final String reason) {
+    boolean isFailed() {
+        return verdict == SelfTestVerdict.FAILED;
+    }
+
+    /** Returns whether this is a miss that enough host stalls would explain. */
+    boolean canBeHostNoise() {
+        return isFailed() && explainingStalledFraction < StallSensitivity.NEVER;
+    }
+
+    /** Returns this outcome in the light of the stalled fraction that a {@link HostProbe} measured. */
+    SelfTestOutcome givenHostStalls(final double stalledFraction) {
+        if (!canBeHostNoise()) {
+            return this;
+        }
+        return withVerdict(
+                stalledFraction > explainingStalledFraction ? SelfTestVerdict.HOST_TOO_NOISY : verdict,
+                String.format(
+                        Locale.ROOT,
+                        "without the harness, the host stalls for %.1f%% of the time",
+                        100 * stalledFraction));
+    }
+
+    /** Returns a copy that also shows the value of an earlier attempt. */
+    SelfTestOutcome after(final SelfTestOutcome first) {
+        final String both = measured + " (first attempt: " + first.measured + ')';
+        return new SelfTestOutcome(
+                experiment, metric, expected, tolerance, both, values, verdict, note, explainingStalledFraction);
+    }
+
+    /** Returns a copy with the given verdict, and the reason appended to the note. */
+    SelfTestOutcome withVerdict(final SelfTestVerdict newVerdict, final String reason) {
         return new SelfTestOutcome(
                 experiment,
                 metric,
@@ -46,8 +76,9 @@ public record SelfTestOutcome(
                 tolerance,
                 measured,
                 values,
-                SelfTestVerdict.UNDETERMINED,
-                note.isEmpty() ? reason : note + "; " + reason);
+                newVerdict,
+                note.isEmpty() ? reason : note + "; " + reason,
+                explainingStalledFraction);
     }
 
     /**
@@ -71,7 +102,8 @@ public record SelfTestOutcome(
                 measured,
                 null,
                 isAsExpected ? SelfTestVerdict.OK : SelfTestVerdict.FAILED,
-                note);
+                note,
+                StallSensitivity.NEVER);
     }
 
     /**
@@ -81,7 +113,8 @@ public record SelfTestOutcome(
      * @param reason the missing requirement.
      */
     public static SelfTestOutcome skipped(final String experiment, final String metric, final String reason) {
-        return new SelfTestOutcome(experiment, metric, "", "", "", null, SelfTestVerdict.SKIPPED, reason);
+        return new SelfTestOutcome(
+                experiment, metric, "", "", "", null, SelfTestVerdict.SKIPPED, reason, StallSensitivity.NEVER);
     }
 
     /**
@@ -92,6 +125,14 @@ public record SelfTestOutcome(
      */
     public static SelfTestOutcome failed(final String experiment, final String reason) {
         return new SelfTestOutcome(
-                experiment, "execution", "a result", "", "none", null, SelfTestVerdict.FAILED, "failed: " + reason);
+                experiment,
+                "execution",
+                "a result",
+                "",
+                "none",
+                null,
+                SelfTestVerdict.FAILED,
+                "failed: " + reason,
+                StallSensitivity.NEVER);
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.cli.ExitStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -34,9 +35,12 @@ public record SelfTestReport(Map<String, String> hostMetadata, List<SelfTestOutc
         outcomes = List.copyOf(outcomes);
     }
 
-    /** Returns whether every outcome is OK, UNDETERMINED or SKIPPED. */
-    public boolean isOk() {
-        return count(SelfTestVerdict.FAILED) == 0;
+    /** Returns the exit status: failed, invalid if the host was too noisy for an experiment, or else OK. */
+    public int exitStatus() {
+        if (count(SelfTestVerdict.FAILED) > 0) {
+            return ExitStatus.FAILED;
+        }
+        return count(SelfTestVerdict.HOST_TOO_NOISY) > 0 ? ExitStatus.INVALID : ExitStatus.OK;
     }
 
     /** Returns a table of the outcomes, followed by the notes of those that are not OK. Ends with a line break. */
@@ -51,7 +55,7 @@ public record SelfTestReport(Map<String, String> hostMetadata, List<SelfTestOutc
                     outcome.expected(),
                     outcome.tolerance(),
                     outcome.measured(),
-                    outcome.verdict().name()));
+                    outcome.verdict().label()));
             previousExperiment = outcome.experiment();
         }
         final StringBuilder text = new StringBuilder();
@@ -69,7 +73,7 @@ public record SelfTestReport(Map<String, String> hostMetadata, List<SelfTestOutc
         root.put("schema", SCHEMA);
         final ObjectNode host = root.putObject("machine");
         hostMetadata.forEach(host::put);
-        root.put("ok", isOk());
+        root.put("ok", exitStatus() == ExitStatus.OK);
         final ArrayNode outcomeNodes = root.putArray("outcomes");
         outcomes.forEach(outcome -> outcomeNodes.add(json(outcome)));
         try {
@@ -84,7 +88,7 @@ public record SelfTestReport(Map<String, String> hostMetadata, List<SelfTestOutc
         final Map<String, StringJoiner> lines = new LinkedHashMap<>();
         for (final SelfTestOutcome outcome : outcomes) {
             if (outcome.verdict() != SelfTestVerdict.OK && !outcome.note().isEmpty()) {
-                final String prefix = outcome.verdict() + " " + outcome.experiment() + ", ";
+                final String prefix = outcome.verdict().label() + " " + outcome.experiment() + ", ";
                 lines.computeIfAbsent(
                                 prefix + outcome.note(),
                                 key -> new StringJoiner("; ", prefix, ": " + outcome.note() + '\n'))
@@ -96,13 +100,14 @@ public record SelfTestReport(Map<String, String> hostMetadata, List<SelfTestOutc
 
     private String summary() {
         final String counts = Arrays.stream(SelfTestVerdict.values())
-                .filter(verdict -> verdict != SelfTestVerdict.UNDETERMINED || count(verdict) > 0)
-                .map(verdict -> count(verdict) + " " + verdict)
+                .filter(verdict -> verdict != SelfTestVerdict.HOST_TOO_NOISY || count(verdict) > 0)
+                .map(verdict -> count(verdict) + " " + verdict.label())
                 .collect(Collectors.joining(", "));
-        final String suffix = count(SelfTestVerdict.UNDETERMINED) == 0
-                ? "."
-                : ". Undetermined results need a quieter machine: repeat each with --only NAME.";
-        return isOk() ? "The self-test passed: " + counts + suffix : counts + suffix;
+        return switch (exitStatus()) {
+            case ExitStatus.OK -> "The self-test passed: " + counts + '.';
+            case ExitStatus.FAILED -> "The self-test failed: " + counts + '.';
+            default -> "The self-test is undecided: " + counts + ". Repeat these with --only NAME on a quieter host.";
+        };
     }
 
     private long count(final SelfTestVerdict verdict) {

@@ -6,10 +6,8 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Finding;
-import io.fizeau.results.validity.FindingCategory;
 import io.fizeau.results.validity.Validity;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The evaluated results of a self-test's run. Immutable. */
@@ -20,14 +18,6 @@ record SelfTestResults(Run run) {
 
     Stream<Finding> findings() {
         return run.rows().stream().flatMap(row -> Validity.of(run, row).findings().stream());
-    }
-
-    /** Returns the warnings about noise. */
-    List<String> noiseWarnings() {
-        return findings()
-                .filter(finding -> finding.kind().category() == FindingCategory.NOISE)
-                .map(Finding::text)
-                .toList();
     }
 
     /** Returns whether any open-loop row reports a latency. */

@@ -1,10 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.bench.common.stall.StallDetector;
-import io.fizeau.bench.common.stall.StallWindow;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
@@ -20,36 +17,28 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.document.OutputFile;
-import java.io.IOException;
+import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The execution environment of self-tests. It runs forks through the same code path as {@code fizeau run}, including
  * the run folder, and simpler measurements in this JVM. Used by one thread.
  */
 public final class SelfTestRunner {
-    /** Below this stalled fraction, stalls change no result by more than the tolerances. */
-    private static final double MAX_STALLED_FRACTION = 0.01;
-
     private final Path runsDirectory;
     private final BiFunction<String, List<ConfiguredTransport>, RunMetadata> metadataFactory;
     private final SelfTestProgress progress;
     private final GracefulShutdown shutdown;
-    private final List<Path> folders = new ArrayList<>();
-    private volatile double maxStalledFraction; // Set by the measuring thread.
 
     /**
      * Creates a runner.
@@ -97,7 +86,7 @@ public final class SelfTestRunner {
      */
     ForkSeriesResults runSliced(final String label, final List<PlannedRow> rows, final JmhArguments jmh) {
         final Map<PlannedRow, Slicing> slicingByRow = new HashMap<>();
-        rows.forEach(row -> slicingByRow.put(row, Slicing.of(row, Profile.QUICK, jmh)));
+        rows.forEach(row -> slicingByRow.put(row, Slicing.of(row, jmh)));
         return run(label, rows, 1, jmh, new SlicePlan(slicingByRow, Map.of(), "time-sliced"));
     }
 
@@ -111,24 +100,19 @@ public final class SelfTestRunner {
                 .filter(row -> row.params().containsKey("transport"))
                 .map(row -> Transports.installed().resolve(row.transport()))
                 .toList();
-        final Duration forkTime = jmh.forkTime(Profile.QUICK).plus(RunPlanner.FORK_OVERHEAD);
-        final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime).withSlices(slices, forkTime);
+        final Duration forkTime = jmh.forkTime(Suites.ROUND_TRIP).plus(RunPlanner.FORK_OVERHEAD);
+        final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime, jmh).withSlices(slices, forkTime);
         final Map<PlannedRow, List<SelfTestForkResult>> forks = new HashMap<>();
         final RunFolder folder = RunFolder.create(runsDirectory, Instant.now(), label);
-        folders.add(folder.path());
         progress.onSeriesStart(plan.forkCount());
-        final RunOutcome outcome = new RoundRunner(
-                        plan, Profile.QUICK, jmh, UnimpairedRunLink.LOOPBACK, progress, shutdown)
+        final RunOutcome outcome = new RoundRunner(plan, UnimpairedRunLink.LOOPBACK, progress, shutdown)
                 .run(
                         folder,
                         metadataFactory.apply(label, transports),
                         Map.of("", ForkLaunch.ofThisProcess(jmh.jvm())),
                         Optional.empty(),
-                        (row, result) -> {
-                            final SelfTestForkResult forkResult = new SelfTestForkResult(result);
-                            forks.computeIfAbsent(row, any -> new ArrayList<>()).add(forkResult);
-                            maxStalledFraction = Math.max(maxStalledFraction, forkResult.stalledFraction());
-                        });
+                        (row, result) -> forks.computeIfAbsent(row, any -> new ArrayList<>())
+                                .add(new SelfTestForkResult(result)));
         requireNotInterrupted();
         if (!outcome.writeError().isEmpty()) {
             throw new TransportException(RecoveryAction.FAIL_BENCHMARK, outcome.writeError());
@@ -144,44 +128,9 @@ public final class SelfTestRunner {
         return new ForkSeriesResults(folder.path(), forks);
     }
 
-    /**
-     * Returns the warnings about host noise since {@link #resetNoise()}; empty if there was none, or it cannot be
-     * detected.
-     */
-    List<String> noiseWarnings() {
-        final Stream<String> stallWarnings = maxStalledFraction > MAX_STALLED_FRACTION
-                ? Stream.of(String.format(
-                        Locale.ROOT,
-                        "the host stalled client or server for %.0f %% of the time",
-                        100 * maxStalledFraction))
-                : Stream.empty();
-        return Stream.concat(
-                        stallWarnings,
-                        folders.stream().map(SelfTestResults::of).flatMap(results -> results.noiseWarnings().stream()))
-                .distinct()
-                .toList();
-    }
-
-    /** Discards the noise observed so far. */
-    void resetNoise() {
-        maxStalledFraction = 0;
-        folders.clear();
-    }
-
-    /** Runs work in this JVM and records its stalls. On shutdown, the process exits without waiting for it. */
+    /** Runs work in this JVM. On shutdown, the process exits without waiting for it. */
     public <T> T runInProcess(final Supplier<T> work) {
-        final T value = shutdown.runInterruptibly(() -> {
-            try (StallDetector detector = StallDetector.open()) {
-                final long startNs = System.nanoTime();
-                final T result = work.get();
-                final long endNs = System.nanoTime();
-                detector.heartbeat(endNs);
-                detector.drain()
-                        .ifPresent(log -> maxStalledFraction =
-                                Math.max(maxStalledFraction, new StallWindow(log, startNs, endNs).stalledFraction()));
-                return result;
-            }
-        });
+        final T value = shutdown.runInterruptibly(work);
         requireNotInterrupted();
         return value;
     }
@@ -189,18 +138,6 @@ public final class SelfTestRunner {
     /** Returns whether shutdown has been requested. */
     public boolean isInterrupted() {
         return shutdown.isRequested();
-    }
-
-    /** Prints details that do not fit into a {@link SelfTestOutcome}. */
-    void print(final String text) {
-        progress.onMessage(text);
-    }
-
-    /** Writes or replaces a file next to the run folders, and prints its path. */
-    void save(final String fileName, final String text) throws IOException {
-        final Path file = runsDirectory.resolve(fileName);
-        OutputFile.writeNoFollow(file, text);
-        print("Wrote " + file);
     }
 
     private void requireNotInterrupted() {

@@ -6,8 +6,13 @@ public enum SelfTestVerdict {
     OK,
     /** The measurement is outside the tolerance, or failed. */
     FAILED,
-    /** The measurement is outside the tolerance, but other load on the host can explain that. */
-    UNDETERMINED,
+    /** The measurement is outside the tolerance, and a {@link HostProbe} found enough stalls to explain that. */
+    HOST_TOO_NOISY,
     /** The host lacks a requirement of the self-test, which the note names. */
-    SKIPPED
+    SKIPPED;
+
+    /** Returns the text for the table. */
+    String label() {
+        return name().replace('_', ' ');
+    }
 }

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.selftest.correction.ValidationCase;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.transports.link.impair.Impairment;
@@ -11,7 +10,6 @@ import io.fizeau.transports.link.impair.LinkDirection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The registry of self-tests. Stateless. */
@@ -30,25 +28,12 @@ public final class SelfTests {
                             new OversubscriptionSelfTest(),
                             new SockperfCrossCheck("sockperf", SockperfProtocol.TCP, "tcp-nio"),
                             new SockperfCrossCheck("sockperf", SockperfProtocol.UDP, "udp"),
-                            new StallCorrectionSelfTest(ValidationCase.select(List.of()), false),
-                            new StallCorrectionSelfTest(ValidationCase.select(List.of()), true),
                             new SlicedOverloadSelfTest(),
                             new LossModelSelfTest()),
                     ImpairedLinkSelfTest.all().stream())
             .toList();
 
     private SelfTests() {}
-
-    /**
-     * Returns the self-tests that validate stall correction, restricted to the cases whose name contains a match of one
-     * of the patterns.
-     *
-     * @throws TransportException if a pattern matches no case.
-     */
-    public static List<SelfTest> stallCorrection(final List<Pattern> cases) {
-        final List<ValidationCase> selected = ValidationCase.select(cases);
-        return List.of(new StallCorrectionSelfTest(selected, false), new StallCorrectionSelfTest(selected, true));
-    }
 
     /**
      * Returns the selected self-tests in execution order.
@@ -120,55 +105,12 @@ public final class SelfTests {
                     .firstFork(row);
             return List.of(
                     Expectation.withinPercent(fork.metric("balancing:expected") / NS_PER_MS, TOLERANCE_PERCENT, "ms")
+                            .withSensitivity(StallSensitivity.MEAN_LATENCY)
                             .evaluate(
                                     name(),
                                     "mean, by queueing model",
                                     fork.metric("balancing:mean") / NS_PER_MS,
                                     "the model has the same arrivals, choices and service times"));
-        }
-    }
-
-    /**
-     * A self-test that compares the cost of a clock read in the JMH benchmark, a tight Java loop and a C loop. Each
-     * cost is the minimum over many batches, which are short enough that some run without interruption even on a busy
-     * host.
-     */
-    private static final class ClockCostSelfTest extends SelfTest {
-        /**
-         * JMH's loop adds a method call and a blackhole, and nanoTime a call into the JVM: 1 to 3 ns out of 20 to 40
-         * ns. The CPU frequency can also change between the three measurements.
-         */
-        private static final double TOLERANCE_PERCENT = 20;
-
-        private static final String NS = "ns";
-
-        ClockCostSelfTest() {
-            super(
-                    "clock",
-                    "the cost of a clock read in the benchmark, a Java loop and a C loop",
-                    Duration.ofSeconds(5));
-        }
-
-        @Override
-        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-            final PlannedRow row = ForkSeries.clockCost();
-            final double benchmarkNs = runner.run(
-                            new ForkSeries(name(), List.of(row), 1, Duration.ofMillis(500), 300, Duration.ofMillis(2)))
-                    .firstFork(row)
-                    .minScore();
-            final double loopNs = runner.runInProcess(ClockCostLoops::measureJavaNs);
-            return List.of(
-                    Expectation.withinPercent(loopNs, TOLERANCE_PERCENT, NS)
-                            .evaluate(name(), "clockCost, compared with a Java loop", benchmarkNs, ""),
-                    compareWithC(loopNs, runner.runInProcess(ClockCostLoops::measureNative)));
-        }
-
-        private SelfTestOutcome compareWithC(final double loopNs, final NativeClockCost nativeCost) {
-            final String metric = "Java loop, compared with a C loop";
-            return nativeCost.error().isEmpty()
-                    ? Expectation.withinPercent(nativeCost.costNs(), TOLERANCE_PERCENT, NS)
-                            .evaluate(name(), metric, loopNs, "")
-                    : SelfTestOutcome.skipped(name(), metric, nativeCost.error());
         }
     }
 
@@ -284,7 +226,7 @@ public final class SelfTests {
                     runner,
                     "pinned to the same CPU",
                     ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "clientCpu=" + cpu, "serverCpu=" + cpu),
-                    FindingKind.CPU_SHARED);
+                    FindingKind.CPUS_OVERSUBSCRIBED);
         }
 
         private SelfTestOutcome withTooFewCpus(final SelfTestRunner runner) {

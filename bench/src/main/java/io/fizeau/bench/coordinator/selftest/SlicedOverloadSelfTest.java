@@ -2,8 +2,7 @@ package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.selftest.correction.FaultPlugin;
-import io.fizeau.bench.coordinator.selftest.fault.FaultControl;
+import io.fizeau.bench.coordinator.selftest.fault.FaultPlugin;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -17,13 +16,14 @@ import java.util.List;
  * start with an empty queue.
  */
 final class SlicedOverloadSelfTest extends SelfTest {
-    private static final String TRANSPORT = "tcp-nio+fault?action=spin&in=client&us=600&every=1";
+    private static final String TRANSPORT = "tcp-nio+fault?action=spin&us=600";
 
-    /**
-     * The expected median response time. Of the 2,000 messages, message n waits n times 100 us. Every additional 10 us
-     * per message, from the transport's own cost or from host stalls, adds 10 ms to the median.
-     */
-    private static final Expectation EXPECTED_MEDIAN = Expectation.within(175, 75, "ms");
+    private static final double MEDIAN_MESSAGE = 1_000;
+    private static final double INTERVAL_MS = 0.5;
+    private static final double SPIN_MS = 0.6;
+
+    /** The time per message differs between the first 1,000 messages and the whole iteration. */
+    private static final double TOLERANCE_PERCENT = 20;
 
     SlicedOverloadSelfTest() {
         super(
@@ -33,9 +33,9 @@ final class SlicedOverloadSelfTest extends SelfTest {
     }
 
     @Override
+    @SuppressWarnings("try") // the forks find the plug-in through a system property
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
         try (FaultPlugin plugin = new FaultPlugin()) {
-            new FaultControl(plugin.controlFile()).reset(false);
             final PlannedRow row = ForkSeries.openLoop("transport=" + TRANSPORT, "rate=2000");
             final ForkSeriesResults results = runner.runSliced(
                     name(),
@@ -43,8 +43,15 @@ final class SlicedOverloadSelfTest extends SelfTest {
                     JmhArguments.parse(List.of("-wi", "2", "-w", "500ms", "-r", "1s")));
             final double medianMs =
                     results.firstFork(row).latency(IterationMetrics.RESPONSE).percentileNs(50) / 1e6;
-            return List.of(EXPECTED_MEDIAN.evaluate(
-                    name(), "median response time", medianMs, "a slice alone would show 20 ms"));
+            // Message n waits n times the excess of the time per message, which includes the transport's own cost.
+            final double messageMs = 1e3 / results.firstFork(row).minScore();
+            return List.of(Expectation.betweenWithinPercent(
+                            MEDIAN_MESSAGE * (SPIN_MS - INTERVAL_MS),
+                            MEDIAN_MESSAGE * (messageMs - INTERVAL_MS),
+                            TOLERANCE_PERCENT,
+                            "ms")
+                    .withSensitivity(StallSensitivity.LONG_LATENCY)
+                    .evaluate(name(), "median response time", medianMs, "a slice alone would show 20 ms"));
         } catch (final IOException e) {
             throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "cannot write a file: " + e.getMessage(), e);
         }

@@ -8,14 +8,16 @@ import io.fizeau.core.host.HostPlatform;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Compares the raw closed-loop p50 with sockperf's, at the same message size, CPU affinity and wait strategy. Uses the median ratio
+ * Compares the closed-loop p50 with sockperf's, at the same message size, CPU affinity and wait strategy. Uses the median ratio
  * of interleaved pairs, because core-to-core latency can change between runs. Stateless.
  */
 final class SockperfCrossCheck extends SelfTest {
@@ -47,7 +49,7 @@ final class SockperfCrossCheck extends SelfTest {
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-        final String metric = "raw p50 RTT, " + transport + " / sockperf";
+        final String metric = "p50 RTT, " + transport + " / sockperf";
         final Optional<Path> executable = SystemCommand.find(program);
         if (executable.isEmpty()) {
             return List.of(
@@ -82,8 +84,19 @@ final class SockperfCrossCheck extends SelfTest {
         final String pairs = IntStream.range(0, fizeauUs.length)
                 .mapToObj(pair -> String.format(Locale.ROOT, "%.2f/%.2f", fizeauUs[pair], sockperfUs[pair]))
                 .collect(Collectors.joining(", ", "pairs in us: ", ""));
-        return Expectation.withinPercent(1, TOLERANCE_PERCENT, "")
-                .evaluate(name(), metric, ratios[ratios.length / 2], pairs);
+        final double ratio = ratios[ratios.length / 2];
+        final SelfTestOutcome outcome = Expectation.withinPercent(1, TOLERANCE_PERCENT, "")
+                .withSensitivity(StallSensitivity.ROBUST)
+                .evaluate(name(), metric, ratio, pairs);
+        // sockperf's own runs show how much the host's speed changed, whatever the harness does.
+        final DoubleSummaryStatistics sockperf = DoubleStream.of(sockperfUs).summaryStatistics();
+        final double hostFactor = sockperf.getMax() / sockperf.getMin();
+        final double tolerance = TOLERANCE_PERCENT / 100;
+        return outcome.isFailed() && ratio * hostFactor >= 1 - tolerance && ratio / hostFactor <= 1 + tolerance
+                ? outcome.withVerdict(
+                        SelfTestVerdict.HOST_TOO_NOISY,
+                        "sockperf's own p50 varied by a factor of " + Expectation.format(hostFactor, ""))
+                : outcome;
     }
 
     private double medianRttUs(final SelfTestRunner runner) {

@@ -9,11 +9,12 @@ import java.util.List;
 /**
  * A check against coordinated omission, with a server that stalls for 200 ms in every 1.2 s. In an open loop, a sixth
  * of the messages arrive during a stall and wait for its remainder, uniformly from 0 to 200 ms. The p-quantile is
- * therefore {@code 200 ms * (1 - 6 * (1 - p))}. A closed loop sends nothing during a stall, and sees only one slow
+ * therefore {@code 200 ms * (1 - 6 * (1 - p))}, plus the time that the server needs for the messages ahead. A closed loop sends nothing during a stall, and sees only one slow
  * message per stall.
  */
 final class StallingServerSelfTest extends SelfTest {
     private static final String SERVICE = "stall:200ms/1200ms";
+    private static final int RATE_PER_SECOND = 2_000;
     private static final double STALL_MS = 200;
     private static final double PERIOD_MS = 1_200;
     private static final double TOLERANCE_MS = 3;
@@ -36,7 +37,8 @@ final class StallingServerSelfTest extends SelfTest {
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-        final PlannedRow openLoopRow = ForkSeries.openLoop("rate=2000", "arrivals=constant", "service=" + SERVICE);
+        final PlannedRow openLoopRow =
+                ForkSeries.openLoop("rate=" + RATE_PER_SECOND, "arrivals=constant", "service=" + SERVICE);
         final LatencyDistribution responseTimes = runner.run(
                         ForkSeries.singleFork(name() + "-open", openLoopRow, PERIOD, OPEN_LOOP_DURATION))
                 .firstFork(openLoopRow)
@@ -47,11 +49,17 @@ final class StallingServerSelfTest extends SelfTest {
                 name() + "-closed", List.of(stallingRow, baselineRow), 1, PERIOD, 1, CLOSED_LOOP_DURATION));
         final double stalledUs = closedLoopP99Us(closedLoopResults, stallingRow);
         final double baselineUs = closedLoopP99Us(closedLoopResults, baselineRow);
+        final double rttMs = closedLoopResults
+                        .firstFork(baselineRow)
+                        .latency(IterationMetrics.SERVICE)
+                        .percentileNs(50)
+                / NS_PER_MS;
         return List.of(
-                evaluateOpenLoop(responseTimes, PERCENTILES[0]),
-                evaluateOpenLoop(responseTimes, PERCENTILES[1]),
-                evaluateOpenLoop(responseTimes, PERCENTILES[2]),
+                evaluateOpenLoop(responseTimes, PERCENTILES[0], rttMs),
+                evaluateOpenLoop(responseTimes, PERCENTILES[1], rttMs),
+                evaluateOpenLoop(responseTimes, PERCENTILES[2], rttMs),
                 Expectation.within(0, CLOSED_LOOP_TOLERANCE_US, "us")
+                        .withSensitivity(StallSensitivity.ROBUST)
                         .evaluate(
                                 name(),
                                 "change of closed-loop p99",
@@ -66,8 +74,13 @@ final class StallingServerSelfTest extends SelfTest {
         return Math.max(0, STALL_MS * (1 - tailFraction / stalledFraction));
     }
 
-    private SelfTestOutcome evaluateOpenLoop(final LatencyDistribution responseTimes, final double percentile) {
-        return Expectation.within(expectedMs(percentile), TOLERANCE_MS, "ms")
+    private SelfTestOutcome evaluateOpenLoop(
+            final LatencyDistribution responseTimes, final double percentile, final double rttMs) {
+        final double minMs = expectedMs(percentile);
+        // The server first drains the messages that arrived earlier in the stall, and needs at most one RTT for each.
+        final double maxMs = minMs + (STALL_MS - minMs) * RATE_PER_SECOND / 1e3 * rttMs;
+        return Expectation.between(minMs, maxMs, TOLERANCE_MS, "ms")
+                .withSensitivity(StallSensitivity.LONG_LATENCY)
                 .evaluate(
                         name(),
                         "open p" + Expectation.format(percentile, ""),

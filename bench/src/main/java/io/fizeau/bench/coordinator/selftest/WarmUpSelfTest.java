@@ -27,7 +27,7 @@ final class WarmUpSelfTest extends SelfTest {
     private static final Duration PLANNED_TIME = Duration.ofSeconds(48);
     private static final double TOLERANCE_PERCENT = 10;
     private static final double NS_PER_US = 1e3;
-    private static final String METRIC = "raw p50 RTT";
+    private static final String METRIC = "p50 RTT";
 
     private final String transport;
 
@@ -58,8 +58,6 @@ final class WarmUpSelfTest extends SelfTest {
         final List<IterationResult> iterations = runner.run(NAME_PREFIX + '-' + transport, List.of(row), 1, jmh)
                 .firstFork(row)
                 .iterations();
-        // Stalls hardly affect a median, so a failure must not be attributed to host noise.
-        runner.resetNoise();
         final IterationResult firstIteration = iterations.get(0);
         return List.of(evaluate(
                 p50Us(firstIteration),
@@ -77,13 +75,11 @@ final class WarmUpSelfTest extends SelfTest {
         final SelfTestOutcome outcome = Expectation.betweenWithinPercent(
                         sortedUs[0], sortedUs[sortedUs.length - 1], TOLERANCE_PERCENT, "us")
                 .evaluate(name(), METRIC, quickUs, isUnsettled ? ratio + ", marked as unsettled" : ratio);
-        if (outcome.verdict() == SelfTestVerdict.OK) {
-            return outcome;
-        }
-        if (isUnsettled) {
-            return outcome.asUndetermined("the harness reports this as an unsettled warm-up");
-        }
-        return quickUs < sortedUs[0] ? outcome.asUndetermined("the host or the JVM became slower") : outcome;
+        // The harness is wrong only if the early p50 is too high and it did not report that.
+        return outcome.isFailed() && (isUnsettled || quickUs < sortedUs[0])
+                ? outcome.withVerdict(
+                        SelfTestVerdict.OK, isUnsettled ? "reported by the harness" : "faster, so not cold")
+                : outcome;
     }
 
     private static double p50Us(final IterationResult iteration) {

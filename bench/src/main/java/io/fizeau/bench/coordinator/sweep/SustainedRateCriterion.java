@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.sweep;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.FanOutMetrics;
 import java.util.List;
 import java.util.Locale;

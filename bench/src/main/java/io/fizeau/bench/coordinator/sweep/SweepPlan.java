@@ -5,6 +5,7 @@ import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
 import java.util.List;
 

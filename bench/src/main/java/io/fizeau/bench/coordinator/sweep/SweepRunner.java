@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.sweep;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.BracketEntry;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -21,6 +20,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,10 +104,6 @@ public final class SweepRunner {
             step++;
         }
         final boolean isComplete = !isStopped(recorder);
-        if (isComplete) {
-            progress.onStep("probing the host again");
-            metadata.probes().probeAfterRun();
-        }
         recorder.onSweep(toManifestEntry());
         recorder.finish(
                 isComplete,
@@ -141,14 +137,11 @@ public final class SweepRunner {
         final PlannedRow row = rowSweep.rowAt(rate);
         progress.onRemainingTime(estimateRemainingTime());
         progress.onForkStart(recorder.forkCount(), step, row);
+        final JmhArguments jmh = arguments(duration);
         final long startNs = System.nanoTime();
         final ForkOutcome outcome;
-        try (ForkRunner runner = new ForkRunner(
-                Profile.QUICK,
-                arguments(duration),
-                folder,
-                link,
-                Objects.requireNonNull(launches.get(row.variant())))) {
+        try (ForkRunner runner =
+                new ForkRunner(any -> jmh, folder, link, Objects.requireNonNull(launches.get(row.variant())))) {
             outcome = runner.run(row, recorder.forkCount(), step);
         }
         elapsedNs += System.nanoTime() - startNs;

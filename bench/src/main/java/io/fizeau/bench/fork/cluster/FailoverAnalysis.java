@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.openjdk.jmh.results.AggregationPolicy;
 
-/** Derives the failover metrics from what the client saw. No time is stall-corrected. Not thread-safe. */
+/** Derives the failover metrics from what the client saw. Not thread-safe. */
 final class FailoverAnalysis {
     private static final int COMMAND_TIMEOUTS = 5;
     private static final int LEAD_TIMEOUTS = 1;

@@ -2,10 +2,7 @@ package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.stall.LatencyBounds;
-import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.bench.common.stall.StallDetector;
-import io.fizeau.bench.common.stall.StallWindow;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
@@ -21,7 +18,6 @@ import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -49,7 +45,6 @@ public final class ClosedLoop implements AutoCloseable {
     private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
     private final LatencyRecorder leadInRecorder = LatencyRecorder.withEpisodes();
     private LatencyRecorder recorder = serviceTimes; // written by leadIn
-    private final MessageLog slowMessages = new MessageLog();
     private final StallDetector stallDetector;
     private int phaseCount;
     private long nextSequence;
@@ -77,7 +72,6 @@ public final class ClosedLoop implements AutoCloseable {
         this.sizeClasses = SizeClassRecorder.of(context.settings().workload());
         this.runId = context.runId();
         this.stallDetector = context.stallDetector();
-        slowMessages.reserve(stallDetector.isEnabled() ? MessageLog.MAX_MESSAGES / 2 : 0);
         final EchoResponseHandler responseHandler = new EchoResponseHandler(context);
         responseHandler.connect(DeliveryThread.LOOP);
         this.controlChannel = responseHandler.controlChannel();
@@ -99,7 +93,6 @@ public final class ClosedLoop implements AutoCloseable {
         staleCount.set(0);
         LAST_RESPONSE_SEQUENCE.setRelease(this, -1L);
         serviceTimes.reset();
-        slowMessages.clear();
         requests.begin(phase, check);
         if (sizeClasses != null) {
             sizeClasses.reset();
@@ -150,9 +143,6 @@ public final class ClosedLoop implements AutoCloseable {
         if (sizeClasses != null && recorder == serviceTimes) {
             sizeClasses.record(tag, startNs, endNs);
         }
-        if (endNs - startNs > StallDetector.THRESHOLD_NS) {
-            slowMessages.onResponse(slowMessages.onSend(startNs), endNs);
-        }
         stallDetector.heartbeat(endNs);
         return sequence;
     }
@@ -162,13 +152,11 @@ public final class ClosedLoop implements AutoCloseable {
      * latencies. This warms the caches before a slice.
      */
     public void leadIn(final long deadlineNs) {
-        final int slowMessageCount = slowMessages.size();
         recorder = leadInRecorder;
         do {
             recordedRoundTrip();
         } while (System.nanoTime() - deadlineNs < 0);
         recorder = serviceTimes;
-        slowMessages.truncate(slowMessageCount);
     }
 
     /** Makes one unrecorded round trip, which pauses or resumes the server's cost counters. */
@@ -192,18 +180,6 @@ public final class ClosedLoop implements AutoCloseable {
     /** Returns the round-trip times of the last phase per size class; empty if the workload has only one class. */
     public List<SizeClassLatency> drainSizeClasses() {
         return sizeClasses == null ? List.of() : sizeClasses.drain(0, 0);
-    }
-
-    /**
-     * Returns lower and upper bounds of the last phase's stall-corrected latency. The result is empty if no round trip
-     * was recorded, or if the log of slow round trips overflowed.
-     *
-     * @param raw the result of {@link #drainServiceTimes()}.
-     */
-    public Optional<LatencyBounds> correctForStalls(final LatencyDistribution raw, final StallWindow window) {
-        return raw.count() > 0 && slowMessages.isComplete()
-                ? Optional.of(LatencyBounds.ofClosedLoop(raw, slowMessages, window))
-                : Optional.empty();
     }
 
     /**

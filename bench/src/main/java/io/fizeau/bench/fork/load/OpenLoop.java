@@ -1,8 +1,6 @@
 package io.fizeau.bench.fork.load;
 
-import io.fizeau.bench.common.stall.LatencyBounds;
 import io.fizeau.bench.common.stall.StallDetector;
-import io.fizeau.bench.common.stall.StallWindow;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
@@ -108,23 +106,19 @@ public final class OpenLoop implements AutoCloseable {
                 .orElse((long) Math.ceil(ratePerSecond() * seconds));
         replayedTrace().ifPresent(trace -> sender.setPlannedDuration(durationNs));
         trackers.forEach(tracker -> tracker.reserve(messageCount));
-        if (stallDetector.isEnabled()) {
-            // An iteration may last somewhat longer than planned.
-            sender.messageLog.reserve(2 * messageCount + 1);
-        }
     }
 
     /**
-     * Records the arrival time of each response into a trace, starting with the next phase.
+     * Records the arrival time of each response into a log, starting with the next phase.
      *
      * @throws TransportException if there are multiple connections, whose responses may arrive on different threads.
      */
-    public void traceInto(final DeliveryTrace trace) {
+    public void logDeliveriesInto(final DeliveryLog log) {
         if (connections.size() != 1) {
             throw TransportException.badRequest(
-                    "connections=" + connections.size() + " is not allowed: deliveries are traced on 1 connection");
+                    "connections=" + connections.size() + " is not allowed: deliveries are logged on 1 connection");
         }
-        connections.get(0).traceInto(trace);
+        connections.get(0).logDeliveriesInto(log);
     }
 
     /**
@@ -296,17 +290,6 @@ public final class OpenLoop implements AutoCloseable {
     /** Returns the mean offered rate in messages per second. */
     public double ratePerSecond() {
         return loopSettings.arrivals().ratePerSecond();
-    }
-
-    /**
-     * Returns lower and upper bounds of the last phase's stall-corrected latency. The result is empty if no message was
-     * accepted, a message was not sent, or the message log overflowed. Call it after {@link #finish()} and before the
-     * next phase.
-     */
-    public Optional<LatencyBounds> correctForStalls(final StallWindow window) {
-        return sender.accepted() > 0 && unsentCount == 0 && sender.messageLog.isComplete()
-                ? Optional.of(LatencyBounds.ofOpenLoop(sender.messageLog, loopSettings.deadlineNs(), window))
-                : Optional.empty();
     }
 
     private long nowNs() {

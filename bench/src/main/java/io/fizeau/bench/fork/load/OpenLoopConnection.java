@@ -17,7 +17,7 @@ final class OpenLoopConnection extends LoadConnection {
     private final @Nullable SizeClassRecorder sizeClasses;
     private final MessageContent content = new MessageContent();
     final AtomicLong staleCount = new AtomicLong(); // responses from earlier phases; never reset
-    private @Nullable DeliveryTrace trace; // written by the sending thread between phases; published by phaseState
+    private @Nullable DeliveryLog deliveryLog; // written by the sending thread between phases; published by phaseState
 
     OpenLoopConnection(
             final ClientContext context,
@@ -31,8 +31,8 @@ final class OpenLoopConnection extends LoadConnection {
         this.sizeClasses = sizeClasses;
     }
 
-    void traceInto(final DeliveryTrace deliveryTrace) {
-        trace = deliveryTrace;
+    void logDeliveriesInto(final DeliveryLog log) {
+        deliveryLog = log;
     }
 
     void requireOpen() {
@@ -59,8 +59,8 @@ final class OpenLoopConnection extends LoadConnection {
                 sizeClasses.record(BenchmarkFrame.tag(buffer, offset), intendedNs, nowNs);
             }
             stallDetector.heartbeat(nowNs);
-            if (trace != null) {
-                trace.record(nowNs);
+            if (deliveryLog != null) {
+                deliveryLog.record(nowNs);
             }
         }
         return Delivery.CONSUMED;

@@ -1,7 +1,6 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.SendStatus;
 import org.agrona.BitUtil;
@@ -34,7 +33,6 @@ public final class PacedSender {
     private final PacedSink sink;
     final long deadlineNs;
     final SendTimestampRing sendTimestamps;
-    final MessageLog messageLog = new MessageLog();
     final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes();
     final LatencyRecorder sendLag = LatencyRecorder.withoutEpisodes();
 
@@ -91,7 +89,6 @@ public final class PacedSender {
         scheduleLag.reset();
         sendLag.reset();
         sendTimestamps.clear();
-        messageLog.clear();
         generatorLagNs = 0;
         transportLagNs = 0;
     }
@@ -241,7 +238,6 @@ public final class PacedSender {
     private long send(final long intendedNs, final long nowNs) {
         final long sequence = nextSequence;
         sendTimestamps.onSendStart(sequence, intendedNs, nowNs);
-        messageLog.onSend(intendedNs);
         SendStatus status = sink.offer(sequence, intendedNs);
         while (status != SendStatus.ACCEPTED) {
             backPressureCount++;

@@ -1,7 +1,6 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.core.error.TransportException;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
@@ -27,7 +26,6 @@ public final class ResponseTracker {
     final LatencyRecorder responseTimes = LatencyRecorder.withEpisodes();
     final LatencyRecorder serviceTimes = LatencyRecorder.withoutEpisodes();
     final LatencyRecorder flightTimes = LatencyRecorder.withoutEpisodes();
-    private final MessageLog messageLog;
 
     private final SendTimestampRing sendTimestamps;
     private final long stride;
@@ -53,7 +51,6 @@ public final class ResponseTracker {
      */
     public ResponseTracker(final PacedSender sender, final int stride, final int connectionCount) {
         this.sendTimestamps = sender.sendTimestamps;
-        this.messageLog = sender.messageLog;
         this.deadlineNs = sender.deadlineNs;
         this.stride = stride;
         this.nextExpectedSequences = new long[connectionCount];
@@ -127,7 +124,6 @@ public final class ResponseTracker {
         }
         checkOrder(sequence);
         record(intendedNs, nowNs);
-        messageLog.onResponse(sequence, nowNs);
         if (hasTimestamps) {
             recordServiceAndFlight(sendStartNs, sendEndNs, nowNs);
         }

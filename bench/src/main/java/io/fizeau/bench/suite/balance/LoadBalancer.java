@@ -256,7 +256,7 @@ final class LoadBalancer {
         return Arrays.stream(outstanding).flatMapToInt(Arrays::stream).anyMatch(count -> count > 0);
     }
 
-    /** Returns the outcomes and raw latencies of the requests since the previous call. */
+    /** Returns the outcomes and latencies of the requests since the previous call. */
     BalancingResult drainResults() {
         final double expectedNs = isPredictionValid ? expectedSumNs / requestCount : Double.NaN;
         final BalancingResult result = new BalancingResult(

@@ -5,7 +5,7 @@ import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.JvmNotes;
-import io.fizeau.bench.jmh.ForkNoiseMonitor;
+import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerStatisticsHolder;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.server.BenchmarkServer;
@@ -146,16 +146,16 @@ public final class BaselineTrial implements AutoCloseable {
         }
     }
 
-    /** Starts an iteration's noise measurement and takes a snapshot of the server's statistics. */
+    /** Starts an iteration and takes a snapshot of the server's statistics. */
     public void beginIteration() {
-        ForkNoiseMonitor.startTiming(server);
+        PauseProfiler.startTiming(server);
         startStatistics = server.statistics().orElse(null);
     }
 
     /** Ends an iteration and publishes the server's statistics to the profiler. */
     public void endIteration() {
         final Optional<ServerStatistics> endStatistics = server.statistics();
-        ForkNoiseMonitor.stopTiming(server);
+        PauseProfiler.stopTiming(server);
         if (endStatistics.isPresent() && startStatistics != null) {
             ServerStatisticsHolder.publish(endStatistics.get().since(startStatistics));
         }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.common.pin;
 
+import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -44,7 +45,8 @@ class DriverCpusTest {
     @Test
     void shouldPinADriverThreadAndReuseItsCpuWhenItEnds() throws InterruptedException {
         final CpuSet allowed = CpuAffinity.allowed();
-        assumeTrue(allowed.size() > 1 && CpuAffinity.set(allowed).isEmpty());
+        assumeLinux();
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two CPUs");
         final int spare = allowed.get(1);
         final NodeContext context = new NodeContext(
                 "test",

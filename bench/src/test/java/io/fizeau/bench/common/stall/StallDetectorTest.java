@@ -1,5 +1,6 @@
 package io.fizeau.bench.common.stall;
 
+import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -7,6 +8,8 @@ import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +24,8 @@ class StallDetectorTest {
 
     @BeforeEach
     void requireCounters() {
-        assumeTrue(detector.isEnabled(), "this platform has no scheduler statistics");
+        assumeLinux();
+        assumeTrue(Files.exists(Path.of("/proc/self/schedstat")), "this kernel has no scheduler statistics");
     }
 
     @AfterEach
@@ -32,7 +36,7 @@ class StallDetectorTest {
 
     @Test
     void shouldCountOnlyThePreemptedPartOfASlowOperation() throws InterruptedException {
-        assumeTrue(CpuAffinity.set(CpuSet.of(allowed.get(0))).isEmpty(), "CPU affinity is not available");
+        assertThat(CpuAffinity.set(CpuSet.of(allowed.get(0)))).isEmpty();
         final Thread competitor = new Thread(() -> consumeCpu(4 * WORK_NS));
         detector.drain();
         competitor.start();
@@ -45,7 +49,6 @@ class StallDetectorTest {
 
         assertThat(log.stalledNs(startNs, startNs + WORK_NS / 2)).isZero();
         assertThat(log.stalledNs(startNs, endNs)).isPositive();
-        assertThat(log.backgroundCpuNs()).isGreaterThan(3 * WORK_NS);
     }
 
     @Test

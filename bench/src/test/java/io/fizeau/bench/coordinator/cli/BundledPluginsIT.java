@@ -48,7 +48,7 @@ class BundledPluginsIT {
         String arguments = "run --skip-tck --rounds 1 --suites roundtrip --sizes 32 --transports netty,grpc?rpc=unary"
                 + " -- -wi 0 -i 1 -r 100ms";
         try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
-            fizeau.exitStatus();
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             Path folder;
             try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {
                 folder = runs.filter(Files::isDirectory).findFirst().orElseThrow();
@@ -57,7 +57,7 @@ class BundledPluginsIT {
             assertThat(RunReader.read(folder).rows())
                     .as(fizeau.out() + fizeau.err())
                     .hasSize(2)
-                    .allSatisfy(row -> assertThat(row.forks()).hasSize(1));
+                    .allSatisfy(row -> assertThat(row.successfulForks()).hasSize(1));
             assertThat(fizeau.out())
                     .containsPattern("netty +~?[\\d.]+ [mu]s")
                     .containsPattern("grpc\\S+ +~?[\\d.]+ [mu]s");

@@ -1,20 +1,17 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.fork.cluster.NodeDirectories;
 import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Availability;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.transports.link.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Black-box tests of the cluster suites. Every fork also checks its history, or the number of applied writes. */
 @Timeout(400)
 @Tag("alone")
+@Tag("full")
 class ClusterSuitesIT {
     private static final Path PLUGIN = Path.of("../transports/plugins/aeron-cluster/target/plugin");
     private static final String ONE_FAULT = " -- -wi 1 -w 200ms -i 1 -r 100ms";
@@ -87,8 +85,6 @@ class ClusterSuitesIT {
                 + "ms");
 
         assertThat(rows).hasSize(1).allSatisfy(row -> {
-            assertThat(StallMetrics.hasLegacyCorrection(row.successfulForks().get(0)))
-                    .isFalse();
             assertThat(value(row, ClusterMetrics.UNAVAILABILITY)).isGreaterThan(0.75e6 * electionTimeoutMs);
             assertThat(value(row, ClusterMetrics.AVAILABILITY))
                     .as("service resumes before the restart")
@@ -204,7 +200,6 @@ class ClusterSuitesIT {
                 "--suites consensus --transports tcp-nio+aeron-cluster | write aeron-udp+aeron-cluster",
                 "--suites consensus --transports aeron-udp+aeron-cluster -- -p fsync=20ms | cannot inject an fsync time",
                 "--suites consensus -- -p fsync=file | use off, on, or an injected delay",
-                "--suites consensus --transports udp+raft --trace | not in a cluster",
                 "--suites consensus --transports udp+raft --impair loss=1% --link udp-proxy | cannot connect the nodes",
                 "--suites failover -- -p nodes=2 | tolerates no fault",
                 "--suites failover -- -p faultTime=200ms | may end before the election",
@@ -213,19 +208,11 @@ class ClusterSuitesIT {
                 "--suites failover --rates 10 | commands per election timeout",
                 "--suites failover --hosts localhost,b -- -p fault=leader-isolated | needs the emulated link"
             })
-    void shouldRejectBeforeMeasuring(String arguments, String message) throws Exception {
-        try (FizeauProcess fizeau = FizeauProcess.start(home, ("run --dry-run " + arguments).split(" "))) {
-            assertThat(fizeau.exitStatus()).as(fizeau.out()).isEqualTo(2);
-            assertThat(fizeau.err().replaceAll("\\s+", " ")).contains(message);
-        }
+    void shouldRejectBeforeMeasuring(String arguments, String message) {
+        assertThat(DryRun.of(home, ("run " + arguments).split(" ")).error()).contains(message);
     }
 
     private static List<String> arguments(ProcessHandle process) {
         return List.of(process.info().arguments().orElse(new String[0]));
-    }
-
-    private static void assumeTun() {
-        Availability tun = Links.named("tun").availability();
-        assumeTrue(tun.isAvailable(), tun::reason);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Types a command line and a tab into an interactive bash, in which {@code fizeau} prints its arguments. */
 @Timeout(60)
+@Tag("full")
 class CompletionScriptIT {
     @TempDir
     static Path directory;
@@ -34,7 +36,7 @@ class CompletionScriptIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "hist                              | history",
+                "swe                               | sweep",
                 "help doc                          | help doctor",
                 "doctor --self                     | doctor --self-test",
                 "run --rounds 2 --transp           | run --rounds 2 --transports",

@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
@@ -47,7 +45,12 @@ class DocumentedCommandsTest {
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
-                            Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md", "notebooks/README.md")
+                            Stream.of(
+                                            "README.md",
+                                            "CONTRIBUTING.md",
+                                            "SECURITY.md",
+                                            "notebooks/README.md",
+                                            "results/reference/README.md")
                                     .map(ROOT::resolve),
                             docs.filter(file -> file.toString().endsWith(".md")).sorted())
                     .toList();
@@ -93,20 +96,6 @@ class DocumentedCommandsTest {
 
         assertThat(commands).isNotEmpty();
         assertThat(commands.stream().flatMap(command -> errors(command, true))).isEmpty();
-    }
-
-    @Test
-    void shouldParseTheCommandsOfTheReferenceRuns() throws IOException {
-        List<JsonNode> commands = new JsonMapper()
-                .readTree(ROOT.resolve("results/reference/plan.json").toFile())
-                .findValues("command");
-
-        assertThat(commands).isNotEmpty();
-        assertThat(commands.stream()
-                        .map(command ->
-                                command.valueStream().map(JsonNode::asText).toList())
-                        .flatMap(command -> errors(command, true)))
-                .isEmpty();
     }
 
     @ParameterizedTest

@@ -1,20 +1,56 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.bench.HostRequirements;
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class ExperimentFileTest {
+    private static final String PER_SUITE = """
+            suites: [roundtrip, throughput]
+            transports: tcp-nio
+            rounds: 3
+            warmup: 2s
+            jmh: -r 7s
+            seed: 1
+            perSuite:
+              throughput: {transports: uds, sizes: 64, rounds: 2, warmup: 4s, jmh: -r 8s}
+            """;
+
+    /** The examples that emulate a link. */
+    private static final Set<String> LINK_EXAMPLES = Set.of(
+            "commit-under-loss", "compression", "congestion-control", "losses-and-delays", "packet-loss", "partitions");
+
+    /** Maps an example to the bundled plug-in that it needs. */
+    private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.of(
+            "io-uring-or-epoll", "netty",
+            "netty-grpc-or-aeron", "netty",
+            "netty-or-aeron-mtu", "netty",
+            "leader-crash", "aeron-cluster",
+            "partitions", "aeron-cluster");
+
     @TempDir
     Path home;
 
@@ -29,7 +65,20 @@ class ExperimentFileTest {
                 "variants:;  a: {};  b: {jvmArg: -Xmx1g} | :3: unknown key 'jvmArg'. Did you mean 'jvmArgs'?",
                 "rounds: 2;rounds: 3 | :2: duplicate key 'rounds'",
                 "seed: 1;rounds: many | :2: rounds takes whole numbers",
-                "profile: swift | :1: profile takes one of [overview, quick, standard, thorough]",
+                "profile: swift | :1: --profile ",
+                "warmup: 1 | :1: warmup takes a time",
+                "warmup: 1s;jmh: -w 2s | :1: warmup cannot be combined with JMH's -w",
+                "suites: roundtrip;perSuite:;  throughput: {rounds: 2} | :3: the settings for throughput have no effect",
+                "perSuite:;  roundtrip:;    rounds: 2;    rates: 1k | :4: --rates does not apply to the selected suites (roundtrip)",
+                "perSuite:;  roundtrip:;    rounds: 0 | :3: rounds takes whole numbers from 1",
+                "perSuite:;  roundtrip: {seed: 1} | :2: unknown key 'seed'",
+                "perSuite:;  roundtrip: {jmh: -jvmArgs -Xint} | :2: JMH's -jvm options apply to the whole run",
+                "perSuite:;  roundtrip: {jmh: -p sends=each} | :2: -p sends does not apply",
+                "transports: shm;perSuite:;  openloop: {transports: 'udp,tcp-noi'} | :3: unknown transport 'tcp-noi'",
+                "suites: [roundtrip, connections];transports: udp;perSuite:;  connections: {transports: 'uds,udp'} | :4: udp cannot be measured",
+                "hosts: localhost,b;perSuite:;  openloop: {impair: loss=1%} | :3: --impair cannot be combined with --hosts",
+                "precision: 1%;perSuite:;  openloop: {rounds: 5} | :1: --precision cannot be combined with --rounds",
+                "perSuite:;  openloop:;    perLink: {rope: {}} | :3: unknown key 'rope'",
                 "strict: perhaps | :1: strict takes one of [true, false]",
                 "baseline: | :1: baseline has no value",
                 "label: [a, b] | :1: label takes a plain value",
@@ -74,6 +123,82 @@ class ExperimentFileTest {
     }
 
     @Test
+    void shouldPreferTheCommandLineThenASuitesSettingsThenTheFileThenTheProfile() throws IOException {
+        String file = write(PER_SUITE);
+
+        assertThat(DryRun.of(home, "run", file).plan())
+                .contains(
+                        "2 rows, 3 rounds (throughput: 2), 5 forks",
+                        "Each fork of roundtrip: 4 x 500 ms warm-up plus up to 20 s adaptive, 1 x 7 s",
+                        "Each fork of throughput: 4 x 1000 ms warm-up plus up to 40 s adaptive, 1 x 8 s",
+                        "roundtrip  tcp-nio closed 32 B\n",
+                        "throughput  uds oneWay 64 B sends=batched\n");
+        assertThat(DryRun.of(
+                                home,
+                                "run",
+                                file,
+                                "--transports=shm",
+                                "--sizes=99",
+                                "--rounds=9",
+                                "--",
+                                "-r",
+                                "6s",
+                                "-w",
+                                "1s")
+                        .plan())
+                .contains(
+                        "2 rows, 9 rounds, 18 forks",
+                        "Each fork of throughput: 1 x 1 s warm-up, 1 x 6 s",
+                        "throughput  shm oneWay 99 B sends=batched\n");
+        assertThat(DryRun.of(home, "run", file, "--suites=roundtrip").plan()).contains("1 row, 3 rounds");
+        assertThat(DryRun.of(home, "run", file, "--", "-wi", "3").plan())
+                .contains("Each fork of throughput: 3 x 4000 ms");
+    }
+
+    @Test
+    void shouldIgnoreTheRoundsOfASuiteThatTheCommandLineExcludes() throws IOException {
+        String file = write("suites: [roundtrip, throughput]\nperSuite: {throughput: {rounds: 8}}\n");
+
+        assertThat(DryRun.of(home, "run", file, "--suites=roundtrip", "--against=self")
+                        .plan())
+                .contains("more rounds until a verdict");
+    }
+
+    @Test
+    void shouldApplyTheSettingsOfOnlyTheEmulatorThatRuns() throws IOException {
+        HostRequirements.assumeTun();
+        String file = write(
+                "suites: roundtrip\nimpair: delay=1ms\nperSuite: {roundtrip: {perLink: {nft: {impair: loss=1%}}}}\n");
+
+        assertThat(DryRun.of(home, "run", file).plan())
+                .contains("Link emulator: tun", "delay=1ms")
+                .doesNotContain("loss=1%");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--sizes=99 -- -r 6s", "--suites=roundtrip -- -w 1s", "--profile=PROFILE"})
+    void shouldPlanTheSameFromTheStoredExperiment(String options) throws IOException {
+        Path profile = Files.writeString(home.resolve("p.yaml"), """
+                sizes: [48, 200/4KiB]
+                timeLimit: 2m
+                perSuite:
+                  throughput: {jmh: -p sends=each}
+                """);
+        String[] arguments =
+                (write(PER_SUITE) + " --dry-run " + options.replace("PROFILE", profile.toString())).split(" ");
+        Terminal terminal = new Terminal(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8), false, 120);
+        RunCommand command = new RunCommand(new LaunchSettings(home, terminal, List.of()));
+        assertThat(new CommandLine(command).execute(arguments)).isZero();
+        String stored =
+                command.storedYaml(new VariantSet(command.settings, PlannedVariant.DEFAULT, List.of(), List.of()));
+        String plan = DryRun.of(home, ("run " + String.join(" ", arguments).replace(" --dry-run", "")).split(" "))
+                .plan();
+        Files.delete(profile);
+
+        assertThat(DryRun.of(home, "run", write(stored)).plan()).isEqualTo(plan);
+    }
+
+    @Test
     void shouldReplaceOnlyTheJvmOptionsThatAVariantContradicts() throws IOException {
         String file = write("""
                 transports: tcp-nio
@@ -97,19 +222,29 @@ class ExperimentFileTest {
     @ParameterizedTest
     @MethodSource("examples")
     void shouldPlanEachExample(Path example) throws IOException {
-        String command = Files.readString(example).contains("./fizeau sweep") ? "sweep" : "run";
-        DryRun run =
-                DryRun.of(Path.of("..").toAbsolutePath().normalize(), command, example.toString(), "--out=" + home);
-
+        String name = example.getFileName().toString().replace(".yaml", "");
+        assumeTrue(!LINK_EXAMPLES.contains(name) || HostRequirements.hasTun(), "needs the link emulator tun");
         assumeTrue(
-                !run.err().matches("(?s).*(no JDK \\d+ was found|no git working tree|no link supports).*"), run.err());
-        for (String plugin : List.of("netty", "aeron-cluster")) {
-            assumeTrue(
-                    Files.exists(Path.of("../transports/plugins", plugin, "target/plugin"))
-                            || !run.err().contains("'" + plugin + "'"),
-                    "plug-ins are built in the package phase");
+                !PLUGIN_BY_EXAMPLE.containsKey(name)
+                        || Files.exists(Path.of("../transports/plugins", PLUGIN_BY_EXAMPLE.get(name), "target/plugin")),
+                "plug-ins are built in the package phase");
+        assumeTrue(!name.equals("old-or-new") || Files.exists(Path.of("../.git")), "needs a git checkout");
+        assumeTrue(!name.equals("jdk-17-or-25") || (hasJdk("17") && hasJdk("25")), "needs JDK 17 and 25");
+        String command = name.equals("max-rate") ? "sweep" : "run";
+
+        assertThat(DryRun.of(Path.of("..").toAbsolutePath().normalize(), command, example.toString(), "--out=" + home)
+                        .plan())
+                .containsPattern("\\d+ rows?, .* about ");
+    }
+
+    private static boolean hasJdk(String version) throws IOException {
+        for (File jdk : Objects.requireNonNullElse(new File("/usr/lib/jvm").listFiles(), new File[0])) {
+            Path release = jdk.toPath().resolve("release");
+            if (Files.exists(release) && Files.readString(release).contains("JAVA_VERSION=\"" + version)) {
+                return true;
+            }
         }
-        assertThat(run.plan()).containsPattern("\\d+ rows?, .* about ");
+        return false;
     }
 
     private String write(String yaml) throws IOException {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("alone")
 @Timeout(120)
+@Tag("full")
 class FanOutRunIT {
     /** These buffers hold about ten messages of 8 KiB. */
     private static final String SMALL_BUFFERS = "?sendBuffer=32768&receiveBuffer=32768";
@@ -86,12 +87,11 @@ class FanOutRunIT {
                 + " " + options + " --label fanout --out " + runs + " -- -wi 0 -i 1 -r 1s -p subscribers=2"
                 + " -p slowSubscriber=" + slowSubscriber;
         try (FizeauProcess process = FizeauProcess.start(home, arguments.split(" "))) {
-            process.exitStatus();
-            assertThat(runs).as(process.err()).exists();
+            assertThat(process.exitStatus()).as(process.out() + process.err()).isZero();
         }
         try (FizeauProcess show =
                 FizeauProcess.start(home, "show", "fanout", "--runs", runs.toString(), "--format", "json")) {
-            show.exitStatus();
+            assertThat(show.exitStatus()).as(show.err()).isZero();
             records = new ObjectMapper()
                     .readTree(show.out())
                     .path("records")

@@ -11,7 +11,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,10 +39,6 @@ class FizeauCommandTest {
 
     static List<String> commands() {
         return Commands.names();
-    }
-
-    static Set<String> removedCommands() {
-        return Commands.REMOVED.keySet();
     }
 
     @Test
@@ -76,12 +71,6 @@ class FizeauCommandTest {
     void shouldRejectAMisspeltCommandWithASuggestion(String command) {
         assertThat(error(command + 'x', "--rounds", "1")).contains("Did you mean '" + command + "'?");
         assertThat(error("help", command + 'x')).contains("Did you mean '" + command + "'?");
-    }
-
-    @ParameterizedTest
-    @MethodSource("removedCommands")
-    void shouldNameTheReplacementOfARemovedCommand(String command) {
-        assertThat(error(command, "run", "--out", "x")).contains(Commands.REMOVED.get(command));
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Runs the CLI in a child process with the test class path. */
 final class FizeauProcess implements AutoCloseable {
-    private static final long TIMEOUT_SECONDS = 240;
+    private static final long MAX_SILENCE_SECONDS = 200;
 
     private final Process process;
     private final Path out;
@@ -69,10 +69,20 @@ final class FizeauProcess implements AutoCloseable {
         return new FizeauProcess(process, out, err);
     }
 
-    /** Waits for the process and returns its exit status. The timeout is long enough for a busy host. */
+    /** Removes the build's JIT options, so that the command and its forks compile as they do for users. */
+    static ProcessBuilder withDefaultJit(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        return builder;
+    }
+
+    /** Waits for the process while it reports progress, and returns its exit status. */
     int exitStatus() throws InterruptedException {
-        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError("still running after " + TIMEOUT_SECONDS + " s:\n" + out() + err());
+        String output = "";
+        while (!process.waitFor(MAX_SILENCE_SECONDS, TimeUnit.SECONDS)) {
+            String previous = output;
+            output = out() + err();
+            assertThat(output).as("no output for %d s", MAX_SILENCE_SECONDS).isNotEqualTo(previous);
         }
         return process.exitValue();
     }

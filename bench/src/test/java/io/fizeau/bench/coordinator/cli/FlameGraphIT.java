@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Black-box tests of {@code --flamegraph}, with known answers. */
 @Tag("alone")
 @Timeout(240)
+@Tag("full")
 class FlameGraphIT {
     @TempDir
     Path home;

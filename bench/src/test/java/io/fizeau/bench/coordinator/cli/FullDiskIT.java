@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a run whose folder is on a 1 MB file system that another process fills. */
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux: mount namespaces")
+@Tag("full")
 class FullDiskIT {
     private static final String MOUNT = "mount -t tmpfs -o size=1m tmpfs results/runs && ";
 

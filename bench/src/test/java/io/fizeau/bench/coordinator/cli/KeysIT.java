@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys are created on first use, and appear neither in the output nor in the run folder. */
 @Timeout(120)
+@Tag("full")
 class KeysIT {
     @TempDir
     Path home;
@@ -77,7 +79,8 @@ class KeysIT {
             return builder;
         };
         try (FizeauProcess fizeau = FizeauProcess.start(home, withKeys, command.split(" "))) {
-            fizeau.exitStatus();
+            // doctor exits with 1 on a busy host.
+            assertThat(fizeau.exitStatus()).as(fizeau.err()).isLessThanOrEqualTo(command.equals("doctor") ? 1 : 0);
 
             assertThat(fizeau.out()).contains(expected).doesNotContain("absent");
             assertThat(home.resolve("absent")).doesNotExist();

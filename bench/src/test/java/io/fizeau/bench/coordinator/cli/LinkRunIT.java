@@ -1,13 +1,11 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.core.transport.Availability;
-import io.fizeau.transports.link.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,20 +14,21 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests runs over an impaired link in their own network namespace. */
 @Timeout(300)
+@Tag("full")
 class LinkRunIT {
     @TempDir
     Path home;
 
     @BeforeEach
     void requireTheLink() {
-        final Availability availability = Links.named("tun").availability();
-        assumeThat(availability.isAvailable()).as(availability.reason()).isTrue();
+        assumeTun();
     }
 
     @Test
@@ -60,11 +59,9 @@ class LinkRunIT {
                 "rtoMin=5ms")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             final JsonNode manifest = manifest();
-            assertThat(manifest.get("impairment").asText()).isEqualTo("delay=2ms, loss=10%:delay=2ms over tun");
-            // The same link without loss is measured as well.
+            assertThat(manifest.get("impairment").asText()).isEqualTo("loss=10%:delay=2ms over tun");
             final List<JsonNode> notes = StreamSupport.stream(
                             manifest.get("forks").spliterator(), false)
-                    .filter(fork -> fork.get("params").get("impair").asText().startsWith("loss"))
                     .map(fork -> fork.get("notes"))
                     .toList();
             assertThat(notes).hasSize(2);

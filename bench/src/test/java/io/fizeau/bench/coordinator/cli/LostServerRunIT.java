@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that killing the server during an open loop fails the fork promptly and keeps the earlier results. */
 @Timeout(300)
+@Tag("full")
 class LostServerRunIT {
     private static final String SERVER = "ServerMain";
 
@@ -59,6 +62,8 @@ class LostServerRunIT {
             // This usually hits the iteration; an earlier kill fails the fork too.
             await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
 
+            List<ProcessHandle> processes = fizeau.handle().descendants().toList();
+
             second.destroyForcibly();
 
             await().atMost(Duration.ofMinutes(1)).until(() -> !fizeau.handle().isAlive());
@@ -69,7 +74,7 @@ class LostServerRunIT {
             assertThat(forks.get(1).get("status").asText()).isEqualTo("FAILED");
             assertThat(forks.get(1).get("reason").asText()).contains("the server process ended");
             assertThat(json("jmh.json").get(0).get("forks").asInt()).isEqualTo(1);
-            assertThat(fizeau.handle().descendants()).isEmpty();
+            FizeauProcess.assertExited(processes);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.suite.FaultyTransport;
 import io.fizeau.core.address.Address;
@@ -35,6 +35,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory budget of every registered transport, and of every registered layer over {@code tcp-nio}. */
 @Timeout(300)
+@Tag("full")
 class MemoryBudgetIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** The flood goes on without a response after this time: datagrams get lost, and sends get back pressure. */
@@ -74,16 +76,19 @@ class MemoryBudgetIT {
                         .map(layer -> "tcp-nio+" + layer.name() + keys(layer.options())));
     }
 
+    static Stream<String> crossProcessSpecs() {
+        return specs().filter(spec -> resolve(spec).guarantees().has(Guarantee.CROSSES_PROCESSES));
+    }
+
     private static String keys(List<Option<?>> options) {
         return options.contains(KeyDirectory.KEYS) ? "?keys=" + home.resolve("keys") : "";
     }
 
     /** Finds buffers that the budget does not count: the peers stay connected, and send more than the heap holds. */
     @ParameterizedTest
-    @MethodSource("specs")
+    @MethodSource("crossProcessSpecs")
     void shouldKeepServingDuringAFloodOfLargeMessages(String spec) throws IOException, InterruptedException {
         ConfiguredTransport transport = resolve(spec);
-        assumeTrue(transport.guarantees().has(Guarantee.CROSSES_PROCESSES), "it cannot have a server process");
         List<String> flags = List.of(
                 "-Xmx" + HEAP_MIB + "m",
                 "-XX:-UseSerialGC", // selected by the build through JAVA_TOOL_OPTIONS
@@ -209,10 +214,8 @@ class MemoryBudgetIT {
     }
 
     private static ConfiguredTransport resolve(String spec) {
-        ConfiguredTransport transport = Transports.installed().resolve(spec);
-        assumeTrue(
-                transport.availability().isAvailable(), transport.availability().reason());
-        return transport;
+        assumeLinux();
+        return Transports.installed().resolve(spec);
     }
 
     private static Node open(ConfiguredTransport transport) {

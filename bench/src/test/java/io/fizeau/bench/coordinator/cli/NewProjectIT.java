@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a project from {@code fizeau new} builds with Maven, passes the TCK, and can be measured. */
 @Timeout(600)
+@Tag("full")
 class NewProjectIT {
     private static final long BUILD_TIMEOUT_SECONDS = 400;
 

@@ -3,8 +3,10 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,9 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** For every suite and option, the plan changes or validation rejects the combination. */
+/**
+ * For every suite and option, the plan changes or validation rejects the combination. Every option is accepted where the
+ * docs say that it applies.
+ */
 @Timeout(120)
 class OptionEffectIT {
     /** A value of each key that differs from its default. */
@@ -63,13 +70,57 @@ class OptionEffectIT {
             Map.entry("metric", "p99.9"),
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),
-            Map.entry("trace", "true"),
             Map.entry("flamegraph", "true"),
             Map.entry("slo", "p99=1ms"),
             Map.entry("from", "3k"),
             Map.entry("arrivals", "poisson"),
             Map.entry("precision", "9%"),
             Map.entry("time", "3s"));
+
+    /** The options that every suite accepts. */
+    private static final Set<String> UNIVERSAL = Set.of(
+            "against",
+            "java",
+            "jvmArgs",
+            "seed",
+            "skipTck",
+            "label",
+            "redact",
+            "suites",
+            "profile",
+            "rounds",
+            "noSlices",
+            "strict");
+
+    /** The suites that reject an option, as docs/how-to/experiments.md lists them. All other suites accept it. */
+    private static final Map<String, Set<String>> REJECTING_SUITES = Map.of(
+            "server",
+            Set.of(
+                    "losses",
+                    "goodput",
+                    "consensus",
+                    "failover",
+                    "blackout",
+                    "balancing",
+                    "caching",
+                    "compression",
+                    "baseline"),
+            "impair",
+            Set.of("balancing", "caching", "compression", "baseline"),
+            "hosts",
+            Set.of("blackout", "compression", "baseline"));
+
+    /** The other options without which an option is rejected. */
+    private static final Map<String, Map<String, String>> PREREQUISITES = Map.of(
+            "speed", Map.of("replay", "TRACE"),
+            "payload", Map.of("sizes", "77"),
+            "link", Map.of("impair", "delay=7ms", "transports", "udp"),
+            "serverManifest", Map.of("server", "127.0.0.1:4000", "transports", "tcp-nio"),
+            "via", Map.of("hosts", "box1,box2"),
+            "nodes", Map.of("slurm", "3"),
+            "sbatch", Map.of("slurm", "3"),
+            "timeLimit", Map.of("against", "self"),
+            "allowUndecided", Map.of("failOnRegression", "true"));
 
     /** Options that must show in every row, because the whole run is labelled with them. */
     private static final Map<String, String> IN_EVERY_ROW =
@@ -84,48 +135,89 @@ class OptionEffectIT {
 
     static Stream<Arguments> commands() {
         return Stream.concat(
-                Suites.installed().stream()
-                        .map(Suite::label)
-                        .distinct()
-                        .map(label -> Arguments.of("run", Map.of("seed", "1", "suites", label))),
-                Stream.of(Arguments.of("sweep", Map.of("seed", "1"))));
+                Suites.builtIn().stream().map(Suite::label).distinct().map(label -> Arguments.of("run", label)),
+                Stream.of(Arguments.of("sweep", "openloop")));
     }
 
     @ParameterizedTest
     @MethodSource("commands")
-    void shouldChangeThePlanOrRejectTheOption(String command, Map<String, String> base) throws IOException {
-        Map<String, OptionSpec> keys = ExperimentFile.keys(FizeauCommand.commandLine(LaunchSettings.fromSystem())
-                .getSubcommands()
-                .get(command)
-                .getCommandSpec());
+    void shouldChangeThePlanOrRejectTheOption(String command, String suite) throws IOException {
+        boolean hasTun = HostRequirements.hasTun();
+        assumeTrue(
+                hasTun
+                        || Suites.builtIn().stream()
+                                .noneMatch(each -> each.label().equals(suite)
+                                        && each.plan().has(SuiteTrait.NEEDS_LINK)),
+                "needs the link emulator tun");
+        Map<String, OptionSpec> keys = keys(command);
         assertThat(VALUES.keySet()).as("add a sample value for the new option").containsAll(keys.keySet());
-        DryRun without = dryRun(command, base, keys);
-        assumeTrue(without.status() == 0 || !without.err().contains("no link supports"), without.err());
+        Map<String, String> base = Map.of("seed", "1", "suites", suite);
+        String without = dryRun(command, base, keys).plan();
 
         for (String key : keys.keySet()) {
             Map<String, String> options = new HashMap<>(base);
-            options.put(key, sample(key));
+            options.put(key, value(command, key));
             DryRun with = dryRun(command, options, keys);
-            if (with.status() != 0) {
+            if (UNIVERSAL.contains(key) || (REJECTING_SUITES.containsKey(key) && (hasTun || !key.equals("impair")))) {
+                assertThat(with.status() != 0)
+                        .as("is " + key + " rejected? " + with.err())
+                        .isEqualTo(REJECTING_SUITES.getOrDefault(key, Set.of()).contains(suite));
+            }
+            if (with.status() == 0) {
+                assertEffect(key, with.plan(), without);
+            } else {
                 assertThat(with.error()).as(key).doesNotContain("internal error", "Unknown option");
-                continue;
-            }
-            assertThat(with.plan()).as(key + " has no effect").isNotEqualTo(without.plan());
-            List<String> rows = with.plan()
-                    .lines()
-                    .filter(line -> line.matches("  \\S+  \\S.*"))
-                    .toList();
-            if (IN_EVERY_ROW.containsKey(key)) {
-                assertThat(rows).as(key).isNotEmpty().allMatch(row -> row.contains(IN_EVERY_ROW.get(key)));
-            }
-            if (IN_SOME_ROW.containsKey(key)) {
-                assertThat(rows).as(key).anyMatch(row -> row.contains(IN_SOME_ROW.get(key)));
             }
         }
     }
 
-    private String sample(String key) throws IOException {
-        return switch (VALUES.get(key)) {
+    static Stream<Arguments> options() {
+        return Stream.of("run", "sweep")
+                .flatMap(command -> keys(command).keySet().stream().map(key -> Arguments.of(command, key)))
+                // A sweep scales a trace to its own rates.
+                .filter(arguments -> !List.of(arguments.get()).equals(List.of("sweep", "speed")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("options")
+    void shouldAcceptEveryOptionInTheOpenLoop(String command, String key) throws IOException {
+        Map<String, OptionSpec> keys = keys(command);
+        Map<String, String> options = new HashMap<>(Map.of("seed", "1", "suites", "openloop"));
+        options.putAll(PREREQUISITES.getOrDefault(key, Map.of()));
+        if (key.equals("impair")) {
+            options.put("transports", "udp");
+        }
+        assumeTrue(!key.equals("link") || HostRequirements.hasTun(), "needs a second link emulator");
+        String without = dryRun(command, options, keys).plan();
+        options.put(key, value(command, key));
+
+        assertEffect(key, dryRun(command, options, keys).plan(), without);
+    }
+
+    private static void assertEffect(String key, String plan, String planWithout) {
+        assertThat(plan).as(key + " has no effect").isNotEqualTo(planWithout);
+        List<String> rows =
+                plan.lines().filter(line -> line.matches("  \\S+  \\S.*")).toList();
+        if (IN_EVERY_ROW.containsKey(key)) {
+            assertThat(rows).as(key).isNotEmpty().allMatch(row -> row.contains(IN_EVERY_ROW.get(key)));
+        }
+        if (IN_SOME_ROW.containsKey(key)) {
+            assertThat(rows).as(key).anyMatch(row -> row.contains(IN_SOME_ROW.get(key)));
+        }
+    }
+
+    private static Map<String, OptionSpec> keys(String command) {
+        LaunchSettings settings = LaunchSettings.fromSystem();
+        return ExperimentFile.keys(CommandSpec.forAnnotatedObject(
+                command.equals("run") ? new RunCommand(settings) : new SweepCommand(settings)));
+    }
+
+    private static String value(String command, String key) {
+        return command.equals("sweep") && key.equals("suites") ? "fanout" : VALUES.get(key);
+    }
+
+    private String withFile(String value) throws IOException {
+        return switch (value) {
             case "PLUGIN" -> PluginJar.of(home, PluginJar.Plugged.class).toString();
             case "TRACE" ->
                 Files.writeString(home.resolve("trace.csv"), "0,64,64\n0.001,64,900\n")
@@ -136,13 +228,16 @@ class OptionEffectIT {
             case "MANIFEST" ->
                 Files.writeString(home.resolve("server.json"), "{\"schema\": \"fizeau.remote/1\"}")
                         .toString();
-            default -> VALUES.get(key);
+            default -> value;
         };
     }
 
-    private DryRun dryRun(String command, Map<String, String> options, Map<String, OptionSpec> keys) {
+    private DryRun dryRun(String command, Map<String, String> options, Map<String, OptionSpec> keys)
+            throws IOException {
         List<String> arguments = new ArrayList<>(List.of(command));
-        options.forEach((key, value) -> arguments.add(keys.get(key).longestName() + '=' + value));
+        for (Map.Entry<String, String> option : options.entrySet()) {
+            arguments.add(keys.get(option.getKey()).longestName() + '=' + withFile(option.getValue()));
+        }
         return DryRun.of(home, arguments);
     }
 
@@ -161,17 +256,17 @@ class OptionEffectIT {
                 "--suites baseline --transports tcp-nio | --transports does not apply",
                 "--transports tcp-nio,shm --hosts localhost,b | shm cannot be measured",
                 "--suites security --transports tcp-nio | overhead of TLS or a layer",
-                "--transports tcp-nio --trace | --trace has no effect",
                 "--transports tcp-nio,uds --baseline shm | select one of tcp-nio, uds",
                 "--transports tcp-nio --fail-on-regression | needs something to compare",
                 "--against self --rounds 2 --fail-on-regression | needs at least 4 rounds",
                 "--transports aeron-udp --jvm-args -Daeron.mtu.length=8192 | as in aeron-udp?mtu=",
                 "--against self --suites roundtrip,throughput --metric p99.9 | selects nothing of suite throughput",
-                "--against self --metric p50,p98 | p98 is not one of p50",
+                "--against self --suites roundtrip --metric p50,p98 | p98 is not one of p50",
                 "--suites batch -- -opi 1000 | -opi is not supported",
                 "--transports tcp-nio -- -ptransport=udp | each with a separate value",
                 "--transports tcp-nio --server 127.0.0.1:4000 --jvm-args -Xint | would not reach that server",
                 "--suites compression --transports arq-selective | needs a TCP-based transport",
+                "--suites security --transports tcp-nio+crc32c --server 127.0.0.1:4000 | serves one transport",
                 "--suites fanout --transports http2 | needs a duplex transport",
                 "--suites fanout --transports tcp-blocking -- -p slowSubscriber=9:drop | the server cannot drop",
                 "--suites fanout --transports tcp-blocking?idle=spin -- -p slowSubscriber=9 | use idle=backoff",

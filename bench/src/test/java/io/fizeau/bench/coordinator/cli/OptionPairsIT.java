@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +33,10 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /**
  * Runs every suite once, with options chosen so that all pairs of their values occur, and checks what client and server
- * report about themselves. Each run also repeats its plan from the stored experiment.
+ * report about themselves. Each run also repeats its plan from the stored experiment. Each run starts at least three
+ * JVMs, and most need a network namespace.
  */
+@Tag("full")
 @Timeout(240)
 class OptionPairsIT {
     private static final String CURRENT_JAVA_VERSION = System.getProperty("java.version");
@@ -100,9 +104,7 @@ class OptionPairsIT {
                 rejected.add(combination.subList(0, 2));
             }
         }
-        if (DryRun.of(planning, "run", "--suites=roundtrip", "--impair=delay=1ms")
-                        .status()
-                == 0) {
+        if (HostRequirements.hasTun()) {
             assertThat(sample).hasSameSizeAs(suites);
             assertThat(uncovered).isEmpty();
         }
@@ -140,7 +142,7 @@ class OptionPairsIT {
         if (params.containsKey("messageBytes")) {
             lines.add("sizes: 256");
         }
-        if (suite.plan().usesEmulatedLink()
+        if (suite.plan().has(SuiteTrait.NEEDS_LINK)
                 && !suite.plan().has(SuiteTrait.REPLACES_IMPAIRMENT)
                 && combination.get(0).isEmpty()) {
             lines.add("impair: delay=2ms");

@@ -94,11 +94,11 @@ final class PluginJar {
         }
     }
 
-    /** Another version of the same transport, with shorter messages. */
+    /** Another version of the same transport, with shorter messages and one more guarantee. */
     public static final class Older extends Plugged {
         @Override
         public Guarantees guarantees(Settings settings) {
-            return super.guarantees(settings).withMaxMessageBytes(512);
+            return super.guarantees(settings).withMaxMessageBytes(512).with(Guarantee.ORDERED);
         }
     }
 

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.core.host.HostPlatform;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands as on a system without {@code /proc}, such as macOS. */
 @Timeout(240)
+@Tag("full")
 class PortablePlatformIT {
     @TempDir
     Path home;
@@ -21,8 +23,7 @@ class PortablePlatformIT {
                 + " -- -wi 1 -w 100ms -i 1 -r 100ms");
 
         assertThat(out)
-                .contains("host stalls are not detected")
-                .containsIgnoringWhitespaces("had no CPU affinity")
+                .contains("no thread is pinned and host stalls are not detected")
                 .doesNotContain("host stalls: ", "FAILED")
                 .containsPattern("(?m)^tls-nio .* [um]s ")
                 .containsPattern("(?m)^uds .* [um]s ");
@@ -47,7 +48,9 @@ class PortablePlatformIT {
                 },
                 commandLine.split(" "))) {
             // doctor exits with 1 on a busy host.
-            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isLessThanOrEqualTo(1);
+            assertThat(fizeau.exitStatus())
+                    .as(fizeau.out() + fizeau.err())
+                    .isLessThanOrEqualTo(commandLine.equals("doctor") ? 1 : 0);
             return fizeau.out();
         }
     }

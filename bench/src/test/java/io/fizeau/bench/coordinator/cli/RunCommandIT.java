@@ -57,21 +57,14 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldRecordNoiseOfEachIteration() throws IOException, InterruptedException {
+    void shouldRecordThePausesOfABenchmarkWithoutAServer() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 2)) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
 
-            assertThat(json("noise.json").get("schema").asText()).isEqualTo("fizeau.noise/1");
-            assertThat(json("noise.json").get("forks")).hasSize(2).allSatisfy(fork -> {
-                assertThat(fork.get("iterations")).hasSize(1);
-                assertThat(fork.get("iterations")
-                                .get(0)
-                                .get("fork")
-                                .get("gc.count")
-                                .isNumber())
-                        .isTrue();
-                assertThat(fork.get("iterations").get(0).get("server").asText()).startsWith("unavailable: ");
-            });
+            assertThat(json("jmh.json").get(0).get("secondaryMetrics").fieldNames())
+                    .toIterable()
+                    .contains("client:gc.count")
+                    .doesNotContain("server:gc.count");
             assertThat(json("manifest.json").get("impairment").asText()).isEqualTo("none");
             assertThat(json("manifest.json").get("server").get("server").asText())
                     .startsWith("unavailable: ");

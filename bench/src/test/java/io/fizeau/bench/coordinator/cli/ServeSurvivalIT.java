@@ -39,6 +39,7 @@ import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a server survives, or fails under, memory exhaustion and a suspension of its process. */
 @Timeout(300)
+@Tag("full")
 class ServeSurvivalIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on CPU \\d+)?, stop with");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

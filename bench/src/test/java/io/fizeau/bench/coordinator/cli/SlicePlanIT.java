@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,24 +16,20 @@ class SlicePlanIT {
             delimiter = '|',
             value = {
                 "--against self --suites roundtrip,throughput | time-sliced: roundtrip, throughput; more rounds until a verdict",
-                "--against self --precision 1% --time-limit 3m | until a precision of 1%, for at most 3 min",
+                "--against self --suites roundtrip --precision 1% --time-limit 3m | until a precision of 1%, for at most 3 min",
                 "--against self --no-slices                   | not time-sliced (--no-slices)",
                 "--against self --suites openloop --rates 100 | not sliced (the rate is below",
                 "--against self --suites consensus            | not sliced (the suite needs continuous operation)",
-                "--against self --metric p99.9                | not time-sliced (--metric beyond p99)",
+                "--against self --suites roundtrip --metric p99.9 | not time-sliced (--metric beyond p99)",
                 "--against self -- -prof gc                   | not sliced (-prof",
                 "--against self -- -r 100ms                   | 2 slices of 50 ms",
                 "--transports tcp-nio --suites roundtrip      | not sliced (only one row)",
-                "--against self --suites TinyBenchmark.sampled | not sliced (a plain JMH benchmark)",
+                "--against self --suites TinyBenchmark.sampled --transports inproc | not sliced (a plain JMH benchmark)",
                 "--baseline aeron-udp                         | Profile overview",
                 "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): losses",
-                "--link udp-proxy                             | arq-selective offered",
-                "--link udp-proxy                             | no loss recovery, because link udp-proxy cannot drop its packets"
+                "--link udp-proxy                             | arq-selective offered"
             })
-    void shouldStateTheMethod(String options, String expected) throws IOException, InterruptedException {
-        try (FizeauProcess fizeau = FizeauProcess.start(home, ("run --dry-run " + options).split(" "))) {
-            assertThat(fizeau.exitStatus()).as(fizeau.err()).isZero();
-            assertThat(fizeau.out()).contains(expected);
-        }
+    void shouldStateTheMethod(String options, String expected) {
+        assertThat(DryRun.of(home, ("run " + options).split(" ")).plan()).contains(expected);
     }
 }

@@ -1,13 +1,10 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.jna.Platform;
-import io.fizeau.bench.coordinator.selftest.correction.FaultPlugin;
-import io.fizeau.bench.coordinator.selftest.fault.FaultControl;
+import io.fizeau.bench.coordinator.selftest.fault.FaultPlugin;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.metric.ForkMetrics;
@@ -36,9 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs time-sliced forks through the command line, and disturbs them from outside. */
 @Timeout(300)
+@Tag("full")
 class TimeSlicesIT {
-    /** Blocking transports leave the CPUs to the tests that run at the same time. */
-    private static final String PAIR = "--transports=tcp-blocking,tcp-nio?wait=select";
+    /** Spinning transports detect the host's stalls, and so do not mistake them for timer-driven work. */
+    private static final String PAIR = "--transports=tcp-nio,tcp-nio+crc32c";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -47,7 +45,7 @@ class TimeSlicesIT {
 
     @BeforeEach
     void requireLinux() {
-        assumeTrue(Platform.isLinux(), "time slices need Linux");
+        assumeLinux();
     }
 
     @Test
@@ -58,21 +56,21 @@ class TimeSlicesIT {
             assertThat(fizeau.out()).contains("Method: time-sliced: roundtrip, throughput");
         }
 
-        // On an overloaded machine, a fork may mistake scheduling delays for timers and run unsliced.
-        List<ForkResult> sliced = forks().filter(Slices::isSliced).toList();
-        assertThat(sliced).isNotEmpty().allSatisfy(fork -> {
+        assertThat(forks()).hasSize(4).allSatisfy(fork -> {
+            assertThat(Slices.isSliced(fork)).isTrue();
             assertThat(fork.iterationCount()).isEqualTo(8);
             assertThat(Slices.values(fork, Slices.DURATION)).hasSize(8).doesNotHaveDuplicates();
             assertThat(fork.secondary("server:cpu.norm").orElseThrow().iterations())
                     .hasSize(1);
             assertThat(ForkMetrics.mergedSecondary(fork, "server:cpu.norm"))
                     .isEqualTo(ForkMetrics.secondary(fork, "server:cpu.norm"));
-            assertThat(ForkMetrics.count(fork, "noise:gc.count")).isZero();
-            if (fork.secondary("service:max").isPresent()) {
-                assertThat(fork.latencies().histogram("service").getTotalCount())
-                        .isPositive();
-            }
+            assertThat(ForkMetrics.count(fork, "client:gc.count")).isZero();
         });
+        assertThat(forks().filter(fork -> fork.secondary("service:max").isPresent()))
+                .hasSize(2)
+                .allSatisfy(
+                        fork -> assertThat(fork.latencies().histogram("service").getTotalCount())
+                                .isPositive());
     }
 
     @ParameterizedTest
@@ -129,29 +127,33 @@ class TimeSlicesIT {
     @Test
     void shouldNotHideAPauseThatATimerTriggers() throws Exception {
         // The timer would fire during most resumes, and so outside the slices.
-        Row row = runFaulty("action=timer&us=40000&periodUs=100000", "--suites=roundtrip");
+        Row row = runFaulty("action=spin&us=40000&periodUs=100000", "--suites=roundtrip");
 
-        assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
+        assertThat(unslicedReason(row)).startsWith("timer-driven");
         assertThat(ForkMetrics.mergedSecondary(row.successfulForks().get(0), "service:max"))
                 .isGreaterThanOrEqualTo(40e6);
     }
 
     @Test
     void shouldNotHideOverload() throws Exception {
-        Row row = runFaulty("action=sleep&us=700&every=1", "--suites=openloop", "--rates=2k");
+        Row row = runFaulty("action=sleep&us=700", "--suites=openloop", "--rates=2k");
 
-        Validity validity = Validity.of(run(), row);
-        assertThat(validity.has(FindingKind.NOT_SLICED)).isTrue();
-        assertThat(validity.has(FindingKind.RATE_NOT_REACHED)).isTrue();
+        assertThat(unslicedReason(row)).startsWith("utilization is too high");
+        assertThat(Validity.of(run(), row).has(FindingKind.RATE_NOT_REACHED)).isTrue();
+    }
+
+    /** Returns the reason, because a crash of the sliced fork causes the same finding. */
+    private String unslicedReason(Row row) throws IOException {
+        assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
+        return row.successfulForks().get(0).entry().notes().get(Slices.UNSLICED_NOTE);
     }
 
     private Row runFaulty(String fault, String... options) throws Exception {
         try (FaultPlugin plugin = new FaultPlugin()) {
-            new FaultControl(plugin.controlFile()).reset(false);
             List<String> all = new ArrayList<>(List.of(options));
             all.addAll(List.of(
                     "--rounds=1",
-                    "--plugin=" + plugin.controlFile().getParent(),
+                    "--plugin=" + plugin.directory(),
                     "--transports=tcp-blocking,tcp-blocking+fault?" + fault));
             try (FizeauProcess fizeau = start("1s", all.toArray(String[]::new))) {
                 assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
@@ -176,9 +178,6 @@ class TimeSlicesIT {
                 .pollInterval(Duration.ofMillis(10))
                 .pollInSameThread()
                 .until(() -> {
-                    // Host noise can look like timer-driven work twice in a row, which ends slicing for the rest of the
-                    // run.
-                    assumeFalse(fizeau.out().contains("without time slices: timer-driven"), fizeau.out());
                     assertThat(fizeau.out()).doesNotContain("without time slices");
                     return stoppedForks(fizeau).count() > 0;
                 });

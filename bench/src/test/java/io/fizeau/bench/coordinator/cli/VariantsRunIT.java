@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests runs with variants, in a separate process. */
 @Timeout(300)
+@Tag("full")
 class VariantsRunIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
 
@@ -69,8 +71,9 @@ class VariantsRunIT {
         }
 
         assertThat(manifest().path("variants"))
-                .map(variant -> variant.at("/transports/0/maxMessageBytes").asInt())
-                .containsExactly(512, 1024);
+                .map(variant ->
+                        variant.at("/transports/0/guarantees").toString().contains("ordered"))
+                .containsExactly(true, false);
     }
 
     @Test

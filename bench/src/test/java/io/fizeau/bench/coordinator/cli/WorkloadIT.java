@@ -1,16 +1,14 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.fizeau.core.transport.Availability;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
-import io.fizeau.transports.link.Links;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Black-box tests of workloads, from the command line to the run folder. */
 @Tag("alone")
 @Timeout(300)
+@Tag("full")
 class WorkloadIT {
     /** The time of 60,000 B at 10 Mbit/s. Packet headers add 4 to 5%. */
     private static final double SERIALISATION_NS = 48e6;
@@ -38,7 +37,7 @@ class WorkloadIT {
     /** The three messages are in different size classes. Only the one that follows the large message may wait. */
     @Test
     void shouldDelayASmallMessageByTheSerialisationTimeOfTheLargeOneBeforeIt() throws Exception {
-        requireLink();
+        assumeTun();
         StringBuilder trace = new StringBuilder();
         for (int ms = 0; ms < 2_000; ms += 125) {
             trace.append(ms + "e-3,60000,32\n" + ms + ".01e-3,64,32\n" + (ms + 100) + "e-3,200,32\n");
@@ -60,7 +59,7 @@ class WorkloadIT {
     /** A response of 60,000 B crosses the link faster than its serialisation time only if the server compressed it. */
     @Test
     void shouldFillResponsesWithTheSamplesAndKeepThemOutOfTheRunFolder() throws Exception {
-        requireLink();
+        assumeTun();
         Path samples = Files.writeString(home.resolve("private-name"), "private-content ".repeat(5_000));
         String arguments = "--suites roundtrip --transports tcp-nio+lz4 --sizes 200/60000 --redact"
                 + " --impair down.rate=10mbit:down.queue=256k";
@@ -96,11 +95,6 @@ class WorkloadIT {
         assertThat(value(row, SizeClass.UP_TO_256.messages()) / value(row, SizeClass.UP_TO_4K.messages()))
                 .isBetween(8.9, 9.1);
         assertThat(output).containsPattern("only the first 0\\.4\\d* %");
-    }
-
-    private static void requireLink() {
-        Availability availability = Links.named("tun").availability();
-        assumeThat(availability.isAvailable()).as(availability.reason()).isTrue();
     }
 
     private Row run(List<String> jvmFlags, String arguments, String... jmhArguments)

@@ -60,6 +60,18 @@ class DiagnosticsTest {
                 .allMatch(finding -> finding.level() == DiagnosticLevel.UNKNOWN);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 2, OK", "1, 6, WARN", "3, 4, WARN", "60, 4, BAD"})
+    void shouldRateTheStallsOfOneSecond(int count, long stallMs, DiagnosticLevel level) {
+        long[] intervalsNs = new long[2 * count];
+        for (int i = 0; i < count; i++) {
+            intervalsNs[2 * i] = i * 10_000_000L;
+            intervalsNs[2 * i + 1] = intervalsNs[2 * i] + stallMs * 1_000_000;
+        }
+
+        assertThat(Diagnostics.stallFinding(intervalsNs, 1_000_000_000).level()).isEqualTo(level);
+    }
+
     @Test
     void shouldComputeStealFraction() {
         Diagnostics.CpuTime before = Diagnostics.CpuTime.parse("cpu  100 0 100 800 0 0 0 0 0 0\ncpu0 1");

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the launcher on hosts that are network namespaces, with the real ssh and sshd. */
 @Timeout(180)
+@Tag("full")
 class MultiHostIT {
     private static final List<String> SHORT_RUN = List.of(
             "--transports",
@@ -58,14 +60,14 @@ class MultiHostIT {
 
             assertThat(run.awaitExit()).as(run.outputText()).isZero();
             Path folder = hosts.runFolder();
-            assertThat(run.outputText()).contains("Run folder: " + folder, "network   TCP connect");
+            assertThat(run.outputText()).contains("Run folder: " + folder, "network   client box1");
             JsonNode manifest =
                     new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
             assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
             assertThat(manifest.path("forks").path(0).path("status").asText()).isEqualTo("OK");
             assertThat(manifest.path("host").path("hostName").asText()).contains("box1");
             assertThat(folder.resolve("remote/manifest.json")).content().contains("box2", "10.77.0.2");
-            assertThat(folder.resolve("noise.json")).content().contains("server");
+            assertThat(folder.resolve("jmh.json")).content().contains("server:gc.count");
             assertThat(folder.resolve("profiles/000-server.collapsed"))
                     .content()
                     .contains("ServerThread.serve");

@@ -40,7 +40,6 @@ final class NamespaceHosts implements AutoCloseable {
                 sh("[ $(id -u) = 0 ] && ip netns list && unshare --net true") == 0,
                 "needs root and network namespaces");
         assumeTrue(sh("[ -x /usr/sbin/sshd ] && command -v ssh") == 0, "needs ssh and sshd: install openssh-server");
-        assumeTrue(Files.exists(Path.of("target/benchmarks.jar")), "target/benchmarks.jar is not built");
         NamespaceHosts boxes = new NamespaceHosts(Files.createTempDirectory(Path.of("/tmp"), "box"), count);
         // Uses the layout of a release, so that the launcher builds nothing.
         Path lib = Files.createDirectories(boxes.directory.resolve("release/lib"));
@@ -89,7 +88,7 @@ final class NamespaceHosts implements AutoCloseable {
         builder.environment().put("FIZEAU_SSH", "ssh -F " + directory.resolve("config"));
         builder.environment().put("SLURM_CONF", directory.resolve("slurm.conf").toString());
         // Ignores other JMH instances on this machine.
-        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djmh.ignoreLock=true");
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1");
         return new LauncherProcess(builder.start(), outputFile);
     }
 

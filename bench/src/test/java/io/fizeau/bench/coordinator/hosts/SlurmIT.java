@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the parts of an experiment on a real Slurm cluster. One node fails, and the job detects that before Slurm does. */
 @Timeout(600)
+@Tag("full")
 class SlurmIT {
     private static final List<String> SHORT_RUN = List.of(
             "--transports",

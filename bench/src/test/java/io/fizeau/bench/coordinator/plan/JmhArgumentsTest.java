@@ -12,30 +12,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JmhArgumentsTest {
-    @Test
-    void shouldAllowAnAdaptiveWarmUpInEverySuite() {
-        assertThat(Suites.builtIn())
-                .allSatisfy(suite -> assertThat(JmhArguments.parse(List.of()).warmUpLimit(Profile.QUICK, suite))
-                        .isPositive());
-    }
+    private static final Duration WARMUP = Duration.ofSeconds(3);
 
     @Test
     void shouldAdaptTheWarmUpUnlessTheUserFixesIt() {
-        assertThat(JmhArguments.parse(List.of("-r", "2s")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
-                .hasSeconds(10);
-        assertThat(JmhArguments.parse(List.of("-wi", "3")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
+        assertThat(JmhArguments.parse(List.of("-r", "2s"), WARMUP).warmUpLimit())
+                .hasSeconds(30);
+        assertThat(JmhArguments.parse(List.of("-wi", "3"), WARMUP).warmUpLimit())
                 .isZero();
-        assertThat(JmhArguments.parse(List.of("-w", "1s")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
+        assertThat(JmhArguments.parse(List.of("-w", "1s"), WARMUP).warmUpLimit())
                 .isZero();
     }
 
     @Test
-    void shouldTakeTimesFromTheProfileUnlessTheyAreGiven() {
-        assertThat(JmhArguments.parse(List.of()).forkTime(Profile.STANDARD))
+    void shouldAddUpTheTimesOfAFork() {
+        assertThat(JmhArguments.parse(List.of("-r", "5s"), WARMUP).forkTime(Suites.ROUND_TRIP))
                 .isEqualTo(Duration.ofSeconds(8).plus(JmhArguments.JIT_WARM_UP_ESTIMATE));
-        assertThat(JmhArguments.parse(List.of("-wi", "2", "-w", "500ms", "-i", "3"))
-                        .forkTime(Profile.STANDARD))
+        assertThat(JmhArguments.parse(List.of("-wi", "2", "-w", "500ms", "-i", "3", "-r", "5s"), WARMUP)
+                        .forkTime(Suites.ROUND_TRIP))
                 .isEqualTo(Duration.ofSeconds(16).plus(JmhArguments.JIT_WARM_UP_ESTIMATE));
+        assertThat(JmhArguments.parse(List.of("-w", "2s", "-r", "1s"), WARMUP).forkTime(Suites.ROUND_TRIP))
+                .hasSeconds(3);
     }
 
     @ParameterizedTest

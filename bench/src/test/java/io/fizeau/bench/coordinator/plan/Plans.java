@@ -1,48 +1,50 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.core.registry.Transports;
+import java.time.Duration;
 import java.util.List;
 
 /** Creates experiments and plans for tests. */
 public final class Plans {
+    /** A profile that leaves all parameters to the benchmarks. */
+    public static final Profile SIX_ROUNDS = new Profile(
+            "test",
+            List.of("roundtrip", "openloop", "throughput"),
+            List.of(),
+            Duration.ofMinutes(1),
+            List.of(new SuiteSettings("", List.of(), List.of(), List.of(), List.of(), 6, Duration.ZERO, List.of())));
+
     private Plans() {}
 
-    /** Returns an experiment on this host, without variants. */
-    public static Experiment experiment(
-            Profile profile,
-            List<String> transports,
-            List<Integer> sizes,
-            List<String> rates,
-            List<String> suites,
-            List<String> impairments,
-            int rounds,
-            long seed,
-            ServerLocation server,
-            JmhArguments jmh) {
-        List<String> defaults = impairments.isEmpty()
-                ? List.of("roundtrip", "openloop", "throughput")
-                : List.of("losses", "goodput", "blackout");
-        return new Experiment(
-                profile,
-                suites.isEmpty() ? defaults : suites,
-                transports,
-                List.of(PlannedVariant.DEFAULT),
-                "",
-                sizes,
-                PlannedWorkload.NONE,
-                rates,
-                impairments,
-                rounds,
-                seed,
-                server,
-                false,
-                "",
-                false,
-                jmh);
+    /** Returns settings for all suites, from comma-separated lists that may be empty. */
+    public static SuiteSettings settings(
+            String transports, String sizes, String rates, String impairments, String... jmh) {
+        return new SuiteSettings(
+                "", split(transports), split(sizes), split(rates), split(impairments), 0, Duration.ZERO, List.of(jmh));
     }
 
-    /** Returns a planner with the same transports for all variants. */
-    public static RunPlanner planner(BenchmarkCatalog catalog, Transports transports) {
-        return new RunPlanner(catalog, variant -> transports);
+    /** Returns an experiment on this host, without variants and slices. */
+    public static Experiment experiment(Profile profile, String suites, SuiteSettings selection) {
+        return new Experiment(
+                profile,
+                split(suites),
+                List.of(selection),
+                List.of(PlannedVariant.DEFAULT),
+                "",
+                PlannedWorkload.NONE,
+                1,
+                new ServerLocation("process"),
+                false,
+                false);
+    }
+
+    /** Plans an experiment with the installed benchmarks and transports. */
+    public static RunPlan plan(Profile profile, String suites, SuiteSettings selection) {
+        return new RunPlanner(BenchmarkCatalog.installed(), variant -> Transports.installed())
+                .plan(experiment(profile, suites, selection));
+    }
+
+    private static List<String> split(String values) {
+        return values.isEmpty() ? List.of() : List.of(values.split(",", -1));
     }
 }

@@ -85,7 +85,8 @@ class RoundOrderTest {
                         .mapToObj(i -> new PlannedRow(
                                 "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
                 .toList();
-        return new RunPlan(rows, rounds, seed, List.of(), Map.of(), Duration.ZERO, variants, "", SlicePlan.NONE);
+        return new RunPlan(
+                rows, rounds, seed, List.of(), Map.of(), Duration.ZERO, variants, "", SlicePlan.NONE, Map.of());
     }
 
     private static List<PlannedRow> rows(RunPlan plan, int round) {

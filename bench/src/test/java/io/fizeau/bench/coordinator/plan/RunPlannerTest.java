@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.plan.Plans.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -15,6 +16,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,18 +44,23 @@ class RunPlannerTest {
                             "far",
                             Availability.unavailable("no wire"),
                             Set.of(Guarantee.CROSSES_PROCESSES, Guarantee.KEEPS_BOUNDARIES)),
+                    new FakeTransport("bytes", Availability.available(), Set.of(Guarantee.CROSSES_PROCESSES)),
                     new FakeTransport("near", Availability.available(), Set.of(Guarantee.KEEPS_BOUNDARIES))),
             List.of());
 
     RunPlannerTest() {
         benchmarks.put(
                 CLOSED,
-                Map.of("transport", List.of("fast"), "messageBytes", List.of("32"), "server", List.of("process")));
+                Map.of(
+                        "transport",
+                        List.of("near", "far", "bytes", "slow"),
+                        "messageBytes",
+                        List.of("32"),
+                        "server",
+                        List.of("process")));
         // In alphabetical order, like the catalog.
         benchmarks.put(
-                OFFERED,
-                new TreeMap<>(
-                        Map.of("transport", List.of("fast"), "messageBytes", List.of("32"), "rate", List.of("10k"))));
+                OFFERED, Map.of("transport", List.of("fast"), "messageBytes", List.of("32"), "rate", List.of("10k")));
         benchmarks.put(
                 ONE_WAY,
                 Map.of(
@@ -63,56 +70,44 @@ class RunPlannerTest {
                         List.of("32"),
                         "sends",
                         List.of("each", "batched")));
+        // JMH lists parameters alphabetically, whereas the order of Map.of changes with each JVM.
+        benchmarks.replaceAll((benchmark, params) -> new TreeMap<>(params));
     }
 
     @Test
-    void shouldPlanAvailableTransportsAndReportSkippedOnes() {
-        RunPlan plan = plan(experiment(Profile.QUICK, List.of(), List.of()));
+    void shouldPlanTheDefaultTransportsAndReportThoseThatCannotBeMeasured() {
+        RunPlan plan = plan("", settings("", "", "", ""));
 
-        assertThat(plan.transports()).map(transport -> transport.spec().text()).containsExactly("near", "fast", "slow");
-        assertThat(plan.skipped()).containsExactly(Map.entry("far", "no wire"));
-        assertThat(plan.rows()).as("the noise floor has only latency rows").hasSize(2 + 2 * 3);
-        assertThat(plan.forkCount()).isEqualTo(2 * 2 + 2 * 6 + 2 * 6 + 2 * 2);
+        assertThat(plan.rows())
+                .map(PlannedRow::toString)
+                .containsExactly(
+                        "near closed 32 B",
+                        "slow closed 32 B",
+                        "fast offered 32 B 10k/s",
+                        "fast oneWay 32 B sends=each",
+                        "fast oneWay 32 B sends=batched");
+        assertThat(plan.skipped()).containsOnlyKeys("far", "bytes").containsEntry("far", "no wire");
+        assertThat(plan.skipped().get("bytes")).contains("message boundaries");
+        assertThat(plan.forkCount()).isEqualTo(5 * 6);
     }
 
     @Test
-    void shouldCompareTwoTransportsEvenIfTheyExceedTheBudget() {
-        RunPlan plan = plan(experiment(Profile.QUICK, List.of(), List.of(32, 64, 128, 256), List.of(), List.of(), 0));
+    void shouldPlanTheWholeCrossProductHoweverLongItTakes() {
+        RunPlan plan = plan("throughput", settings("fast,slow,near", "32,64,128,256", "", "", "-r", "3600s"));
 
-        assertThat(plan.estimatedDuration()).isGreaterThan(Profile.QUICK.budget());
-        assertThat(plan.hasComparison()).isTrue();
+        assertThat(plan.rows()).hasSize(3 * 4 * 2);
+        assertThat(plan.estimatedDuration()).isBetween(Duration.ofHours(144), Duration.ofHours(145));
     }
 
     @Test
     void shouldRejectASizeThatFitsNoTransport() {
-        assertRejected(
-                experiment(Profile.QUICK, List.of("fast"), List.of(32, 4096)),
-                "4096 B exceeds its max message size of 1024 B");
-    }
-
-    @Test
-    void shouldSkipTransportWithoutMessageBoundaries() {
-        Transports bytes = Transports.of(
-                List.of(
-                        new FakeTransport("bytes", Availability.available(), Set.of(Guarantee.CROSSES_PROCESSES)),
-                        new FakeTransport(
-                                "fast",
-                                Availability.available(),
-                                Set.of(Guarantee.CROSSES_PROCESSES, Guarantee.KEEPS_BOUNDARIES))),
-                List.of());
-        RunPlan plan = Plans.planner(new BenchmarkCatalog(benchmarks), bytes)
-                .plan(experiment(Profile.QUICK, List.of(), List.of()));
-
-        assertThat(plan.transports()).map(transport -> transport.spec().text()).containsExactly("fast");
-        assertThat(plan.skipped().get("bytes")).contains("message boundaries");
+        assertRejected("", settings("fast", "32,4096", "", ""), "4096 B exceeds its max message size of 1024 B");
     }
 
     @Test
     void shouldTakeOtherParametersFromJmhArguments() {
-        RunPlan plan = plan(experiment(
-                Profile.QUICK, List.of("fast"), List.of(), List.of(), List.of("throughput"), 2, "-p", "sends=each"));
-
-        assertThat(plan.rows())
+        assertThat(plan("throughput", settings("fast", "", "", "", "-p", "sends=each"))
+                        .rows())
                 .singleElement()
                 .satisfies(row ->
                         assertThat(row.params()).containsEntry("sends", "each").containsEntry("transport", "fast"));
@@ -120,10 +115,7 @@ class RunPlannerTest {
 
     @Test
     void shouldUseSelectedRates() {
-        RunPlan plan = plan(
-                experiment(Profile.QUICK, List.of("fast"), List.of(), List.of("5k", "20k"), List.of("openloop"), 2));
-
-        assertThat(plan.rows())
+        assertThat(plan("openloop", settings("fast", "", "5k,20k", "")).rows())
                 .extracting(row -> row.params().get("rate"), PlannedRow::scenarioLabel)
                 .containsExactly(tuple("5k", "offered 32 B 5k/s"), tuple("20k", "offered 32 B 20k/s"));
     }
@@ -131,8 +123,7 @@ class RunPlannerTest {
     @Test
     void shouldRejectInvalidRate() {
         for (String rate : List.of("0", "-5", "fast", "2000M")) {
-            assertThatThrownBy(() -> experiment(
-                            Profile.QUICK, List.of("fast"), List.of(), List.of(rate), List.of("openloop"), 2))
+            assertThatThrownBy(() -> settings("fast", "", rate, ""))
                     .isInstanceOf(ExperimentException.class)
                     .hasMessageContaining("rate=");
         }
@@ -140,50 +131,25 @@ class RunPlannerTest {
 
     @Test
     void shouldRejectUnknownOrUnavailableSelections() {
-        assertRejected(experiment(Profile.QUICK, List.of("nope"), List.of()), "fast, near, slow");
-        assertRejected(experiment(Profile.QUICK, List.of("far"), List.of()), "no wire");
-        assertRejected(experiment(Profile.QUICK, List.of("fast", "fast"), List.of()), "twice");
-        assertRejected(experiment(Profile.QUICK, List.of("fast"), List.of(4096)), "4096");
-        assertRejected(experiment(Profile.QUICK, List.of(), List.of(), List.of(), List.of("nope"), 0), "roundtrip");
-        assertRejected(
-                experiment(Profile.QUICK, List.of(), List.of(), List.of(), List.of(), 0, "-p", "nope=1"), "sends");
+        assertRejected("", settings("nope", "", "", ""), "fast, near, slow");
+        assertRejected("", settings("far", "", "", ""), "no wire");
+        assertRejected("", settings("fast,fast", "", "", ""), "twice");
+        assertRejected("", settings("fast", "4096", "", ""), "4096");
+        assertRejected("nope", settings("", "", "", ""), "roundtrip");
+        assertRejected("", settings("", "", "", "", "-p", "nope=1"), "sends");
     }
 
-    private void assertRejected(Experiment experiment, String expectedFragment) {
-        assertThatThrownBy(() -> plan(experiment))
+    private void assertRejected(String suites, SuiteSettings selection, String expectedFragment) {
+        assertThatThrownBy(() -> plan(suites, selection))
                 .isInstanceOf(ExperimentException.class)
                 .message()
                 .contains(expectedFragment)
                 .hasLineCount(1);
     }
 
-    private RunPlan plan(Experiment experiment) {
-        return Plans.planner(new BenchmarkCatalog(benchmarks), transports).plan(experiment);
-    }
-
-    private static Experiment experiment(Profile profile, List<String> specs, List<Integer> sizes) {
-        return experiment(profile, specs, sizes, List.of(), List.of(), 0);
-    }
-
-    private static Experiment experiment(
-            Profile profile,
-            List<String> specs,
-            List<Integer> sizes,
-            List<String> rates,
-            List<String> suites,
-            int rounds,
-            String... jmh) {
-        return Plans.experiment(
-                profile,
-                specs,
-                sizes,
-                rates,
-                suites,
-                List.of(),
-                rounds,
-                1,
-                new ServerLocation("process"),
-                JmhArguments.parse(List.of(jmh)));
+    private RunPlan plan(String suites, SuiteSettings selection) {
+        return new RunPlanner(new BenchmarkCatalog(benchmarks), variant -> transports)
+                .plan(Plans.experiment(Plans.SIX_ROUNDS, suites, selection));
     }
 
     private record FakeTransport(String name, Availability available, Set<Guarantee> guaranteeSet)

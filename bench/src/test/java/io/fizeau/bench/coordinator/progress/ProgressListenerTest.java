@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import java.io.ByteArrayOutputStream;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class ProgressListenerTest {
     private static final PlannedRow TCP = fork("tcp-nio");
     private static final PlannedRow UDP = fork("aeron-udp");
-    private static final RunPlan PLAN = new RunPlan(List.of(TCP, UDP), 3, 1, List.of(), Duration.ofSeconds(4));
+    private static final RunPlan PLAN =
+            new RunPlan(List.of(TCP, UDP), 3, 1, List.of(), Duration.ofSeconds(4), JmhArguments.parse(List.of()));
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);

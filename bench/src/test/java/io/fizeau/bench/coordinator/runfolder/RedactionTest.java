@@ -2,7 +2,7 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.UserIdentity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -78,17 +78,13 @@ class RedactionTest {
         final RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x", REDACTION);
         folder.writeManifest(RunFolderTest.manifest(
                 true, List.of("run", "--server", "lab:4000"), Map.of("hostName", "lab", "kernel", "built by a@lab")));
-        folder.writeNoise(new NoiseFile(
-                NoiseFile.SCHEMA,
-                List.of(new NoiseForkEntry(
-                        0, "a.B.c", Map.of("server", "lab:4000"), JsonNodeFactory.instance.arrayNode()))));
         Files.createDirectories(folder.histogramDirectory());
         Files.writeString(folder.histogramDirectory().resolve("000-response.hlog"), "#server=lab:4000\n1,2,3,H+lab/\n");
         folder.redactHistograms(0);
 
         try (Stream<Path> files = Files.walk(folder.path())) {
             assertThat(files.filter(Files::isRegularFile))
-                    .hasSize(3)
+                    .hasSize(2)
                     .allSatisfy(file -> assertThat(file)
                             .content()
                             .contains("<host>")
@@ -98,6 +94,13 @@ class RedactionTest {
         assertThat(folder.histogramDirectory().resolve("000-response.hlog"))
                 .content()
                 .contains("1,2,3,H+lab/");
+    }
+
+    @Test
+    void shouldRedactTheHostsOfAManifest() throws IOException {
+        final String json = new ObjectMapper().writeValueAsString(List.of(new HostEntry("server", "lab", "", "")));
+
+        assertThat(REDACTION.redactJson(json)).contains("<host>").doesNotContain("lab");
     }
 
     @Test

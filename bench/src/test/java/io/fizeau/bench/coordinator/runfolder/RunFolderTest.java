@@ -53,7 +53,7 @@ class RunFolderTest {
                 .isEqualTo("NOT_RUN");
         assertThat(json.get("forks").get(0).get("params").get("transport").asText())
                 .isEqualTo("t");
-        assertThat(json.has("probeNotes")).isFalse();
+        assertThat(json.has("hosts")).isFalse();
         try (Stream<Path> files = Files.list(folder.path())) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder("manifest.json", "jmh");
@@ -93,20 +93,9 @@ class RunFolderTest {
                 "none",
                 new RoundsEntry(6, 6, 7),
                 List.of(new MeasuredTransportEntry(
-                        "t",
-                        "t",
-                        List.of("reliable"),
-                        1,
-                        "spinning",
-                        true,
-                        false,
-                        true,
-                        "",
-                        TckEntry.notRun("test"),
-                        null)),
+                        "t", "t", List.of("reliable"), "spinning", true, "", TckEntry.notRun("test"), null)),
                 List.of(new SkippedEntry("u", "why")),
-                Map.of("clockCostNs", 22.5),
-                Map.of(),
+                List.of(),
                 List.of(new ManifestForkEntry(
                         0, 0, 0, "jmh/000.json", "a.B.c", Map.of("transport", "t"), "OK", "", "", "", Map.of())),
                 null,

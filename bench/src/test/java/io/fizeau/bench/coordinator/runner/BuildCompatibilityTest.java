@@ -3,16 +3,11 @@ package io.fizeau.bench.coordinator.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
-import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Plans;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.Transports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,18 +35,10 @@ class BuildCompatibilityTest {
     @Test
     void shouldRejectBuildWithoutProfilersOrBenchmarkList() {
         assertRejected(
-                () -> open(new FakeBuildJar().without("io/fizeau/bench/jmh/NoiseProfiler.class")),
-                "no io.fizeau.bench.jmh.NoiseProfiler");
+                () -> open(new FakeBuildJar().without("io/fizeau/bench/jmh/PauseProfiler.class")),
+                "no io.fizeau.bench.jmh.PauseProfiler");
         assertRejected(() -> open(new FakeBuildJar().with("META-INF/BenchmarkList", "")), "is not a benchmarks jar");
         assertRejected(() -> open(new FakeBuildJar().with("META-INF/BenchmarkList", "JMH S 5")), "cannot be read");
-    }
-
-    @Test
-    void shouldRejectBuildWithEarlierSpiAndSuggestCompare() {
-        assertRejected(
-                () -> open(new FakeBuildJar().without("io/fizeau/core/transport/ThreadingSupport.class")),
-                "is too old to run together with this build (it has no io.fizeau.core.transport.ThreadingSupport):"
-                        + " run that build on its own, then use 'fizeau compare'");
     }
 
     @Test
@@ -99,18 +86,7 @@ class BuildCompatibilityTest {
     }
 
     private static RunPlan plan() {
-        return Plans.planner(BenchmarkCatalog.installed(), Transports.installed())
-                .plan(Plans.experiment(
-                        Profile.QUICK,
-                        List.of("tcp-nio"),
-                        List.of(),
-                        List.of(),
-                        List.of("roundtrip"),
-                        List.of(),
-                        1,
-                        1,
-                        new ServerLocation("process"),
-                        JmhArguments.parse(List.of())));
+        return Plans.plan(Plans.SIX_ROUNDS, "roundtrip", Plans.settings("tcp-nio", "32", "", ""));
     }
 
     private static void assertRejected(ThrowingCallable action, String expectedFragment) {

@@ -21,8 +21,7 @@ final class FakeBuildJar {
 
     FakeBuildJar() throws IOException {
         entries.put(LIST, list());
-        entries.put("io/fizeau/core/transport/ThreadingSupport.class", "");
-        for (String profiler : new String[] {"LatencyProfiler", "NoiseProfiler", "ServerProfiler"}) {
+        for (String profiler : new String[] {"LatencyProfiler", "PauseProfiler", "ServerProfiler"}) {
             entries.put("io/fizeau/bench/jmh/" + profiler + ".class", "");
         }
         entries.put("io/fizeau/bench/runfolder/build.properties", "version=0.0.9\njmh=1.37\n");

@@ -1,12 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import java.io.IOException;
@@ -29,7 +27,6 @@ class ForkRunnerIT {
 
     @Test
     void shouldMapClassesFromCdsArchive() throws IOException {
-        assumeTrue(Files.exists(JAR), "target/benchmarks.jar is not built");
         RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "classes");
         JmhArguments jmh = JmhArguments.parse(List.of("-wi", "0", "-i", "1", "-r", "50ms"));
         PlannedRow row = new PlannedRow(
@@ -39,7 +36,7 @@ class ForkRunnerIT {
                 1);
         ForkLaunch build =
                 new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
-        try (ForkRunner runner = new ForkRunner(Profile.QUICK, jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {
+        try (ForkRunner runner = new ForkRunner(any -> jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {
             runner.archiveClasses(row);
             assertThat(Files.readString(folder.jmhLog())).doesNotContain("TcpNioTransport source: shared");
             assertThat(folder.histogramDirectory())

@@ -1,11 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
+import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("alone") // other tests can delay a resume enough to look like timer-driven work
 @Timeout(240)
+@Tag("full")
 class ScenarioRunnerIT {
     @TempDir
     Path directory;
@@ -41,12 +41,12 @@ class ScenarioRunnerIT {
 
     @BeforeEach
     void requireJobControl() {
-        assumeTrue(JobControl.isAvailable(), "time slices need Linux");
+        assumeLinux();
     }
 
     @Test
     void shouldShrinkTheGroupWhenMemoryIsShort() {
-        List<PlannedRow> rows = Stream.of("tcp-blocking", "tcp-nio?wait=select", "uds?wait=select")
+        List<PlannedRow> rows = Stream.of("tcp-nio", "udp", "uds")
                 .map(transport -> ForkSeries.closedLoop(transport, 1))
                 .toList();
 
@@ -84,13 +84,12 @@ class ScenarioRunnerIT {
     private List<ForkOutcome> runSliced(List<PlannedRow> rows, LongSupplier availableBytes) {
         JmhArguments jmh = JmhArguments.parse(List.of("-wi", "1", "-w", "50ms", "-r", "40ms"));
         Map<PlannedRow, Slicing> sliced =
-                rows.stream().collect(Collectors.toMap(row -> row, row -> Slicing.of(row, Profile.QUICK, jmh)));
-        RunPlan plan = new RunPlan(rows, 1, 1, List.of(), Duration.ZERO)
+                rows.stream().collect(Collectors.toMap(row -> row, row -> Slicing.of(row, jmh)));
+        RunPlan plan = new RunPlan(rows, 1, 1, List.of(), Duration.ZERO, jmh)
                 .withSlices(new SlicePlan(sliced, Map.of(), ""), Duration.ZERO);
         List<ForkOutcome> outcomes = new ArrayList<>();
         try (ForkRunner runner = new ForkRunner(
-                Profile.QUICK,
-                jmh,
+                plan::jmh,
                 RunFolder.create(directory, Instant.now(), "short"),
                 UnimpairedRunLink.LOOPBACK,
                 ForkLaunch.ofThisProcess(jmh.jvm()))) {

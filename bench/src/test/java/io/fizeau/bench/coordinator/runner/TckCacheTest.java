@@ -52,7 +52,7 @@ class TckCacheTest {
     }
 
     @Test
-    void shouldIgnoreFailureCachedByEarlierVersion() throws IOException {
+    void shouldTrustOnlyAFileThatRecordsAPass() throws IOException {
         cache.store("tcp-nio", PASSED);
         try (Stream<Path> files = Files.list(directory)) {
             Path file = files.findFirst().orElseThrow();

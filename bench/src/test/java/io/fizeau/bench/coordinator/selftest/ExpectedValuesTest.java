@@ -10,9 +10,11 @@ import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.error.TransportException;
 import java.util.List;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the expected values of the self-tests, without measuring. */
+@Tag("simulation")
 class ExpectedValuesTest {
     private static final double NS_PER_MS = 1e6;
 
@@ -70,7 +72,7 @@ class ExpectedValuesTest {
                 .extracting(SelfTest::name)
                 .containsExactly("clock", "window");
         assertThat(SelfTests.named(List.of()))
-                .hasSize(21)
+                .hasSize(19)
                 .extracting(SelfTest::name)
                 .doesNotHaveDuplicates();
         assertThatThrownBy(() -> SelfTests.named(List.of("nope")))

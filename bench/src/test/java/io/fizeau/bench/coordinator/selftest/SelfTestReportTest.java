@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.results.cli.ExitStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,9 +28,9 @@ class SelfTestReportTest {
             FAILED stall, open p99: why
             SKIPPED clock, loop in C: no C compiler
             java: 17
-            1 OK, 1 FAILED, 1 SKIPPED.
+            The self-test failed: 1 OK, 1 FAILED, 1 SKIPPED.
             """);
-        assertThat(report.isOk()).isFalse();
+        assertThat(report.exitStatus()).isEqualTo(ExitStatus.FAILED);
     }
 
     @Test
@@ -41,28 +42,26 @@ class SelfTestReportTest {
     }
 
     @Test
-    void shouldPassWithUndeterminedOutcome() {
-        final SelfTestReport report =
-                new SelfTestReport(Map.of(), List.of(PASSED, FAILED.asUndetermined("the host stopped the server")));
-        assertThat(report.isOk()).isTrue();
+    void shouldNotPassIfTheHostWasTooNoisy() {
+        final SelfTestReport report = new SelfTestReport(
+                Map.of(), List.of(PASSED, FAILED.withVerdict(SelfTestVerdict.HOST_TOO_NOISY, "stalls")));
+        assertThat(report.exitStatus()).isEqualTo(ExitStatus.INVALID);
         assertThat(report.text())
-                .contains("UNDETERMINED stall, open p99: why; the host stopped the server")
-                .endsWith(
-                        "1 OK, 0 FAILED, 1 UNDETERMINED, 0 SKIPPED. Undetermined results need a quieter machine: repeat each"
-                                + " with --only NAME.\n");
+                .contains("HOST TOO NOISY stall, open p99: why; stalls")
+                .contains("The self-test is undecided: 1 OK, 0 FAILED, 1 HOST TOO NOISY, 0 SKIPPED.");
     }
 
     @Test
     void shouldPassWithoutFailedOutcome() {
         final SelfTestReport report = new SelfTestReport(Map.of(), List.of(PASSED, SKIPPED));
-        assertThat(report.isOk()).isTrue();
+        assertThat(report.exitStatus()).isZero();
         assertThat(report.text()).endsWith("The self-test passed: 1 OK, 0 FAILED, 1 SKIPPED.\n");
     }
 
     @Test
     void shouldFailIfSelfTestEndsWithError() {
-        assertThat(new SelfTestReport(Map.of(), List.of(SelfTestOutcome.failed("burn", "a fork failed"))).isOk())
-                .isFalse();
+        assertThat(new SelfTestReport(Map.of(), List.of(SelfTestOutcome.failed("burn", "a fork failed"))).exitStatus())
+                .isEqualTo(ExitStatus.FAILED);
     }
 
     @Test

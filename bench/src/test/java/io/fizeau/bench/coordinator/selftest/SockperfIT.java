@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Tag("full")
 class SockperfIT {
     private final SockperfCrossCheck check =
             new SockperfCrossCheck("no-such-sockperf", SockperfProtocol.TCP, "tcp-nio");
@@ -55,9 +57,12 @@ class SockperfIT {
         assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {8, 8, 15})
                         .verdict())
                 .isEqualTo(SelfTestVerdict.OK);
-        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {4, 8, 15})
+        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {7, 8, 9})
                         .verdict())
                 .isEqualTo(SelfTestVerdict.FAILED);
+        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {4, 8, 15})
+                        .verdict())
+                .isEqualTo(SelfTestVerdict.HOST_TOO_NOISY);
     }
 
     @Test

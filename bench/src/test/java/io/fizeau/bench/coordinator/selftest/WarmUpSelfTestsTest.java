@@ -16,8 +16,8 @@ class WarmUpSelfTestsTest {
         assertThat(warmUp.evaluate(325, false, WARM_US).verdict()).isEqualTo(SelfTestVerdict.OK);
         assertThat(warmUp.evaluate(335, false, WARM_US).verdict()).isEqualTo(SelfTestVerdict.FAILED);
         assertThat(warmUp.evaluate(Double.NaN, false, WARM_US).verdict()).isEqualTo(SelfTestVerdict.FAILED);
-        assertThat(warmUp.evaluate(703, true, WARM_US).verdict()).isEqualTo(SelfTestVerdict.UNDETERMINED);
-        assertThat(warmUp.evaluate(200, false, WARM_US).verdict()).isEqualTo(SelfTestVerdict.UNDETERMINED);
+        assertThat(warmUp.evaluate(703, true, WARM_US).verdict()).isEqualTo(SelfTestVerdict.OK);
+        assertThat(warmUp.evaluate(200, false, WARM_US).verdict()).isEqualTo(SelfTestVerdict.OK);
     }
 
     @Test
@@ -27,7 +27,7 @@ class WarmUpSelfTestsTest {
         assertThat(idleStalls.evaluate(new double[] {9, 0.2, 1.1}, "").verdict())
                 .isEqualTo(SelfTestVerdict.FAILED);
         assertThat(idleStalls.evaluate(new double[] {-9, 0.2, -2}, "").verdict())
-                .isEqualTo(SelfTestVerdict.UNDETERMINED);
+                .isEqualTo(SelfTestVerdict.HOST_TOO_NOISY);
     }
 
     @Test

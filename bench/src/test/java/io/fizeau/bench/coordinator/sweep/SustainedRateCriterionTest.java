@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.results.slo.SloLimit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

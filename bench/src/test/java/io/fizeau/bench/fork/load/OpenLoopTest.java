@@ -26,12 +26,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("simulation")
 class OpenLoopTest {
     private static final int MESSAGES = 2_000;
     /** The deadline for tests with loss; each phase with a lost message waits this long. */
@@ -62,21 +64,21 @@ class OpenLoopTest {
 
     @ParameterizedTest
     @CsvSource({"SENDER", "RECEIVER"})
-    void shouldTraceResponseTimesUpToCapacity(final ResponseThread delivery) {
+    void shouldLogResponseTimesUpToCapacity(final ResponseThread delivery) {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
                 OpenLoop loop = rig.openLoop(settings("constant", 1, delivery))) {
-            final DeliveryTrace trace = new DeliveryTrace(MESSAGES / 2);
-            loop.traceInto(trace);
+            final DeliveryLog deliveryLog = new DeliveryLog(MESSAGES / 2);
+            loop.logDeliveriesInto(deliveryLog);
             final long startNs = System.nanoTime();
             final OpenLoopCounts counts = run(loop).counts();
-            final long[] times = trace.timesNs();
+            final long[] times = deliveryLog.timesNs();
             assertThat(times).hasSize(MESSAGES / 2).isSorted();
             assertThat(times[0]).isGreaterThanOrEqualTo(startNs);
             assertThat(times[times.length - 1]).isLessThanOrEqualTo(System.nanoTime());
-            assertThat(trace.overflowCount()).isEqualTo(counts.accepted() - trace.timesNs().length);
-            trace.clear();
-            assertThat(trace.timesNs()).isEmpty();
-            assertThat(trace.overflowCount()).isZero();
+            assertThat(deliveryLog.overflowCount()).isEqualTo(counts.accepted() - deliveryLog.timesNs().length);
+            deliveryLog.clear();
+            assertThat(deliveryLog.timesNs()).isEmpty();
+            assertThat(deliveryLog.overflowCount()).isZero();
         }
     }
 
@@ -116,10 +118,10 @@ class OpenLoopTest {
     }
 
     @Test
-    void shouldTraceOneConnectionOnly() {
+    void shouldLogOneConnectionOnly() {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
                 OpenLoop loop = rig.openLoop(settings("constant", 2, ResponseThread.SENDER))) {
-            assertThatThrownBy(() -> loop.traceInto(new DeliveryTrace(1)))
+            assertThatThrownBy(() -> loop.logDeliveriesInto(new DeliveryLog(1)))
                     .isInstanceOf(TransportException.class)
                     .hasMessageContaining("connections=2");
         }

@@ -1,7 +1,9 @@
 package io.fizeau.plugins;
 
 import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 final class NettyUringConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

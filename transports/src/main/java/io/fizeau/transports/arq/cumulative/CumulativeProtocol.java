@@ -62,7 +62,7 @@ final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, Cumulat
                 && ackNumber > sender.firstUnacked()) {
             sender.onEcho(AckHeader.echo(buffer, bodyOffset), ackNumber, nowNs);
         }
-        sender.onAck(ackNumber, credit, AckHeader.spuriousCount(buffer, bodyOffset), nowNs);
+        sender.onAck(ackNumber, credit, AckHeader.spuriousCount(buffer, bodyOffset));
         if (isData) {
             final int transmissionId =
                     buffer.getInt(bodyOffset + CumulativeCodec.TRANSMISSION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);

@@ -4,7 +4,6 @@ import io.fizeau.transports.arq.stream.AckHeader;
 import io.fizeau.transports.arq.stream.SegmentReceiver;
 import io.fizeau.transports.arq.stream.SpuriousRetransmissionDetector;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import org.agrona.DirectBuffer;
@@ -36,14 +35,11 @@ final class CumulativeReceiver extends SegmentReceiver {
         if (sequence < queue.nextExpected()) {
             duplicates.onDuplicate(sequence, transmissionId);
             counters.duplicate++;
-            trace.record(nowNs, DatagramTraceEvent.DUPLICATE, -1, sequence, length);
         } else if (sequence > queue.nextExpected()) {
             counters.outOfWindow++;
-            trace.record(nowNs, DatagramTraceEvent.DISCARDED, -1, sequence, length);
         } else {
             duplicates.onNew(sequence, transmissionId);
             counters.received++;
-            trace.record(nowNs, DatagramTraceEvent.RECEIVED, -1, sequence, length);
             accept(sequence, buffer, offset, length, nowNs);
         }
     }

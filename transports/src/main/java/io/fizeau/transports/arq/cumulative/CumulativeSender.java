@@ -4,7 +4,6 @@ import io.fizeau.transports.arq.stream.RetransmissionCounter;
 import io.fizeau.transports.arq.stream.RttEstimator;
 import io.fizeau.transports.arq.stream.SegmentSender;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -69,10 +68,10 @@ final class CumulativeSender extends SegmentSender {
     }
 
     /** Processes a cumulative ACK without sending anything. */
-    void onAck(final long ackNumber, final long peerCredit, final short peerSpuriousCount, final long nowNs) {
+    void onAck(final long ackNumber, final long peerCredit, final short peerSpuriousCount) {
         retransmissionCounter.onSpuriousCount(peerSpuriousCount);
         credit = Math.max(credit, peerCredit);
-        if (release(ackNumber, nowNs)) {
+        if (release(ackNumber)) {
             nextToSend = Math.max(nextToSend, ackNumber);
         }
     }
@@ -116,10 +115,8 @@ final class CumulativeSender extends SegmentSender {
         transmissionCount++;
         if (sequence < nextUnsent) {
             retransmissionCounter.onRetransmit();
-            trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, -1, sequence, length);
         } else {
             counters.sent++;
-            trace.record(nowNs, DatagramTraceEvent.SENT, -1, sequence, length);
         }
         return true;
     }
@@ -141,8 +138,6 @@ final class CumulativeSender extends SegmentSender {
         final long firstUnacked = queue.first();
         timeout.onTimeout();
         counters.timeouts++;
-        trace.record(nowNs, DatagramTraceEvent.TIMEOUT, -1, firstUnacked, timeout.backoffCount());
-        trace.record(nowNs, DatagramTraceEvent.LOST, -1, firstUnacked, queue.length(firstUnacked));
         retransmittedEnd = nextUnsent;
         nextToSend = firstUnacked;
         retransmitStartSequence = firstUnacked;

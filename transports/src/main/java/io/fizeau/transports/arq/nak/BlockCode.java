@@ -20,7 +20,7 @@ import org.agrona.MutableDirectBuffer;
  * {@link #LENGTH_BYTES} must be encoded with it. For a 5-byte datagram at offset 100:
  *
  * <pre>{@code
- * BlockCode.putLength(buffer, 98, 5);
+ * buffer.putShort(98, (short) 5, ByteOrder.LITTLE_ENDIAN);
  * code.addData(row, index, buffer, 98, BlockCode.LENGTH_BYTES + 5, repair, repairOffset);
  * }</pre>
  *
@@ -76,15 +76,6 @@ final class BlockCode {
         this.repairRows = new int[maxRepairCount];
         this.matrix = new int[maxRepairCount][maxRepairCount];
         this.inverse = new int[maxRepairCount][maxRepairCount];
-    }
-
-    /**
-     * Writes the little-endian length prefix of a datagram.
-     *
-     * @param length the datagram length, 0 to 65535 bytes.
-     */
-    static void putLength(final MutableDirectBuffer buffer, final int offset, final int length) {
-        buffer.putShort(offset, (short) length, ByteOrder.LITTLE_ENDIAN);
     }
 
     /**

@@ -39,9 +39,4 @@ public record FecOptions(int segments, int repairs, long blockDelayNs, NakOption
         final NakOptions nakOptions = NakOptions.defaults().withNakDelayNs(TimeUnit.MILLISECONDS.toNanos(10));
         return new FecOptions(8, 1, TimeUnit.MILLISECONDS.toNanos(1), nakOptions);
     }
-
-    /** Returns a copy with the given block parameters. */
-    public FecOptions withBlocks(final int newSegments, final int newRepairs, final long newBlockDelayNs) {
-        return new FecOptions(newSegments, newRepairs, newBlockDelayNs, nakOptions);
-    }
 }

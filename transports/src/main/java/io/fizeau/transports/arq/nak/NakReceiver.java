@@ -6,7 +6,6 @@ import io.fizeau.transports.arq.stream.RttEstimator;
 import io.fizeau.transports.arq.stream.SegmentReceiver;
 import io.fizeau.transports.arq.stream.SpuriousRetransmissionDetector;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -70,13 +69,11 @@ final class NakReceiver extends SegmentReceiver {
         if (queue.contains(sequence)) {
             duplicates.onDuplicate(sequence, retransmissionBits);
             counters.duplicate++;
-            trace.record(nowNs, DatagramTraceEvent.DUPLICATE, -1, sequence, length);
             return false;
         }
         gapTracker.onSegment(sequence, retransmissionBits, nowNs);
         duplicates.onNew(sequence, retransmissionBits);
         counters.received++;
-        trace.record(nowNs, DatagramTraceEvent.RECEIVED, -1, sequence, length);
         acceptNew(sequence, buffer, offset, length, nowNs);
         return true;
     }
@@ -88,7 +85,6 @@ final class NakReceiver extends SegmentReceiver {
             gapTracker.onSegment(sequence, 0, nowNs);
             duplicates.onNew(sequence, 0);
             counters.recovered++;
-            trace.record(nowNs, DatagramTraceEvent.RECOVERED, -1, sequence, length);
             acceptNew(sequence, buffer, offset, length, nowNs);
         }
     }
@@ -163,10 +159,6 @@ final class NakReceiver extends SegmentReceiver {
         }
         onAckSent();
         counters.naksSent++;
-        for (int i = 0; i < rangeCount; i++) {
-            final int segmentCount = (int) (gapTracker.rangeEnd(i) - gapTracker.rangeStart(i));
-            trace.record(nowNs, DatagramTraceEvent.NAK_SENT, -1, gapTracker.rangeStart(i), segmentCount);
-        }
         gapTracker.onNakSent(nowNs);
         return true;
     }

@@ -5,7 +5,6 @@ import io.fizeau.transports.arq.stream.RttEstimator;
 import io.fizeau.transports.arq.stream.SegmentSender;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -56,7 +55,7 @@ final class NakSender extends SegmentSender {
     void onAck(final long ackNumber, final long peerCredit, final short peerSpuriousCount, final long nowNs) {
         retransmissionCounter.onSpuriousCount(peerSpuriousCount);
         credit = Math.max(credit, peerCredit);
-        if (release(ackNumber, nowNs)) {
+        if (release(ackNumber)) {
             heartbeatTimer.onProgress(nowNs);
         }
     }
@@ -80,7 +79,6 @@ final class NakSender extends SegmentSender {
             isRetransmitPending[slot] = true;
             nakRangeStart = nakRangeStart < nakRangeEnd ? Math.min(nakRangeStart, sequence) : sequence;
             nakRangeEnd = Math.max(nakRangeEnd, sequence + 1);
-            trace.record(nowNs, DatagramTraceEvent.LOST, -1, sequence, queue.length(sequence));
         }
     }
 
@@ -108,7 +106,6 @@ final class NakSender extends SegmentSender {
                 isRetransmitPending[slot] = false;
                 retransmitTimesNs[slot] = nowNs;
                 retransmissionCounter.onRetransmit();
-                trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, -1, sequence, queue.length(sequence));
             }
         }
         nakRangeStart = nakRangeEnd;
@@ -137,7 +134,6 @@ final class NakSender extends SegmentSender {
             isRetransmitPending[index(sequence)] = false;
             final int length = queue.length(sequence);
             counters.sent++;
-            trace.record(nowNs, DatagramTraceEvent.SENT, -1, sequence, length);
             heartbeatTimer.restart(nowNs);
             fecHook.onSent(
                     sequence, queue.memory().view(), queue.offset(sequence) + NakCodec.OVERHEAD_BYTES, length, nowNs);

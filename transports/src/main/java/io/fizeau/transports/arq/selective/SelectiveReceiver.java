@@ -2,7 +2,6 @@ package io.fizeau.transports.arq.selective;
 
 import io.fizeau.transports.arq.stream.SegmentReceiver;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import io.fizeau.transports.datagram.session.SequenceNumbers;
@@ -42,14 +41,12 @@ final class SelectiveReceiver extends SegmentReceiver {
         }
         if (queue.contains(segment)) {
             counters.duplicate++;
-            trace.record(nowNs, DatagramTraceEvent.DUPLICATE, packet, segment, payloadBytes);
             onPacket(packet, nowNs);
             scheduleAck(nowNs);
             return;
         }
         onPacket(packet, nowNs);
         counters.received++;
-        trace.record(nowNs, DatagramTraceEvent.RECEIVED, packet, segment, payloadBytes);
         if (accept(segment, buffer, offset + SelectiveCodec.DATA_BYTES, payloadBytes, nowNs)) {
             onDelivered(nowNs);
         }

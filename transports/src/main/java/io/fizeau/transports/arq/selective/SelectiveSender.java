@@ -5,7 +5,6 @@ import io.fizeau.transports.arq.stream.RttEstimator;
 import io.fizeau.transports.arq.stream.SegmentSender;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -165,10 +164,8 @@ final class SelectiveSender extends SegmentSender {
         if (segment == nextUnsent) {
             nextUnsent++;
             counters.sent++;
-            trace.record(nowNs, DatagramTraceEvent.SENT, packet, segment, payloadBytes);
         } else {
             counters.retransmitted++;
-            trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, packet, segment, payloadBytes);
             if (segmentStates[index(segment)] == LOST) {
                 lostSegmentCount--;
             }
@@ -255,7 +252,6 @@ final class SelectiveSender extends SegmentSender {
             lostSegmentCount--;
         }
         segmentStates[slot] = ACKNOWLEDGED;
-        trace.record(nowNs, DatagramTraceEvent.ACKNOWLEDGED, packet, segment, queue.length(segment));
     }
 
     /** Completes an ACK: releases acknowledged segments, detects losses and resumes sending. */
@@ -289,7 +285,7 @@ final class SelectiveSender extends SegmentSender {
                 earliestSentNs = lostBytes == 0 ? sentNs : earliestSentNs;
                 latestSentNs = sentNs;
                 lostBytes += packets.bytes(packet);
-                onLost(packet, nowNs);
+                onLost(packet);
             } else if (lossDeadlineNs == ReliabilityProtocol.NEVER) {
                 lossDeadlineNs = sentNs + lossDelayNs;
             }
@@ -308,18 +304,17 @@ final class SelectiveSender extends SegmentSender {
     }
 
     private void declareLost(final long packet, final long nowNs) {
-        onLost(packet, nowNs);
+        onLost(packet);
         congestionControl.onLost(nowNs, packets.bytes(packet), packets.sentNs(packet));
     }
 
-    private void onLost(final long packet, final long nowNs) {
+    private void onLost(final long packet) {
         packets.setState(packet, SentPackets.LOST);
         bytesInFlight -= packets.bytes(packet);
         final long segment = packets.segment(packet);
         if (segment == SentPackets.NO_SEGMENT || segment < queue.first()) {
             return;
         }
-        trace.record(nowNs, DatagramTraceEvent.LOST, packet, segment, queue.length(segment));
         final int slot = index(segment);
         if (latestPacket[slot] == packet && segmentStates[slot] == IN_FLIGHT) {
             segmentStates[slot] = LOST;
@@ -335,7 +330,6 @@ final class SelectiveSender extends SegmentSender {
         } else if (Deadlines.isDue(probeDeadlineNs(), nowNs)) {
             ptoCount++;
             counters.timeouts++;
-            trace.record(nowNs, DatagramTraceEvent.TIMEOUT, -1, queue.first(), ptoCount);
             sendProbes(nowNs);
         }
         transmit(nowNs);

@@ -1,7 +1,5 @@
 package io.fizeau.transports.arq.stream;
 
-import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import java.nio.ByteOrder;
@@ -20,7 +18,6 @@ public final class ReceiveQueue {
     private static final int NO_MESSAGE = -1;
 
     private final ProtocolContext output;
-    private final DatagramTrace trace;
     private final int maxPayloadBytes;
     private final int maxMessageBytes;
     private final int mask;
@@ -37,7 +34,6 @@ public final class ReceiveQueue {
     private boolean isMalformed;
     private boolean
             isBackPressured; // until the next deliver(), so that a rejected message is not retried for each segment
-    private long deliveredCount;
 
     /**
      * Allocates one receive window.
@@ -48,7 +44,6 @@ public final class ReceiveQueue {
         final int capacity = environment.settings().receiveCapacitySegments();
         final long initialSequence = environment.settings().initialReceiveSequence();
         this.output = environment.protocolContext();
-        this.trace = environment.trace();
         this.maxPayloadBytes = maxPayloadBytes;
         this.maxMessageBytes = environment.settings().maxMessageBytes();
         this.mask = capacity - 1;
@@ -65,15 +60,14 @@ public final class ReceiveQueue {
      *
      * @return false if the segment is malformed: its length or a message length is out of range.
      */
-    public boolean accept(
-            final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+    public boolean accept(final long sequence, final DirectBuffer buffer, final int offset, final int length) {
         if (length > maxPayloadBytes || length == 0) {
             return false;
         }
         receivedEnd = Math.max(receivedEnd, sequence + 1);
         if (sequence == nextExpected && nextToDeliver == nextExpected) {
             nextExpected++;
-            final int parsedBytes = deliverSegment(buffer, offset, length, 0, nowNs);
+            final int parsedBytes = deliverSegment(buffer, offset, length, 0);
             if (parsedBytes == length) {
                 nextToDeliver++;
                 consumedBytes = 0;
@@ -89,18 +83,18 @@ public final class ReceiveQueue {
             nextExpected++;
         }
         if (!isBackPressured) {
-            deliver(nowNs);
+            deliver();
         }
         return !isMalformed;
     }
 
     /** Delivers the pending in-order messages. */
-    public void deliver(final long nowNs) {
+    public void deliver() {
         isBackPressured = false;
         while (nextToDeliver < nextExpected && !isMalformed) {
             final int slot = index(nextToDeliver);
             final int length = lengths[slot];
-            consumedBytes = deliverSegment(slots, slot * maxPayloadBytes, length, consumedBytes, nowNs);
+            consumedBytes = deliverSegment(slots, slot * maxPayloadBytes, length, consumedBytes);
             if (consumedBytes < length) {
                 isBackPressured = true;
                 return;
@@ -137,8 +131,7 @@ public final class ReceiveQueue {
     }
 
     /** Delivers the messages of a segment, starting at {@code startPosition}, and returns the position reached. */
-    private int deliverSegment(
-            final DirectBuffer buffer, final int offset, final int length, final int startPosition, final long nowNs) {
+    private int deliverSegment(final DirectBuffer buffer, final int offset, final int length, final int startPosition) {
         int position = startPosition;
         while (position < length) {
             if (messageBytes == NO_MESSAGE) {
@@ -150,7 +143,7 @@ public final class ReceiveQueue {
                     return position;
                 }
                 if (messageLength <= length - bodyPosition) {
-                    if (!deliverMessage(buffer, offset + bodyPosition, messageLength, nowNs)) {
+                    if (!output.deliver(buffer, offset + bodyPosition, messageLength)) {
                         return position;
                     }
                     position = bodyPosition + messageLength;
@@ -162,7 +155,7 @@ public final class ReceiveQueue {
             final int chunkBytes = Math.min(messageBytes - assembledBytes, length - position);
             reassemblyBuffer.putBytes(assembledBytes, buffer, offset + position, chunkBytes);
             if (assembledBytes + chunkBytes == messageBytes) {
-                if (!deliverMessage(reassemblyBuffer, 0, messageBytes, nowNs)) {
+                if (!output.deliver(reassemblyBuffer, 0, messageBytes)) {
                     return position;
                 }
                 messageBytes = NO_MESSAGE;
@@ -173,14 +166,6 @@ public final class ReceiveQueue {
             position += chunkBytes;
         }
         return position;
-    }
-
-    private boolean deliverMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        if (!output.deliver(buffer, offset, length)) {
-            return false;
-        }
-        trace.record(nowNs, DatagramTraceEvent.DELIVERED, deliveredCount++, -1, length);
-        return true;
     }
 
     private void beginReassembly(final int messageLength) {

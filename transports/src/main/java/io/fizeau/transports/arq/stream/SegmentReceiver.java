@@ -4,7 +4,6 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.transports.datagram.session.ArqCounters;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTrace;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
@@ -18,9 +17,6 @@ public abstract class SegmentReceiver {
 
     /** The protocol counters. */
     protected final ArqCounters counters;
-
-    /** The event trace. */
-    protected final DatagramTrace trace;
 
     /** The received segments. */
     protected final ReceiveQueue queue;
@@ -45,7 +41,6 @@ public abstract class SegmentReceiver {
     protected SegmentReceiver(final ProtocolEnvironment environment, final int payloadBytes, final int controlBytes) {
         this.output = environment.protocolContext();
         this.counters = environment.counters();
-        this.trace = environment.trace();
         this.queue = new ReceiveQueue(environment, payloadBytes);
         this.controlBuffer = environment.settings().allocate(DatagramHeaderCodec.HEADER_BYTES + controlBytes);
         this.advertisedCredit = queue.credit();
@@ -59,7 +54,7 @@ public abstract class SegmentReceiver {
     protected abstract void onDelivered(long nowNs);
 
     final void deliver(final long nowNs) {
-        queue.deliver(nowNs);
+        queue.deliver();
         onDelivered(nowNs);
     }
 
@@ -109,7 +104,7 @@ public abstract class SegmentReceiver {
      */
     protected final boolean accept(
             final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        final boolean isValid = queue.accept(sequence, buffer, offset, length, nowNs);
+        final boolean isValid = queue.accept(sequence, buffer, offset, length);
         if (!isValid) {
             output.fail(CloseReason.PROTOCOL_ERROR, nowNs);
         }

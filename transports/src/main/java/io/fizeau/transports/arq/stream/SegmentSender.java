@@ -2,8 +2,6 @@ package io.fizeau.transports.arq.stream;
 
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.datagram.session.ArqCounters;
-import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
@@ -16,9 +14,6 @@ public abstract class SegmentSender {
 
     /** The protocol counters. */
     protected final ArqCounters counters;
-
-    /** The event trace. */
-    protected final DatagramTrace trace;
 
     /** The unacknowledged segments. */
     protected final SendQueue queue;
@@ -43,7 +38,6 @@ public abstract class SegmentSender {
     protected SegmentSender(final ProtocolEnvironment environment, final int headroomBytes, final int payloadBytes) {
         this.output = environment.protocolContext();
         this.counters = environment.counters();
-        this.trace = environment.trace();
         this.queue = new SendQueue(environment.settings(), headroomBytes, payloadBytes);
         this.nextUnsent = environment.settings().initialSendSequence();
         this.credit = nextUnsent + environment.settings().receiveCapacitySegments();
@@ -70,8 +64,6 @@ public abstract class SegmentSender {
         if (!queue.offer(buffer, offset, length, firstAppendable())) {
             return SendStatus.BACK_PRESSURED;
         }
-        trace.record(nowNs, DatagramTraceEvent.ACCEPTED, queue.messageCount() - 1, queue.latestMessageStart(), (int)
-                queue.last());
         transmit(nowNs);
         return SendStatus.ACCEPTED;
     }
@@ -106,12 +98,9 @@ public abstract class SegmentSender {
      *
      * @return false if they were already released.
      */
-    protected final boolean release(final long end, final long nowNs) {
+    protected final boolean release(final long end) {
         if (end <= queue.first()) {
             return false;
-        }
-        for (long sequence = queue.first(); sequence < end; sequence++) {
-            trace.record(nowNs, DatagramTraceEvent.ACKNOWLEDGED, -1, sequence, queue.length(sequence));
         }
         queue.release(end);
         return true;

@@ -30,8 +30,6 @@ public final class SendQueue {
     private long first;
     private long end;
     private boolean isLastSegmentOpen;
-    private long messageCount;
-    private long latestMessageStart; // first segment of the latest message
 
     /**
      * Allocates a queue that holds one window, or the largest message if that is more.
@@ -82,7 +80,6 @@ public final class SendQueue {
         if (startsInLastSegment) {
             append(end - 1, usedBytes, buffer, offset, length, appendedBytes);
         }
-        latestMessageStart = startsInLastSegment ? end - 1 : end;
         int copiedBytes = appendedBytes;
         boolean isPrefixWritten = startsInLastSegment;
         while (copiedBytes < length || !isPrefixWritten) {
@@ -102,7 +99,6 @@ public final class SendQueue {
             }
         }
         isLastSegmentOpen = isBatched && payloadBytes - lengths[index(end - 1)] > LENGTH_BYTES;
-        messageCount++;
         return true;
     }
 
@@ -135,24 +131,9 @@ public final class SendQueue {
         return isLastSegmentOpen ? end - 1 : end;
     }
 
-    /** Returns the last segment, open or closed. Before the first message it is the initial sequence number minus 1. */
-    public long last() {
-        return end - 1;
-    }
-
-    /** Returns the first segment of the latest message, which extends to {@link #last()}. */
-    public long latestMessageStart() {
-        return latestMessageStart;
-    }
-
     /** Returns whether the queue holds no segment, not even an open one. */
     public boolean isEmpty() {
         return first == end;
-    }
-
-    /** Returns the total number of messages enqueued. */
-    public long messageCount() {
-        return messageCount;
     }
 
     /** Returns the capacity in segments, a power of two. */

@@ -9,7 +9,6 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.datagram.session.DatagramSession;
-import io.fizeau.transports.datagram.trace.NodeTraces;
 import io.fizeau.transports.nio.SocketFamily;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
@@ -36,7 +35,6 @@ final class DatagramNode implements Node, DatagramCounterSource {
     final String transportName;
     final DatagramOptions options;
     final ThreadingMode threadingMode;
-    final NodeTraces traces;
     final NodeContext context;
     final SecureRandom random = new SecureRandom();
     final DatagramLoop loop;
@@ -52,12 +50,10 @@ final class DatagramNode implements Node, DatagramCounterSource {
             final String transportName,
             final DatagramOptions options,
             final ThreadingMode threadingMode,
-            final NodeTraces traces,
             final NodeContext context) {
         this.transportName = transportName;
         this.options = options;
         this.threadingMode = threadingMode;
-        this.traces = traces;
         this.context = context;
         this.sockets = new NodeSockets(context.errors());
         this.loop = new DatagramLoop(options.session().protocolFactory().supportsFragmentation());
@@ -198,7 +194,6 @@ final class DatagramNode implements Node, DatagramCounterSource {
         openConnections.forEach(DatagramConnection::close);
         sockets.closeAll();
         OPEN_NODES.remove(this);
-        traces.close();
     }
 
     @Override

@@ -11,8 +11,6 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
-import io.fizeau.transports.datagram.trace.NodeTraces;
-import io.fizeau.transports.datagram.trace.TraceSettings;
 import io.fizeau.transports.loop.BaseTransport;
 import java.util.List;
 
@@ -93,8 +91,7 @@ public abstract class DatagramTransport extends BaseTransport {
     @Override
     public final Node open(final Settings settings, final NodeContext context) {
         final ThreadingMode threadingMode = threadingModeOf(settings);
-        final NodeTraces traces = new NodeTraces(TraceSettings.fromSystemProperties(), name(), context);
-        final DatagramNode node = new DatagramNode(name(), readOptions(settings), threadingMode, traces, context);
+        final DatagramNode node = new DatagramNode(name(), readOptions(settings), threadingMode, context);
         return applyThreadingMode(node, settings, context);
     }
 

@@ -39,7 +39,7 @@ abstract class NodeSocket implements DatagramOutput {
         this.channel = channel;
         this.addressText = addressText;
         this.errors = node.context.errors();
-        this.resources = SessionResources.create(node.traces);
+        this.resources = SessionResources.create();
         this.lastTimestampNs = System.nanoTime();
     }
 

@@ -118,8 +118,7 @@ public final class DatagramSession implements ProtocolContext {
                                 SequenceNumbers.initial(peerInitialSequence),
                                 rttNs),
                         this,
-                        resources.arqCounters(),
-                        resources.traceFactory().open(connectionId, isClient)));
+                        resources.arqCounters()));
         state = ConnectionState.OPEN;
         lastReceivedNs = nowNs;
         nextTimerNs = nowNs + settings.keepAliveNs();

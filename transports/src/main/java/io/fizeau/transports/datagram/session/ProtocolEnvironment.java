@@ -6,7 +6,5 @@ package io.fizeau.transports.datagram.session;
  * @param settings the settings of the connection.
  * @param protocolContext sends datagrams and delivers messages.
  * @param counters the counters to update.
- * @param trace the event trace.
  */
-public record ProtocolEnvironment(
-        ProtocolSettings settings, ProtocolContext protocolContext, ArqCounters counters, DatagramTrace trace) {}
+public record ProtocolEnvironment(ProtocolSettings settings, ProtocolContext protocolContext, ArqCounters counters) {}

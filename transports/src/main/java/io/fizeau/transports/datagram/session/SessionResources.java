@@ -9,17 +9,12 @@ import java.util.Map;
  * @param headerCodec writes and validates headers.
  * @param dropCounters counts discarded datagrams.
  * @param arqCounters the counters of the reliability protocol.
- * @param traceFactory creates the trace of each session.
  */
 public record SessionResources(
-        DatagramHeaderCodec headerCodec,
-        DatagramDropCounters dropCounters,
-        ArqCounters arqCounters,
-        DatagramTraceFactory traceFactory) {
+        DatagramHeaderCodec headerCodec, DatagramDropCounters dropCounters, ArqCounters arqCounters) {
     /** Creates resources with zeroed counters. */
-    public static SessionResources create(final DatagramTraceFactory traceFactory) {
-        return new SessionResources(
-                new DatagramHeaderCodec(), new DatagramDropCounters(), new ArqCounters(), traceFactory);
+    public static SessionResources create() {
+        return new SessionResources(new DatagramHeaderCodec(), new DatagramDropCounters(), new ArqCounters());
     }
 
     /** Returns whether a received datagram is intact and belongs to the given protocol. Counts it as dropped if not. */

@@ -93,25 +93,6 @@ public final class TcpThroughput {
     }
 
     /**
-     * Returns the approximate PFTK model used by RFC 5348 section 3.1: {@code 1 / (R sqrt(2bp/3) + T0 min(1, 3
-     * sqrt(3bp/8)) p (1 + 32 p^2))}, which is infinite at p = 0. RFC 5348 omits the minimum, which matters only above p
-     * = 0.3 at b = 1.
-     *
-     * @param timeoutNs the initial RTO, T0.
-     * @param packetsPerAck b, at least 1.
-     */
-    public static double pftkApproximation(
-            final double rttNs, final double timeoutNs, final double packetsPerAck, final double p) {
-        checkRtt(rttNs);
-        RangeChecks.checkAtLeast("timeoutNs", timeoutNs, 0);
-        RangeChecks.checkAtLeast("packetsPerAck", packetsPerAck, 1);
-        RangeChecks.checkProbability("p", p);
-        final double congestionAvoidanceNs = rttNs * Math.sqrt(2 * packetsPerAck * p / 3);
-        final double timeoutProbability = Math.min(1, 3 * Math.sqrt(3 * packetsPerAck * p / 8));
-        return NS_PER_SECOND / (congestionAvoidanceNs + timeoutNs * timeoutProbability * p * (1 + 32 * p * p));
-    }
-
-    /**
      * Returns the throughput of CUBIC (RFC 9438), which is infinite at p = 0. The window is the larger of CUBIC's
      * average window (section 5) and that of the Reno-friendly region (section 4.3). Assumes periodic loss, no delayed
      * ACKs, no timeouts and no window or bandwidth limit.

@@ -9,16 +9,16 @@ import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
 import io.fizeau.transports.arq.cumulative.StopAndWaitTransport.StopAndWait;
 import io.fizeau.transports.arq.ends.EndpointPair;
-import io.fizeau.transports.arq.ends.EndpointPair.TraceRecord;
+import io.fizeau.transports.arq.ends.EndpointPair.SentSegment;
 import io.fizeau.transports.arq.stream.AckHeader;
 import io.fizeau.transports.arq.stream.SendQueue;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -109,7 +109,7 @@ class CumulativeTest {
         pair.send(pair.client(), 10);
         pair.runUntilDrained();
 
-        assertThat(pair.client().events(DatagramTraceEvent.SENT))
+        assertThat(pair.client().firstTransmissions())
                 .extracting(each -> each.nowNs() - startNs)
                 .containsExactly(0L, 2 * ONE_WAY_NS, 4 * ONE_WAY_NS);
     }
@@ -125,8 +125,8 @@ class CumulativeTest {
 
         // RFC 6298 rule 2.2, with the round trip of the handshake: R + 4 R / 2.
         final long timeout = 3 * 2 * ONE_WAY_NS;
-        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED))
-                .extracting(each -> each.nowNs() - startNs)
+        assertThat(pair.server().deliveryTimesNs())
+                .extracting(timeNs -> timeNs - startNs)
                 .containsExactly(timeout + ONE_WAY_NS);
     }
 
@@ -138,11 +138,11 @@ class CumulativeTest {
         pair.sendAll(pair.client(), 10, 10);
         pair.runUntilDrained();
 
-        final List<Long> sent = pair.client().events(DatagramTraceEvent.SENT).stream()
-                .map(TraceRecord::sequence)
+        final List<Integer> sent = pair.client().firstTransmissions().stream()
+                .map(SentSegment::sequence)
                 .toList();
-        assertThat(pair.client().events(DatagramTraceEvent.RETRANSMITTED))
-                .extracting(TraceRecord::sequence)
+        assertThat(pair.client().retransmissions())
+                .extracting(SentSegment::sequence)
                 .isEqualTo(sent.subList(4, 10));
         assertThat(pair.client().tools().arqCounters().timeouts).isEqualTo(1);
         assertThat(pair.server().tools().arqCounters().outOfWindow).isEqualTo(5);
@@ -159,7 +159,7 @@ class CumulativeTest {
         }
         pair.runUntilDrained();
 
-        final List<TraceRecord> retransmissions = pair.client().events(DatagramTraceEvent.RETRANSMITTED);
+        final List<SentSegment> retransmissions = pair.client().retransmissions();
         final long startNs = retransmissions.get(0).nowNs();
         for (int i = 0; i < WINDOW; i++) {
             assertThat(retransmissions.get(i).nowNs() - startNs).isEqualTo(i * (2 * ONE_WAY_NS) / WINDOW);
@@ -207,7 +207,7 @@ class CumulativeTest {
         pair.runUntilDrained();
 
         // One sample equal to R leaves R and R / 2 as they are.
-        assertThat(pair.client().events(DatagramTraceEvent.RETRANSMITTED))
+        assertThat(pair.client().retransmissions())
                 .extracting(each -> each.nowNs() - startNs)
                 .containsExactly(10 * MILLISECOND_NS + 3 * 2 * ONE_WAY_NS);
     }
@@ -219,23 +219,20 @@ class CumulativeTest {
 
         pair.send(pair.client(), 10);
         pair.runUntilDrained();
-        assertThat(gaps(pair.client().events(DatagramTraceEvent.TIMEOUT))).containsExactly(240L, 480L, 960L, 1000L);
+        assertThat(gaps(pair.client().timeoutTimesNs())).containsExactly(240L, 480L, 960L, 1000L);
         drop(pair, 0);
         pair.send(pair.client(), 10);
         final long startNs = pair.nowNs();
         pair.runUntilDrained();
 
-        assertThat(pair.client().events(DatagramTraceEvent.TIMEOUT).get(5).nowNs() - startNs)
-                .isEqualTo(120 * MILLISECOND_NS);
-        assertThat(pair.client().events(DatagramTraceEvent.TIMEOUT))
-                .extracting(TraceRecord::length)
-                .containsExactly(1, 2, 3, 4, 5, 1);
+        assertThat(pair.client().timeoutTimesNs().get(5) - startNs).isEqualTo(120 * MILLISECOND_NS);
+        assertThat(pair.client().timeoutTimesNs()).hasSize(6);
     }
 
-    private static List<Long> gaps(final List<TraceRecord> events) {
+    private static List<Long> gaps(final List<Long> timesNs) {
         final List<Long> gaps = new ArrayList<>();
-        for (int i = 1; i < events.size(); i++) {
-            gaps.add((events.get(i).nowNs() - events.get(i - 1).nowNs()) / MILLISECOND_NS);
+        for (int i = 1; i < timesNs.size(); i++) {
+            gaps.add((timesNs.get(i) - timesNs.get(i - 1)) / MILLISECOND_NS);
         }
         return gaps;
     }
@@ -272,8 +269,7 @@ class CumulativeTest {
         pair.runUntilDrained();
 
         // A sample equal to R leaves R and R / 2 unchanged. Measured from the first transmission it would be 160 ms.
-        assertThat(pair.client().events(DatagramTraceEvent.TIMEOUT).get(1).nowNs() - startNs)
-                .isEqualTo(3 * 2 * ONE_WAY_NS);
+        assertThat(pair.client().timeoutTimesNs().get(1) - startNs).isEqualTo(3 * 2 * ONE_WAY_NS);
     }
 
     @Test
@@ -286,11 +282,11 @@ class CumulativeTest {
         pair.sendAll(pair.client(), 200, 10);
         pair.runUntilDrained();
 
-        final List<TraceRecord> timeouts = pair.client().events(DatagramTraceEvent.TIMEOUT);
-        final List<TraceRecord> sent = pair.client().events(DatagramTraceEvent.SENT);
+        final List<Long> timeouts = pair.client().timeoutTimesNs();
+        final List<SentSegment> sent = pair.client().firstTransmissions();
         assertThat(timeouts).hasSize(200);
         for (int i = 0; i < 200; i++) {
-            assertThat(timeouts.get(i).nowNs() - sent.get(i).nowNs()).isEqualTo(3 * 2 * ONE_WAY_NS);
+            assertThat(timeouts.get(i) - sent.get(i).nowNs()).isEqualTo(3 * 2 * ONE_WAY_NS);
         }
     }
 
@@ -330,12 +326,7 @@ class CumulativeTest {
         pair.deliver(pair.server());
         pair.runUntilDrained();
 
-        assertThat(pair.server()
-                                .events(DatagramTraceEvent.DELIVERED)
-                                .get(WINDOW)
-                                .nowNs()
-                        - startNs)
-                .isEqualTo(2 * ONE_WAY_NS);
+        assertThat(pair.server().deliveryTimesNs().get(WINDOW) - startNs).isEqualTo(2 * ONE_WAY_NS);
     }
 
     @ParameterizedTest
@@ -448,10 +439,11 @@ class CumulativeTest {
         for (final UnsafeBuffer datagram : seen) {
             for (int length = DatagramHeaderCodec.HEADER_BYTES; length < datagram.capacity(); length++) {
                 final byte[] body = Arrays.copyOfRange(datagram.byteArray(), DatagramHeaderCodec.HEADER_BYTES, length);
-                final int before = pair.server().traceRecords().size();
+                final Map<String, Long> before =
+                        pair.server().tools().arqCounters().values();
                 assertThat(pair.inject(pair.server(), DatagramHeaderCodec.type(datagram, 0), 0, body))
                         .isFalse();
-                assertThat(pair.server().traceRecords()).hasSize(before);
+                assertThat(pair.server().tools().arqCounters().values()).isEqualTo(before);
             }
         }
     }

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
 import io.fizeau.transports.link.model.ArqEfficiency;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures the curves of docs/reliability.md and checks that they match the committed files and tables exactly; the
  * runs are seeded. With {@code -Dfizeau.curves=docs/reliability} it regenerates the files instead.
  */
+@Tag("full")
+@Tag("simulation")
 final class CurvesTest {
     private static Curve check(final Curve curve) {
         ReliabilityDoc.checkFile(curve.name() + ".csv", curve.csv());

@@ -45,7 +45,8 @@ final class RecoveryCurves {
 
     static ReliabilityProtocolFactory fec(final int repairs) {
         // A block fills in 4 ms; no NAK is sent before it arrives.
-        return new ForwardErrorCorrection(FecOptions.defaults().withBlocks(BLOCK, repairs, 10_000_000));
+        return new ForwardErrorCorrection(
+                new FecOptions(BLOCK, repairs, 10_000_000, FecOptions.defaults().nakOptions()));
     }
 
     static SimulatedFlow flow(final SimulatedNetwork network, final ReliabilityProtocolFactory kind) {

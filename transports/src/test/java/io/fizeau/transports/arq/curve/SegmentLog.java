@@ -6,7 +6,6 @@ import java.util.Arrays;
 public final class SegmentLog {
     private static final long NOT_YET = -1;
 
-    private final long first;
     private long[] sentNs = new long[1 << 12];
     private long[] receivedNs = new long[1 << 12];
     private boolean[] isLost = new boolean[1 << 12];
@@ -14,39 +13,31 @@ public final class SegmentLog {
     private long transmissions;
     private long lostTransmissions;
 
-    SegmentLog(final long first) {
-        this.first = first;
+    SegmentLog() {
         Arrays.fill(receivedNs, NOT_YET);
     }
 
-    void onSent(final long segment, final long nowNs, final boolean lost) {
-        final int at = (int) (segment - first);
-        if (at >= sentNs.length) {
+    void onSent(final int segment, final long nowNs, final boolean lost) {
+        transmissions++;
+        lostTransmissions += lost ? 1 : 0;
+        if (segment < segments) {
+            return; // a retransmission
+        }
+        if (segment >= sentNs.length) {
             final int old = sentNs.length;
             sentNs = Arrays.copyOf(sentNs, 2 * old);
             receivedNs = Arrays.copyOf(receivedNs, 2 * old);
             isLost = Arrays.copyOf(isLost, 2 * old);
             Arrays.fill(receivedNs, old, 2 * old, NOT_YET);
         }
-        sentNs[at] = nowNs;
-        isLost[at] = lost;
-        segments = Math.max(segments, at + 1);
-        count(lost);
+        sentNs[segment] = nowNs;
+        isLost[segment] = lost;
+        segments = segment + 1;
     }
 
-    void onRetransmitted(final long segment, final boolean lost) {
-        count(lost);
-    }
-
-    private void count(final boolean lost) {
-        transmissions++;
-        lostTransmissions += lost ? 1 : 0;
-    }
-
-    void onReceived(final long segment, final long nowNs) {
-        final int at = (int) (segment - first);
-        if (receivedNs[at] == NOT_YET) {
-            receivedNs[at] = nowNs;
+    void onReceived(final int segment, final long nowNs) {
+        if (receivedNs[segment] == NOT_YET) {
+            receivedNs[segment] = nowNs;
         }
     }
 

@@ -2,9 +2,11 @@ package io.fizeau.transports.arq.curve;
 
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.transports.arq.ends.SegmentProbe;
+import io.fizeau.transports.arq.stream.ReceiveQueue;
 import io.fizeau.transports.datagram.session.ArqCounters;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -27,9 +29,12 @@ public final class SimulatedFlow {
 
     private final SimulatedNetwork network;
     private final int index;
+    private final ReliabilityProtocolFactory kind;
+    private final int firstSequence;
     private final Endpoint client;
     private final Endpoint server;
-    private final SegmentLog log;
+    private final ReceiveQueue receiveQueue;
+    private final SegmentLog log = new SegmentLog();
     private final UnsafeBuffer message;
     private LongPredicate filter = number -> true;
 
@@ -47,7 +52,8 @@ public final class SimulatedFlow {
             final ProtocolSettings settings) {
         this.network = network;
         this.index = index;
-        this.log = new SegmentLog(settings.initialSendSequence());
+        this.kind = kind;
+        this.firstSequence = (int) settings.initialSendSequence();
         this.message = new UnsafeBuffer(new byte[settings.maxDatagramBytes() - kind.overheadBytes() - LENGTH_BYTES]);
         final ProtocolSettings mirrored = new ProtocolSettings(
                 settings.maxMessageBytes(),
@@ -58,8 +64,9 @@ public final class SimulatedFlow {
                 settings.initialReceiveSequence(),
                 settings.initialSendSequence(),
                 settings.initialRttNs());
-        this.client = new Endpoint(LinkDirection.TO_SERVER, kind, settings);
-        this.server = new Endpoint(LinkDirection.TO_CLIENT, kind, mirrored);
+        this.client = new Endpoint(LinkDirection.TO_SERVER, settings);
+        this.server = new Endpoint(LinkDirection.TO_CLIENT, mirrored);
+        this.receiveQueue = SegmentProbe.receiveQueue(server.protocol);
     }
 
     /** Sends as fast as the protocol accepts messages from now on. */
@@ -104,8 +111,24 @@ public final class SimulatedFlow {
 
     void onArrival(final LinkDirection direction, final UnsafeBuffer datagram, final int length) {
         final Endpoint side = direction == LinkDirection.TO_SERVER ? server : client;
+        final long deliveredBefore = delivered;
+        final long recoveredBefore = side.counters.recovered;
         if (!side.protocol.onDatagram(datagram, 0, length, network.nowNs())) {
             throw new AssertionError("a datagram was rejected");
+        }
+        if (DatagramHeaderCodec.type(datagram, 0) == SegmentProbe.DATA) {
+            logIfReceived(SegmentProbe.sequence(kind, datagram, 0) - firstSequence);
+        }
+        if (side.counters.recovered > recoveredBefore) {
+            for (int segment = (int) deliveredBefore; segment < offered; segment++) {
+                logIfReceived(segment);
+            }
+        }
+    }
+
+    private void logIfReceived(final int segment) {
+        if (SegmentProbe.hasReceived(receiveQueue, firstSequence + segment)) {
+            log.onReceived(segment, network.nowNs());
         }
     }
 
@@ -158,12 +181,10 @@ public final class SimulatedFlow {
         private long sent;
         private boolean isSocketFull;
         private long pollNs;
-        private boolean isLost;
 
-        Endpoint(
-                final LinkDirection direction, final ReliabilityProtocolFactory kind, final ProtocolSettings settings) {
+        Endpoint(final LinkDirection direction, final ProtocolSettings settings) {
             this.direction = direction;
-            this.protocol = kind.create(new ProtocolEnvironment(settings, this, counters, this::record));
+            this.protocol = kind.create(new ProtocolEnvironment(settings, this, counters));
         }
 
         long nextNs(final long freeNs) {
@@ -174,22 +195,6 @@ public final class SimulatedFlow {
         void onTime() {
             pollNs = network.nowNs() + network.pollNs();
             protocol.onTimer(network.nowNs());
-        }
-
-        private void record(
-                final long nowNs,
-                final DatagramTraceEvent event,
-                final long number,
-                final long sequence,
-                final int length) {
-            switch (event) {
-                case SENT -> log.onSent(sequence, nowNs, isLost);
-                case RETRANSMITTED -> log.onRetransmitted(sequence, isLost);
-                case RECEIVED, RECOVERED -> log.onReceived(sequence, nowNs);
-                default -> {
-                    // of no interest here
-                }
-            }
         }
 
         @Override
@@ -205,7 +210,11 @@ public final class SimulatedFlow {
             view.putInt(offset + FLOW_INDEX_OFFSET, index);
             final boolean isFiltered = direction == LinkDirection.TO_SERVER && !filter.test(sent);
             sent++;
-            isLost = network.offer(direction, view, offset, length, isFiltered) != PacketDisposition.QUEUED;
+            final boolean isLost =
+                    network.offer(direction, view, offset, length, isFiltered) != PacketDisposition.QUEUED;
+            if (type == SegmentProbe.DATA) {
+                log.onSent(SegmentProbe.sequence(kind, view, offset) - firstSequence, network.nowNs(), isLost);
+            }
             return true;
         }
 

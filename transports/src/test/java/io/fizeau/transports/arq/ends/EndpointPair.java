@@ -3,12 +3,11 @@ package io.fizeau.transports.arq.ends;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.transports.arq.stream.ReceiveQueue;
 import io.fizeau.transports.datagram.session.AcceptedSessionHandler;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
 import io.fizeau.transports.datagram.session.DatagramSession;
-import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
@@ -25,8 +24,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -56,9 +57,25 @@ public final class EndpointPair {
         boolean mayPass(TestEndpoint from, byte type, UnsafeBuffer buffer);
     }
 
-    /** A recorded {@link DatagramTrace} event. The meaning of number, sequence and length depends on the event. */
-    public record TraceRecord(long nowNs, DatagramTraceEvent event, long number, long sequence, int length) {}
+    /** A protocol datagram that an endpoint sent, whether or not it arrived. */
+    public record Transmission(long nowNs, UnsafeBuffer datagram) {}
 
+    /** A transmission of a segment. */
+    public record SentSegment(long nowNs, int sequence, boolean isRetransmission) {}
+
+    /** An observer of the data datagrams that reach the server. */
+    @FunctionalInterface
+    public interface ArrivalObserver {
+        /**
+         * Called after the server has processed a segment.
+         *
+         * @param wasReceived whether the server had the segment before.
+         * @param isReceived whether the server has it now.
+         */
+        void onSegment(int sequence, boolean wasReceived, boolean isReceived);
+    }
+
+    private final ReliabilityProtocolFactory kind;
     private final PathLimits limits;
     private final Deque<ImpairedPath> toServer = new ArrayDeque<>();
     private final Deque<ImpairedPath> toClient = new ArrayDeque<>();
@@ -67,6 +84,7 @@ public final class EndpointPair {
     private final TestEndpoint client;
     private final TestEndpoint server;
     private DatagramFilter filter = (from, type, buffer) -> true;
+    private @Nullable ArrivalObserver arrivalObserver;
     private long nowNs = 1L << 60; // a clock's origin is arbitrary
 
     /**
@@ -102,6 +120,7 @@ public final class EndpointPair {
      * @param initialSequence the client's initial sequence number.
      */
     public EndpointPair(final SessionSettings settings, final String impairment, final int initialSequence) {
+        kind = settings.protocolFactory();
         receiveBuffer = DatagramBuffer.onHeap(settings.maxDatagramBytes());
         limits = new PathLimits(4096, settings.maxDatagramBytes(), 0, 0);
         changeLink(impairment);
@@ -132,10 +151,12 @@ public final class EndpointPair {
     }
 
     /** An endpoint that accepts all messages unless it is stalled. */
-    public static final class TestEndpoint implements AcceptedSessionHandler {
+    public final class TestEndpoint implements AcceptedSessionHandler {
         private final String name;
-        private final List<TraceRecord> traceRecords = new ArrayList<>();
-        private final SessionResources tools;
+        private final List<Transmission> transmissions = new ArrayList<>();
+        private final List<Long> deliveryTimesNs = new ArrayList<>();
+        private final List<Long> timeoutTimesNs = new ArrayList<>();
+        private final SessionResources tools = SessionResources.create();
         private final List<byte[]> received = new ArrayList<>();
         private final List<byte[]> sent = new ArrayList<>();
         private @Nullable DatagramSession session;
@@ -146,8 +167,6 @@ public final class EndpointPair {
 
         TestEndpoint(final String name) {
             this.name = name;
-            this.tools = SessionResources.create((id, isConnecting) -> (now, event, number, sequence, length) ->
-                    traceRecords.add(new TraceRecord(now, event, number, sequence, length)));
         }
 
         @Override
@@ -166,6 +185,7 @@ public final class EndpointPair {
             final byte[] message = new byte[length];
             buffer.getBytes(offset, message);
             received.add(message);
+            deliveryTimesNs.add(nowNs);
             onMessage.run();
             return true;
         }
@@ -217,13 +237,42 @@ public final class EndpointPair {
             onMessage = action;
         }
 
-        /** Returns the trace records of one event type. */
-        public List<TraceRecord> events(final DatagramTraceEvent event) {
-            return traceRecords.stream().filter(each -> each.event() == event).toList();
+        /** Returns the time at which each message was delivered. */
+        public List<Long> deliveryTimesNs() {
+            return deliveryTimesNs;
         }
 
-        public List<TraceRecord> traceRecords() {
-            return traceRecords;
+        /** Returns the times at which the retransmission or probe timer expired. */
+        public List<Long> timeoutTimesNs() {
+            return timeoutTimesNs;
+        }
+
+        /** Returns the datagrams of one type that the endpoint sent. */
+        public List<Transmission> transmissions(final byte type) {
+            return transmissions.stream()
+                    .filter(each -> DatagramHeaderCodec.type(each.datagram(), 0) == type)
+                    .toList();
+        }
+
+        /** Returns all transmissions of segments. */
+        public List<SentSegment> segments() {
+            final Set<Integer> seen = new HashSet<>();
+            final List<SentSegment> segments = new ArrayList<>();
+            for (final Transmission each : transmissions(SegmentProbe.DATA)) {
+                final int sequence = SegmentProbe.sequence(kind, each.datagram(), 0);
+                segments.add(new SentSegment(each.nowNs(), sequence, !seen.add(sequence)));
+            }
+            return segments;
+        }
+
+        /** Returns the first transmission of each segment. */
+        public List<SentSegment> firstTransmissions() {
+            return segments().stream().filter(each -> !each.isRetransmission()).toList();
+        }
+
+        /** Returns the later transmissions of segments. */
+        public List<SentSegment> retransmissions() {
+            return segments().stream().filter(SentSegment::isRetransmission).toList();
         }
 
         @Override
@@ -247,6 +296,11 @@ public final class EndpointPair {
     /** Sets the filter for all later datagrams. */
     public void setFilter(final DatagramFilter newFilter) {
         filter = newFilter;
+    }
+
+    /** Sets the observer of all later segments. The pair must be connected. */
+    public void setArrivalObserver(final ArrivalObserver observer) {
+        arrivalObserver = observer;
     }
 
     /** Applies an impairment to all later datagrams. Datagrams in flight are neither lost nor overtaken. */
@@ -355,7 +409,7 @@ public final class EndpointPair {
         nowNs = Math.max(dueNs, client.isSocketFull || server.isSocketFull ? nowNs + 1_000 : nowNs);
         head(toServer).poll(nowNs, (buffer, offset, length) -> {
             receiveBuffer.view().putBytes(0, buffer, offset, length);
-            listening.onDatagram(CLIENT, receiveBuffer, 0, length, true, nowNs);
+            onServerDatagram(length);
             return true;
         });
         head(toClient).poll(nowNs, (buffer, offset, length) -> {
@@ -370,9 +424,24 @@ public final class EndpointPair {
         return true;
     }
 
+    private void onServerDatagram(final int length) {
+        if (arrivalObserver == null || DatagramHeaderCodec.type(receiveBuffer.view(), 0) != SegmentProbe.DATA) {
+            listening.onDatagram(CLIENT, receiveBuffer, 0, length, true, nowNs);
+            return;
+        }
+        final int sequence = SegmentProbe.sequence(kind, receiveBuffer.view(), 0);
+        final ReceiveQueue queue = SegmentProbe.receiveQueue(server.protocol());
+        final boolean wasReceived = SegmentProbe.hasReceived(queue, sequence);
+        listening.onDatagram(CLIENT, receiveBuffer, 0, length, true, nowNs);
+        arrivalObserver.onSegment(sequence, wasReceived, SegmentProbe.hasReceived(queue, sequence));
+    }
+
     private void drive(final TestEndpoint endpoint) {
         if (Deadlines.isDue(endpoint.session().deadlineNs(), nowNs)) {
             endpoint.session().onTimer(nowNs);
+            if (endpoint.tools.arqCounters().timeouts > endpoint.timeoutTimesNs.size()) {
+                endpoint.timeoutTimesNs.add(nowNs);
+            }
         }
     }
 
@@ -383,6 +452,9 @@ public final class EndpointPair {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, memory.view(), offset, length);
         final byte type = DatagramHeaderCodec.type(copy, 0);
+        if (type >= DatagramHeaderCodec.MIN_PROTOCOL_TYPE) {
+            from.transmissions.add(new Transmission(nowNs, copy));
+        }
         if (type < DatagramHeaderCodec.MIN_PROTOCOL_TYPE || filter.mayPass(from, type, copy)) {
             final PacketDisposition fate =
                     (from == client ? toServer : toClient).getLast().offer(nowNs, copy, 0, length);

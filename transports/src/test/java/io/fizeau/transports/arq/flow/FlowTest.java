@@ -13,6 +13,7 @@ import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.model.TcpThroughput;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * 8491 segments per second. Each carries 1428 bytes (97.0%) of user data. Datagrams are dropped before the bottleneck
  * and use none of its capacity, so throughput can exceed rate * (1 - p), the bound for loss after the bottleneck.
  */
+@Tag("simulation")
 final class FlowTest {
     private static final int DATAGRAM_BYTES = 1_472;
     private static final double RATE = 100e6;

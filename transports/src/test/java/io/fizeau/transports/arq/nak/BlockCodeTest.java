@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.model.LossFormulas;
+import java.nio.ByteOrder;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -123,7 +124,7 @@ final class BlockCodeTest {
     @Test
     void shouldReadLengthOrReportOverflow() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4]);
-        BlockCode.putLength(buffer, 1, 65_535);
+        buffer.putShort(1, (short) 65_535, ByteOrder.LITTLE_ENDIAN);
 
         assertThat(BlockCode.lengthAt(buffer, 1, 65_537)).isEqualTo(65_535);
         assertThat(BlockCode.lengthAt(buffer, 1, 65_536)).isEqualTo(BlockCode.MISSING);
@@ -218,7 +219,7 @@ final class BlockCodeTest {
             for (int index = 0; index < maxData; index++) {
                 final byte[] datagram = new byte[random.nextInt(MAX_BYTES + 1)];
                 random.nextBytes(datagram);
-                BlockCode.putLength(buffer, offset(index), datagram.length);
+                buffer.putShort(offset(index), (short) datagram.length, ByteOrder.LITTLE_ENDIAN);
                 buffer.putBytes(offset(index) + BlockCode.LENGTH_BYTES, datagram);
                 lengths[index] = index < dataCount ? BlockCode.LENGTH_BYTES + datagram.length : BlockCode.MISSING;
                 longest = Math.max(longest, lengths[index]);

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.arq.ends.EndpointPair;
-import io.fizeau.transports.arq.ends.EndpointPair.TraceRecord;
+import io.fizeau.transports.arq.ends.EndpointPair.SentSegment;
+import io.fizeau.transports.arq.ends.EndpointPair.Transmission;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,8 @@ class FecTest {
 
     private static EndpointPair pair(
             final String impairment, final int segments, final int repairs, final long blockDelayNs) {
-        final FecOptions options = FecOptions.defaults().withBlocks(segments, repairs, blockDelayNs);
+        final FecOptions options = new FecOptions(
+                segments, repairs, blockDelayNs, FecOptions.defaults().nakOptions());
         return new EndpointPair(new ForwardErrorCorrection(options), WINDOW, false, impairment, NEAR_WRAP).connect();
     }
 
@@ -105,12 +107,8 @@ class FecTest {
         sendEach(pair, 20, SEND_INTERVAL_NS);
         pair.runUntilDrained();
 
-        assertThat(pair.server().events(DatagramTraceEvent.RECOVERED))
-                .extracting(each -> each.nowNs() - startNs)
-                .containsExactly(7 * SEND_INTERVAL_NS + ONE_WAY_NS); // the repair is sent with the eighth segment
-        assertThat(pair.server().events(DatagramTraceEvent.RECOVERED))
-                .extracting(TraceRecord::length)
-                .containsExactly(104 + lost);
+        assertThat(pair.server().deliveryTimesNs().get(lost) - startNs)
+                .isEqualTo(7 * SEND_INTERVAL_NS + ONE_WAY_NS); // the repair is sent with the eighth segment
         assertThat(pair.server().tools().arqCounters().recovered).isEqualTo(1);
         assertNoNaks(pair);
         assertIntact(pair);
@@ -126,8 +124,8 @@ class FecTest {
         pair.send(pair.client(), 10);
         pair.runUntilDrained();
 
-        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED))
-                .extracting(each -> each.nowNs() - startNs)
+        assertThat(pair.server().deliveryTimesNs())
+                .extracting(timeNs -> timeNs - startNs)
                 .containsExactly(blockDelayNs + ONE_WAY_NS);
         assertNoNaks(pair);
     }
@@ -156,11 +154,10 @@ class FecTest {
         pair.runUntilDrained();
 
         final long repairArrivalNs = startNs + 7 * SEND_INTERVAL_NS + ONE_WAY_NS;
-        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
-                .extracting(TraceRecord::nowNs)
+        assertThat(pair.server().transmissions(NakCodec.NAK))
+                .extracting(Transmission::nowNs)
                 .containsExactly(repairArrivalNs);
-        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED).get(7).nowNs())
-                .isEqualTo(repairArrivalNs + RTT_NS);
+        assertThat(pair.server().deliveryTimesNs().get(7)).isEqualTo(repairArrivalNs + RTT_NS);
         assertIntact(pair);
     }
 
@@ -173,7 +170,7 @@ class FecTest {
         sendEach(pair, 16, SEND_INTERVAL_NS);
         pair.runUntilDrained();
 
-        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
+        assertThat(pair.server().transmissions(NakCodec.NAK))
                 .extracting(each -> each.nowNs() - startNs)
                 .containsExactly(8 * SEND_INTERVAL_NS + ONE_WAY_NS);
         assertThat(pair.client().tools().arqCounters().retransmitted).isEqualTo(1);
@@ -189,8 +186,8 @@ class FecTest {
         sendEach(pair, 8, SEND_INTERVAL_NS);
         pair.runUntilDrained();
 
-        final long closed = pair.client().events(DatagramTraceEvent.SENT).get(7).nowNs();
-        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
+        final long closed = pair.client().firstTransmissions().get(7).nowNs();
+        assertThat(pair.server().transmissions(NakCodec.NAK))
                 .extracting(each -> each.nowNs() - closed)
                 .containsExactly(4 * MILLISECOND_NS + MILLISECOND_NS / 2 + 2 * MILLISECOND_NS);
         assertIntact(pair);
@@ -205,7 +202,7 @@ class FecTest {
         sendEach(pair, 3, SEND_INTERVAL_NS);
         pair.runUntilDrained();
 
-        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
+        assertThat(pair.server().transmissions(NakCodec.NAK))
                 .extracting(each -> each.nowNs() - startNs)
                 .containsExactly(2 * SEND_INTERVAL_NS + ONE_WAY_NS + 10 * MILLISECOND_NS);
         assertIntact(pair);
@@ -220,7 +217,7 @@ class FecTest {
         sendEach(pair, 8, SEND_INTERVAL_NS);
         pair.runUntilDrained();
 
-        assertThat(pair.client().events(DatagramTraceEvent.RETRANSMITTED)).hasSize(2);
+        assertThat(pair.client().retransmissions()).hasSize(2);
         assertThat(pair.server().tools().arqCounters().recovered).isEqualTo(1);
         assertThat(pair.server().tools().arqCounters().naksSent).isEqualTo(1);
         assertIntact(pair);
@@ -251,8 +248,8 @@ class FecTest {
         pair.sendAll(pair.client(), 20_000, 50);
         pair.runUntilDrained();
 
-        final double residual = pair.client().events(DatagramTraceEvent.LOST).stream()
-                        .map(TraceRecord::sequence)
+        final double residual = pair.client().retransmissions().stream()
+                        .map(SentSegment::sequence)
                         .distinct()
                         .count()
                 / 20_000.0;
@@ -347,14 +344,15 @@ class FecTest {
         for (final UnsafeBuffer datagram : seen) {
             for (int length = DatagramHeaderCodec.HEADER_BYTES; length < datagram.capacity(); length++) {
                 final byte[] body = Arrays.copyOfRange(datagram.byteArray(), DatagramHeaderCodec.HEADER_BYTES, length);
-                final int before = pair.server().traceRecords().size();
+                final Map<String, Long> before =
+                        pair.server().tools().arqCounters().values();
                 assertThat(pair.inject(
                                 pair.server(),
                                 DatagramHeaderCodec.type(datagram, 0),
                                 DatagramHeaderCodec.flags(datagram, 0),
                                 body))
                         .isFalse();
-                assertThat(pair.server().traceRecords()).hasSize(before);
+                assertThat(pair.server().tools().arqCounters().values()).isEqualTo(before);
             }
         }
     }
@@ -375,11 +373,12 @@ class FecTest {
 
     @Test
     void shouldRejectOptionOutOfRange() {
-        final FecOptions defaults = FecOptions.defaults();
-        assertThatThrownBy(() -> defaults.withBlocks(33, 1, 0))
+        final NakOptions nakOptions = NakOptions.defaults();
+        assertThatThrownBy(() -> new FecOptions(33, 1, 0, nakOptions))
                 .isInstanceOf(TransportException.class)
                 .hasMessage("segments=33 must be from 1 to 32");
-        assertThatThrownBy(() -> defaults.withBlocks(8, 0, 0)).hasMessage("repairs=0 must be from 1 to 8");
-        assertThatThrownBy(() -> defaults.withBlocks(8, 1, -1)).hasMessageContaining("blockDelayNs=-1 must be from 0");
+        assertThatThrownBy(() -> new FecOptions(8, 0, 0, nakOptions)).hasMessage("repairs=0 must be from 1 to 8");
+        assertThatThrownBy(() -> new FecOptions(8, 1, -1, nakOptions))
+                .hasMessageContaining("blockDelayNs=-1 must be from 0");
     }
 }

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.arq.ends.EndpointPair;
-import io.fizeau.transports.arq.ends.EndpointPair.TraceRecord;
+import io.fizeau.transports.arq.ends.EndpointPair.Transmission;
 import io.fizeau.transports.arq.nak.NakTransport.NakBased;
 import io.fizeau.transports.arq.stream.AckHeader;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,7 +98,7 @@ class NakTest {
         pair.runUntilDrained();
 
         final long sent = startNs + 3 * MILLISECOND_NS;
-        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED).get(3).nowNs() - sent)
+        assertThat(pair.server().deliveryTimesNs().get(3) - sent)
                 .isEqualTo(RTT_NS + ONE_WAY_NS + MILLISECOND_NS + nakDelayNs);
         assertThat(pair.client().tools().arqCounters().retransmitted).isEqualTo(1);
         assertThat(pair.server().tools().arqCounters().naksSent).isEqualTo(1);
@@ -126,8 +126,8 @@ class NakTest {
         pair.send(pair.client(), 10);
         pair.runUntilDrained();
 
-        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED))
-                .extracting(each -> each.nowNs() - startNs)
+        assertThat(pair.server().deliveryTimesNs())
+                .extracting(timeNs -> timeNs - startNs)
                 .containsExactly(FIRST_HEARTBEAT + RTT_NS + ONE_WAY_NS);
         assertThat(pair.client().tools().arqCounters().retransmitted).isEqualTo(1);
     }
@@ -145,10 +145,8 @@ class NakTest {
         sendEach(pair, segments, MILLISECOND_NS);
         pair.runUntilDrained();
 
-        final long sent =
-                pair.client().events(DatagramTraceEvent.SENT).get(last).nowNs();
-        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED).get(last).nowNs() - sent)
-                .isEqualTo(FIRST_HEARTBEAT + RTT_NS + ONE_WAY_NS);
+        final long sent = pair.client().firstTransmissions().get(last).nowNs();
+        assertThat(pair.server().deliveryTimesNs().get(last) - sent).isEqualTo(FIRST_HEARTBEAT + RTT_NS + ONE_WAY_NS);
         assertIntact(pair);
     }
 
@@ -184,12 +182,12 @@ class NakTest {
         // Drop the segment and its first three retransmissions.
         pair.setFilter((from, type, buffer) -> type != NakCodec.DATA
                 || buffer.getInt(DatagramHeaderCodec.HEADER_BYTES, ByteOrder.LITTLE_ENDIAN) != NEAR_WRAP + 1
-                || pair.client().events(DatagramTraceEvent.RETRANSMITTED).size() >= 3);
+                || pair.client().retransmissions().size() > 3);
 
         sendEach(pair, 3, MILLISECOND_NS);
         pair.runUntilDrained();
 
-        final List<TraceRecord> naks = pair.server().events(DatagramTraceEvent.NAK_SENT);
+        final List<Transmission> naks = pair.server().transmissions(NakCodec.NAK);
         assertThat(naks).hasSize(4);
         final long first = naks.get(1).nowNs() - naks.get(0).nowNs();
         assertThat(first).isEqualTo(3 * RTT_NS); // R + 4 R / 2, before there is a sample
@@ -208,13 +206,16 @@ class NakTest {
 
         final int first = NEAR_WRAP;
         assertThat(pair.server().tools().arqCounters().naksSent).isEqualTo(1);
-        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
-                .extracting(each -> (int) each.sequence())
-                .containsExactly(first + 1, first + 4, first + 7);
-        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
-                .extracting(TraceRecord::length)
-                .containsExactly(2, 1, 3);
-        assertThat(pair.client().events(DatagramTraceEvent.RETRANSMITTED)).hasSize(6);
+        final UnsafeBuffer nak =
+                pair.server().transmissions(NakCodec.NAK).get(0).datagram();
+        final List<Integer> rangeBounds = new ArrayList<>();
+        for (int offset = DatagramHeaderCodec.HEADER_BYTES + AckHeader.BYTES;
+                offset < nak.capacity();
+                offset += Integer.BYTES) {
+            rangeBounds.add(nak.getInt(offset, ByteOrder.LITTLE_ENDIAN) - first);
+        }
+        assertThat(rangeBounds).containsExactly(1, 3, 4, 5, 7, 10);
+        assertThat(pair.client().retransmissions()).hasSize(6);
         assertIntact(pair);
     }
 
@@ -228,7 +229,7 @@ class NakTest {
         pair.runUntilDrained();
 
         assertThat(pair.server().tools().arqCounters().naksSent).isEqualTo(2);
-        assertThat(pair.client().events(DatagramTraceEvent.RETRANSMITTED)).hasSize(20);
+        assertThat(pair.client().retransmissions()).hasSize(20);
         assertIntact(pair);
     }
 
@@ -386,14 +387,15 @@ class NakTest {
         for (final UnsafeBuffer datagram : seen) {
             for (int length = DatagramHeaderCodec.HEADER_BYTES; length < datagram.capacity(); length++) {
                 final byte[] body = Arrays.copyOfRange(datagram.byteArray(), DatagramHeaderCodec.HEADER_BYTES, length);
-                final int before = pair.server().traceRecords().size();
+                final Map<String, Long> before =
+                        pair.server().tools().arqCounters().values();
                 assertThat(pair.inject(
                                 pair.server(),
                                 DatagramHeaderCodec.type(datagram, 0),
                                 DatagramHeaderCodec.flags(datagram, 0),
                                 body))
                         .isFalse();
-                assertThat(pair.server().traceRecords()).hasSize(before);
+                assertThat(pair.server().tools().arqCounters().values()).isEqualTo(before);
             }
         }
     }

@@ -10,7 +10,6 @@ import io.fizeau.transports.arq.ends.EndpointPair;
 import io.fizeau.transports.datagram.session.ArqCounters;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
@@ -74,7 +73,7 @@ final class SelectiveRepeatTest {
 
     /** Returns the delivery time of a message at the server. */
     private static long deliveredNs(final EndpointPair pair, final int message) {
-        return pair.server().events(DatagramTraceEvent.DELIVERED).get(message).nowNs();
+        return pair.server().deliveryTimesNs().get(message);
     }
 
     @Test
@@ -118,13 +117,11 @@ final class SelectiveRepeatTest {
         pair.setFilter((from, type, datagram) -> false);
         pair.send(pair.client(), 100);
         pair.runFor(2_000 * MS);
-        final List<EndpointPair.TraceRecord> timeouts = pair.client().events(DatagramTraceEvent.TIMEOUT);
+        final List<Long> timeouts = pair.client().timeoutTimesNs();
         assertTrue(timeouts.size() >= 5, () -> timeouts.size() + " timeouts");
         for (int i = 2; i < timeouts.size(); i++) {
-            final long before =
-                    timeouts.get(i - 1).nowNs() - timeouts.get(i - 2).nowNs();
-            assertEquals(
-                    2 * before, timeouts.get(i).nowNs() - timeouts.get(i - 1).nowNs());
+            final long before = timeouts.get(i - 1) - timeouts.get(i - 2);
+            assertEquals(2 * before, timeouts.get(i) - timeouts.get(i - 1));
         }
     }
 
@@ -280,9 +277,8 @@ final class SelectiveRepeatTest {
         };
         final long first = SequenceNumbers.initial(0);
         final ProtocolSettings settings = new ProtocolSettings(1_000, 1_472, WINDOW, false, false, first, first, MS);
-        final ReliabilityProtocol protocol = new SelectiveRepeat(OPTIONS)
-                .create(new ProtocolEnvironment(
-                        settings, output, new ArqCounters(), (nowNs, event, number, sequence, length) -> {}));
+        final ReliabilityProtocol protocol =
+                new SelectiveRepeat(OPTIONS).create(new ProtocolEnvironment(settings, output, new ArqCounters()));
         final byte[] body = new byte[SelectiveCodec.DATA_BYTES + 5];
         final UnsafeBuffer data = new UnsafeBuffer(body);
         data.putInt(SelectiveCodec.CREDIT_OFFSET, WINDOW);

@@ -3,7 +3,6 @@ package io.fizeau.transports.arq.virtual;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.transports.datagram.session.DatagramBuffer;
 import io.fizeau.transports.datagram.session.DatagramSession;
-import io.fizeau.transports.datagram.session.DatagramTrace;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import io.fizeau.transports.datagram.session.ServerEndpoint;
 import io.fizeau.transports.datagram.session.SessionResources;
@@ -34,7 +33,6 @@ final class ArqSimulation {
 
     private final ExpectedDelivery expectedDelivery;
     private final List<VirtualUser> accepted = new ArrayList<>();
-    private final DatagramTrace serverTrace;
     private final DatagramBuffer injected = DatagramBuffer.onHeap(MAX_DATAGRAM_BYTES);
     private Runnable afterStep = () -> {};
     private boolean isClientDead;
@@ -44,26 +42,17 @@ final class ArqSimulation {
     private long steps;
 
     ArqSimulation(final SimulationSchedule schedule) {
-        this(
-                schedule,
-                ExpectedDelivery.of(schedule.settings().protocolFactory()),
-                DatagramTrace.NONE,
-                DatagramTrace.NONE);
+        this(schedule, ExpectedDelivery.of(schedule.settings().protocolFactory()));
     }
 
-    ArqSimulation(
-            final SimulationSchedule schedule,
-            final ExpectedDelivery expectedDelivery,
-            final DatagramTrace clientTrace,
-            final DatagramTrace serverTrace) {
+    ArqSimulation(final SimulationSchedule schedule, final ExpectedDelivery expectedDelivery) {
         this.schedule = schedule;
         this.expectedDelivery = expectedDelivery;
-        this.serverTrace = serverTrace;
         clock.nowNs = schedule.startNs();
         link = new SimulatedLink(schedule, clock, this::onServerDatagram, this::onClientDatagram);
-        clientTools = SessionResources.create((id, isConnecting) -> clientTrace);
+        clientTools = SessionResources.create();
         client = connect(schedule.seed() ^ 3);
-        serverTools = SessionResources.create((id, isConnecting) -> serverTrace);
+        serverTools = SessionResources.create();
         endpoint = endpoint(schedule.settings(), schedule.seed() ^ 4);
     }
 
@@ -106,7 +95,7 @@ final class ArqSimulation {
     /** Simulates a server crash and a restart at the same address. */
     void restartServer(final SessionSettings settings) {
         accepted.clear();
-        serverTools = SessionResources.create((id, isConnecting) -> serverTrace);
+        serverTools = SessionResources.create();
         endpoint = endpoint(settings, schedule.seed() ^ 6);
         isServerDead = false;
     }

@@ -1,6 +1,5 @@
 package io.fizeau.transports.arq.virtual;
 
-import io.fizeau.transports.datagram.session.DatagramTrace;
 import io.fizeau.transports.datagram.session.ProtocolContext;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -52,7 +51,6 @@ final class Footprint {
     private void add(final @Nullable Object object) {
         if (object != null
                 && !(object instanceof ProtocolContext)
-                && !(object instanceof DatagramTrace)
                 && !(object instanceof Enum)
                 && !object.getClass().isHidden() // a lambda: it leads to the test
                 && seen.add(object)) {

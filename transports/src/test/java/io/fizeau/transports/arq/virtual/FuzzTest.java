@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.transport.ConnectionState;
-import io.fizeau.transports.datagram.session.DatagramTrace;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.link.impair.LinkDirection;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Injects forged datagrams into client and server at random times. The system property {@code fizeau.schedule.seed}
  * selects a single seed, and {@code fizeau.fuzz.runs} sets the number of runs.
  */
+@Tag("simulation")
 class FuzzTest {
     private static final int DEFAULT_RUNS = 500;
     private static final long RUN_NS = 20_000_000_000L;
@@ -71,8 +72,7 @@ class FuzzTest {
         final long[] closed = {0};
         final long[] measured = {0};
         forEachSeed(kind, "shouldSurviveForgedDatagramsWithAGoodChecksum", schedule -> {
-            final ArqSimulation simulation =
-                    new ArqSimulation(schedule, ExpectedDelivery.ARBITRARY, DatagramTrace.NONE, DatagramTrace.NONE);
+            final ArqSimulation simulation = new ArqSimulation(schedule, ExpectedDelivery.ARBITRARY);
             final SeededRandom random = new SeededRandom(schedule.seed() ^ 12);
             final DatagramForger forger = attachForger(simulation, kind, random);
             final int oneIn = random.nextIntBetween(1, 200);

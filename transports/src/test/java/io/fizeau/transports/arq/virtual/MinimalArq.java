@@ -149,7 +149,7 @@ final class MinimalArq implements ReliabilityProtocolFactory {
                 counters.duplicate++;
             } else if (sequence >= received.credit()) {
                 counters.outOfWindow++;
-            } else if (received.accept(sequence, buffer, offset + Integer.BYTES, length - Integer.BYTES, now)) {
+            } else if (received.accept(sequence, buffer, offset + Integer.BYTES, length - Integer.BYTES)) {
                 counters.received++;
             } else {
                 output.fail(CloseReason.PROTOCOL_ERROR, now);
@@ -175,7 +175,7 @@ final class MinimalArq implements ReliabilityProtocolFactory {
         public void deliver(final long nowNs) {
             now = nowNs;
             final long before = received.credit();
-            received.deliver(now);
+            received.deliver();
             isAckPending |= received.credit() != before;
         }
 

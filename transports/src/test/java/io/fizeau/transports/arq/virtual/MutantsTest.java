@@ -12,10 +12,13 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mutation tests: the scenarios and schedules of this package must detect each injected fault. */
+@Tag("full")
+@Tag("simulation")
 class MutantsTest {
     private static final int SCHEDULES = 300;
 
@@ -228,7 +231,12 @@ class MutantsTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void shouldPassUnmutatedProtocol(final ReliabilityProtocolFactory kind) {
-        assertThat(find(kind, greedy(kind.getClass()).load())).isNull();
+        // Compiled and loaded like a mutant: otherwise a fault of the loader would count as a detection of every
+        // mutant.
+        final Mutant unchanged = new Mutant(
+                "none", kind.getClass(), "stream/SegmentSender.java", "queue.release(end);", "queue.release(end);");
+
+        assertThat(find(unchanged.load(), greedy(kind.getClass()).load())).isNull();
     }
 
     /** Returns the first failure, or null. */

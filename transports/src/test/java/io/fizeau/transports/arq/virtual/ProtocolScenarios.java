@@ -1,8 +1,7 @@
 package io.fizeau.transports.arq.virtual;
 
+import io.fizeau.transports.arq.ends.SegmentProbe;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
@@ -11,6 +10,7 @@ import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.LinkDirection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.BitUtil;
 
 /** Scenarios that each check one protocol rule, by observing datagrams and counters. */
@@ -79,7 +79,7 @@ final class ProtocolScenarios {
     /** Checks that without loss no segment exceeds the receive window, however long the application stalls. */
     static void shouldRespectCredit(final ReliabilityProtocolFactory kind) {
         for (final int window : new int[] {2, 3, 4, 8}) {
-            final ArqSimulation simulation = stalled(kind, window, DatagramTrace.NONE);
+            final ArqSimulation simulation = stalled(kind, window);
             require(simulation.runUntil(simulation::isDone, 60 * FixedSchedules.SECOND), "not finished after a stall");
             final long beyond = simulation.serverTools.arqCounters().outOfWindow;
             require(beyond == 0, beyond + " data datagrams exceeded the receive window");
@@ -89,27 +89,27 @@ final class ProtocolScenarios {
     /** Checks that no segment is sent beyond the send window. */
     static void shouldRespectSendWindow(final ReliabilityProtocolFactory kind) {
         for (final int window : new int[] {2, 3, 4, 8}) {
-            final long[] acknowledged = {Long.MIN_VALUE};
             final long allowed = allowed(kind, window);
-            final ArqSimulation simulation = stalled(kind, window, (nowNs, event, number, sequence, length) -> {
-                if (event == DatagramTraceEvent.SENT) {
-                    if (acknowledged[0] == Long.MIN_VALUE) {
-                        acknowledged[0] = sequence - 1;
-                    }
-                    require(
-                            sequence - acknowledged[0] <= allowed,
-                            "segment " + (sequence - acknowledged[0]) + " of a window of " + allowed + " was sent");
-                } else if (event == DatagramTraceEvent.ACKNOWLEDGED) {
-                    acknowledged[0] = Math.max(acknowledged[0], sequence);
+            final ArqSimulation simulation = stalled(kind, window);
+            final int[] maxInFlight = {0};
+            simulation.link.addObserver((nowNs, direction, buffer, offset, length) -> {
+                if (direction == LinkDirection.TO_SERVER
+                        && DatagramHeaderCodec.type(buffer, offset) == SegmentProbe.DATA) {
+                    final int firstUnacked = SegmentProbe.firstUnacked(
+                            Objects.requireNonNull(simulation.client.session().protocol()));
+                    maxInFlight[0] =
+                            Math.max(maxInFlight[0], SegmentProbe.sequence(kind, buffer, offset) - firstUnacked + 1);
                 }
             });
             require(simulation.runUntil(simulation::isDone, 60 * FixedSchedules.SECOND), "not finished after a stall");
+            require(
+                    maxInFlight[0] > 0 && maxInFlight[0] <= allowed,
+                    maxInFlight[0] + " segments were in flight with a window of " + allowed);
         }
     }
 
     /** Creates a simulation with a saturated client and three application stalls at the server. */
-    private static ArqSimulation stalled(
-            final ReliabilityProtocolFactory kind, final int window, final DatagramTrace clientTrace) {
+    private static ArqSimulation stalled(final ReliabilityProtocolFactory kind, final int window) {
         final Traffic up = new Traffic(
                 3,
                 MESSAGES,
@@ -125,7 +125,7 @@ final class ProtocolScenarios {
                 200_000);
         final SimulationSchedule schedule =
                 FixedSchedules.of(kind, 0, 0).with(settings(kind, window)).with(up, FixedSchedules.traffic(4, 0, 0));
-        return new ArqSimulation(schedule, ExpectedDelivery.of(kind), clientTrace, DatagramTrace.NONE);
+        return new ArqSimulation(schedule);
     }
 
     private static SessionSettings settings(final ReliabilityProtocolFactory kind, final int window) {
@@ -143,7 +143,7 @@ final class ProtocolScenarios {
     /** Checks that segments beyond the receive window are not acknowledged, and so are retransmitted later. */
     static void shouldNotAckBeyondReceiveWindow(
             final ReliabilityProtocolFactory kind, final ReliabilityProtocolFactory greedy) {
-        final ArqSimulation conforming = stalled(kind, SMALL_WINDOW, DatagramTrace.NONE);
+        final ArqSimulation conforming = stalled(kind, SMALL_WINDOW);
         final ArqSimulation simulation = new ArqSimulation(conforming.schedule.with(settings(greedy, SMALL_WINDOW)));
         simulation.restartServer(conforming.schedule.settings());
         require(simulation.runUntil(simulation::isDone, 60 * FixedSchedules.SECOND), "not finished with a greedy peer");

@@ -6,14 +6,17 @@ import io.fizeau.core.random.SplitMix64;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Invariants that each protocol must keep under every seeded schedule. The system property {@code fizeau.schedules}
- * sets the number of schedules, and {@code fizeau.schedule.seed} selects a single one.
+ * sets the number of schedules of {@code -Pfull}, and {@code fizeau.schedule.seed} selects a single one.
  */
+@Tag("simulation")
 abstract class ProtocolSchedules {
-    private static final int DEFAULT_SCHEDULES = 10_000;
+    private static final int SCHEDULES = 2_000;
+    private static final int FULL_SCHEDULES = 10_000;
     private static final int TRACED_SCHEDULES = 200;
     private static final int FOOTPRINT_CHECK_INTERVAL = 20;
 
@@ -28,10 +31,19 @@ abstract class ProtocolSchedules {
         final Long fixedSeed = Long.getLong("fizeau.schedule.seed");
         if (fixedSeed != null) {
             run(fixedSeed, true);
-            return;
+        } else {
+            runSchedules(0, SCHEDULES);
         }
-        final int schedules = Integer.getInteger("fizeau.schedules", DEFAULT_SCHEDULES);
-        for (int i = 0; i < schedules; i++) {
+    }
+
+    @Test
+    @Tag("full")
+    void shouldKeepDeliveryGuaranteeUnderFurtherSchedules() {
+        runSchedules(SCHEDULES, Integer.getInteger("fizeau.schedules", FULL_SCHEDULES));
+    }
+
+    private void runSchedules(final int from, final int to) {
+        for (int i = from; i < to; i++) {
             run(SplitMix64.mix(i), i % FOOTPRINT_CHECK_INTERVAL == 0);
         }
     }

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every ARQ protocol adapts to a step in the RTT. The step itself loses no datagram. */
+@Tag("simulation")
 class RttStepTest {
     private static final int MESSAGE_BYTES = 100;
     private static final int ROUND_TRIPS = 30;

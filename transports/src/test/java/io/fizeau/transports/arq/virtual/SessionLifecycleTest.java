@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -229,17 +230,17 @@ class SessionLifecycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "delay=1ms",
-                "delay=1ms:duplicate=100%",
-                "delay=1ms:down.duplicate=100%",
-                "delay=80ms",
-                "delay=80ms:duplicate=100%", // the first connect is retransmitted before the response arrives
-                "delay=80ms:up.drops=0",
-                "delay=80ms:up.drops=1"
-            })
-    void shouldNotMeasureHandshakeRttBelowPathRtt(final String link) {
+    @CsvSource({
+        "delay=1ms, 2",
+        "delay=1ms:duplicate=100%, 2",
+        "delay=1ms:down.duplicate=100%, 2",
+        "delay=40ms, 80",
+        "delay=80ms, 100",
+        "delay=80ms:duplicate=100%, 100", // the first connect is retransmitted before the response arrives
+        "delay=80ms:up.drops=0, 100",
+        "delay=80ms:up.drops=1, 100"
+    })
+    void shouldMeasureHandshakeRttOrUseTheDefault(final String link, final long expectedMs) {
         final Impairment impairment = Impairment.parse(link);
         final long[] initialNs = {Long.MAX_VALUE};
         final ReliabilityProtocolFactory kind =
@@ -249,10 +250,8 @@ class SessionLifecycleTest {
                                 FixedSchedules.of(kind, 5, FixedSchedules.MS).withImpairment(impairment)),
                         false)
                 .run();
-        final long pathNs =
-                impairment.toServer().delayNs() + impairment.toClient().delayNs();
         // 100 ms is the default without a valid sample.
-        assertThat(initialNs[0]).isIn(pathNs, 100 * FixedSchedules.MS);
+        assertThat(initialNs[0]).isEqualTo(expectedMs * FixedSchedules.MS);
     }
 
     /** Records the minimum initial RTT that a handshake measured. */

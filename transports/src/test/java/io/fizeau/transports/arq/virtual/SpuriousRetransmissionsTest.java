@@ -4,20 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.arq.ends.EndpointPair;
-import io.fizeau.transports.arq.ends.EndpointPair.TraceRecord;
+import io.fizeau.transports.arq.ends.EndpointPair.SentSegment;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
-import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the sender counts spurious retransmissions exactly. */
+@Tag("simulation")
 class SpuriousRetransmissionsTest {
     private static final int MESSAGES = 5_000;
     private static final int MESSAGE_BYTES = 1_000;
@@ -55,6 +56,7 @@ class SpuriousRetransmissionsTest {
     private static final class Copies {
         private int accepted;
         private int retransmissions;
+        private boolean hasArrived;
     }
 
     static Stream<Arguments> runs() {
@@ -78,6 +80,17 @@ class SpuriousRetransmissionsTest {
             return arrives;
         });
 
+        final Map<Integer, Copies> segments = new HashMap<>();
+        pair.setArrivalObserver((sequence, wasReceived, isReceived) -> {
+            final Copies copies = segments.computeIfAbsent(sequence, unused -> new Copies());
+            if (!isReceived) {
+                copies.accepted--; // go-back-N discards a segment that is out of order
+            } else if (wasReceived && !copies.hasArrived) {
+                copies.accepted++; // FEC has recovered it
+            }
+            copies.hasArrived |= isReceived;
+        });
+
         for (int i = 0; i < MESSAGES; i++) {
             pair.runUntil(() -> pair.send(pair.client(), MESSAGE_BYTES) == SendStatus.ACCEPTED);
             pair.runFor(SEND_INTERVAL_NS);
@@ -88,25 +101,21 @@ class SpuriousRetransmissionsTest {
         pair.send(pair.client(), MESSAGE_BYTES); // its ACK carries the final count
         pair.runUntilDrained();
 
-        assertThat(pair.client().tools().arqCounters().spurious).isEqualTo(expectedSpuriousCount(pair, arrivals));
+        assertThat(pair.client().tools().arqCounters().spurious)
+                .isEqualTo(expectedSpuriousCount(pair, arrivals, segments));
     }
 
-    private static long expectedSpuriousCount(final EndpointPair pair, final List<Boolean> arrivals) {
-        final Map<Long, Copies> segments = new HashMap<>();
-        final List<TraceRecord> transmissions = pair.client().traceRecords().stream()
-                .filter(each ->
-                        each.event() == DatagramTraceEvent.SENT || each.event() == DatagramTraceEvent.RETRANSMITTED)
-                .toList();
+    private static long expectedSpuriousCount(
+            final EndpointPair pair, final List<Boolean> arrivals, final Map<Integer, Copies> segments) {
+        final List<SentSegment> transmissions = pair.client().segments();
         assertThat(transmissions).hasSameSizeAs(arrivals);
         for (int i = 0; i < arrivals.size(); i++) {
             final Copies copies = segments.computeIfAbsent(transmissions.get(i).sequence(), number -> new Copies());
             if (arrivals.get(i)) {
                 copies.accepted++;
-                copies.retransmissions += transmissions.get(i).event() == DatagramTraceEvent.RETRANSMITTED ? 1 : 0;
+                copies.retransmissions += transmissions.get(i).isRetransmission() ? 1 : 0;
             }
         }
-        pair.server().events(DatagramTraceEvent.DISCARDED).forEach(each -> segments.get(each.sequence()).accepted--);
-        pair.server().events(DatagramTraceEvent.RECOVERED).forEach(each -> segments.get(each.sequence()).accepted++);
         return segments.values().stream()
                 .mapToLong(copies -> Math.max(0, Math.min(copies.accepted - 1, copies.retransmissions)))
                 .sum();

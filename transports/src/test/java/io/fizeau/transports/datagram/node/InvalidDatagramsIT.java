@@ -14,12 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that invalid, forged and replayed datagrams are counted and do not affect an open connection. */
 @Timeout(60)
+@Tag("full")
 class InvalidDatagramsIT {
     private static final int PROTOCOL_OFFSET = 1;
     private static final byte UNKNOWN_PROTOCOL = 99;

@@ -69,13 +69,7 @@ final class ServerEndpointTest {
         final Deque<DatagramBuffer> toServer = new ArrayDeque<>();
         final Deque<DatagramBuffer> toClient = new ArrayDeque<>();
         final ServerEndpoint endpoint = new ServerEndpoint(
-                settings,
-                new byte[32],
-                1,
-                1,
-                into(toClient),
-                remote -> serverHandler,
-                SessionResources.create(DatagramTraceFactory.NONE));
+                settings, new byte[32], 1, 1, into(toClient), remote -> serverHandler, SessionResources.create());
         final RecordingHandler clientHandler = new RecordingHandler(false);
         final DatagramSession client = DatagramSession.connect(
                 settings,
@@ -83,7 +77,7 @@ final class ServerEndpointTest {
                 new long[] {1, 2},
                 into(toServer),
                 clientHandler,
-                SessionResources.create(DatagramTraceFactory.NONE),
+                SessionResources.create(),
                 0);
         for (long nowNs = 0; nowNs < SECOND_NS / 2; nowNs += SECOND_NS / 100) {
             client.onTimer(nowNs);

@@ -164,7 +164,7 @@ class ImpairedPathTest {
             dense.offer(i * 1_000L, 10);
         }
         dense.finish();
-        assertThat(dense.order).isSorted();
+        assertThat(dense.order).hasSize(2_000).isSorted();
         assertThat(dense.path.counts().maxDelayErrorNs())
                 .as("none is due before the one before it")
                 .isZero();
@@ -223,6 +223,7 @@ class ImpairedPathTest {
         }
         simulation.finish();
         assertThat(simulation.order).hasSize(100).isSorted();
+        assertThat(simulation.path.counts().reorderTimeouts()).isBetween(30L, 70L);
         for (int i = 0; i < 100; i++) {
             assertThat(simulation.times.get(i) - i * (5 * MS)).isIn(20 * MS, 21 * MS);
         }

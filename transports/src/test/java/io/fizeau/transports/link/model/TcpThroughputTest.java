@@ -49,8 +49,6 @@ class TcpThroughputTest {
         final double p = 1e-8;
         assertThat(TcpThroughput.pftk(100 * MS, 200 * MS, 1, UNLIMITED, p))
                 .isCloseTo(TcpThroughput.mathis(100 * MS, p), Percentage.withPercentage(0.1));
-        assertThat(TcpThroughput.pftkApproximation(100 * MS, 200 * MS, 1, p))
-                .isCloseTo(TcpThroughput.mathis(100 * MS, p), Percentage.withPercentage(0.1));
         assertThat(TcpThroughput.pftk(100 * MS, 200 * MS, 2, UNLIMITED, p))
                 .as("delayed ACKs cost a factor of sqrt(2)")
                 .isCloseTo(TcpThroughput.mathis(100 * MS, p) / Math.sqrt(2), Percentage.withPercentage(0.1));
@@ -69,15 +67,6 @@ class TcpThroughputTest {
         assertThat(TcpThroughput.pftk(20 * MS, 200 * MS, 1, UNLIMITED, 0.2))
                 .as("timeouts dominate")
                 .isLessThan(TcpThroughput.mathis(20 * MS, 0.2) / 3);
-    }
-
-    @Test
-    void shouldGiveTheApproximationOfRfc5348() {
-        assertThat(TcpThroughput.pftkApproximation(100 * MS, 400 * MS, 2, 0.01))
-                .isCloseTo(79.43088466390884, within(1e-9));
-        assertThat(TcpThroughput.pftkApproximation(100 * MS, 400 * MS, 1, 0))
-                .as("no loss, no limit")
-                .isInfinite();
     }
 
     /** The mean windows of tables 1 and 2 in RFC 8312 section 5.1, for RTTs of 0.1 and 0.01 s and C = 0.4; Reno's constant is 1.2 there. */

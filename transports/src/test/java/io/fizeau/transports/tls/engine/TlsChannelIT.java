@@ -20,11 +20,13 @@ import java.util.Map;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests a single-threaded channel against the JDK's SSLSocket. */
 @Timeout(60)
+@Tag("full")
 class TlsChannelIT {
     private static final TlsContexts CONTEXTS = TlsContexts.of(Settings.of(
             "channel",

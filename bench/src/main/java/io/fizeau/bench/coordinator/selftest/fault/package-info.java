@@ -1,4 +1,4 @@
-/** A fault-injecting plug-in that uses only the public transport SPI, so it cannot cooperate with the stall recorder. */
+/** A plug-in that injects pauses through the public transport SPI. */
 @NullMarked
 package io.fizeau.bench.coordinator.selftest.fault;
 

@@ -2,15 +2,24 @@ package io.fizeau.plugins.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.OwnerThread;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoopTransportTest {
@@ -25,6 +34,37 @@ class LoopTransportTest {
                 .doesNotContain("\n");
     }
 
+    /** The TCK skips a transport that declares itself unavailable, so it cannot detect a wrong declaration. */
+    @ParameterizedTest
+    @ValueSource(strings = {"netty", "grpc", "netty?io=nio", "netty?io=epoll"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
+    void shouldBeAvailableAndReliable(String spec) {
+        ConfiguredTransport transport = Transports.installed().resolve(spec);
+
+        assertThat(transport.availability()).isEqualTo(Availability.available());
+        assertThat(transport.guarantees().all())
+                .contains(
+                        Guarantee.RELIABLE,
+                        Guarantee.CONNECTED,
+                        Guarantee.DUPLEX,
+                        Guarantee.FLOW_CONTROLLED,
+                        Guarantee.KEEPS_BOUNDARIES,
+                        Guarantee.CROSSES_PROCESSES);
+    }
+
+    @Test
+    void shouldHaveIoUringWhereTheKernelAllowsIt() throws IOException {
+        Path sysctl = Path.of("/proc/sys/kernel/io_uring_disabled");
+        assumeTrue(
+                Files.exists(sysctl)
+                        && Files.readAllLines(sysctl).contains("0")
+                        && Files.readAllLines(Path.of("/proc/self/status")).contains("Seccomp:\t0"),
+                "needs Linux 6.6 or later with io_uring enabled and no seccomp filter");
+
+        assertThat(Transports.installed().resolve("netty?io=uring").availability())
+                .isEqualTo(Availability.available());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"netty", "grpc"})
     void shouldRejectAPollFromAnotherThread(String spec) {
@@ -37,10 +77,15 @@ class LoopTransportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"netty?idle=spin", "netty?wait=spin&threading=internal"})
-    void shouldRejectAnOptionThatWouldHaveNoEffect(String spec) {
+    @CsvSource({
+        "netty?idle=spin, does not support the option idle",
+        "netty?wait=spin&threading=internal, threading=internal is not supported on the client side"
+    })
+    void shouldRejectAnOptionThatWouldHaveNoEffect(String spec, String reason) {
         ConfiguredTransport transport = Transports.installed().resolve(spec);
 
-        assertThatThrownBy(() -> transport.open(CONTEXT)).isInstanceOf(TransportException.class);
+        assertThatThrownBy(() -> transport.open(CONTEXT))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContaining(reason);
     }
 }

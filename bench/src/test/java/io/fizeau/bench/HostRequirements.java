@@ -1,0 +1,43 @@
+package io.fizeau.bench;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fizeau.core.host.HostPlatform;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Skips a test if the host lacks what it needs. The checks do not ask the code under test, which may be wrong. */
+public final class HostRequirements {
+    private static final String CREATE_TUN = "ip tuntap add dev probe mode tun";
+    private static final boolean HAS_TUN = HostPlatform.isLinux()
+            && succeeds("PATH=$PATH:/usr/sbin:/sbin; unshare -n " + CREATE_TUN + " || unshare -rn " + CREATE_TUN);
+
+    private HostRequirements() {}
+
+    /** Requires Linux. */
+    public static void assumeLinux() {
+        assumeTrue(HostPlatform.isLinux(), "needs Linux");
+    }
+
+    /** Requires that this user can create a TUN device in a new network namespace. */
+    public static void assumeTun() {
+        assumeTrue(hasTun(), "needs iproute2, network namespaces and access to /dev/net/tun");
+    }
+
+    /** Returns whether this user can create a TUN device in a new network namespace. */
+    public static boolean hasTun() {
+        return HAS_TUN;
+    }
+
+    private static boolean succeeds(String script) {
+        try {
+            Process shell = new ProcessBuilder("sh", "-c", script)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return shell.onExit().join().exitValue() == 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.Plans;
+import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ProfilesTest {
+    private static final Path DIRECTORY = Path.of("../config/profiles");
+
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldKnowEveryProfileFile() throws IOException {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
+            assertThat(files.map(file -> file.getFileName().toString().replace(".yaml", "")))
+                    .containsExactlyInAnyOrderElementsOf(Profiles.BUILT_IN);
+        }
+    }
+
+    @Test
+    void shouldPlanTheDefaultRun() {
+        RunPlan plan = plan(Profiles.OVERVIEW, "", "tun");
+
+        assertThat(plan.rows())
+                .map(row -> row + ": " + row.rounds() + " x " + plan.jmh(row).measurementTime())
+                .containsExactly(
+                        "tcp-nio closed 32 B: 5 x 600 ms",
+                        "tcp-nio oneWay 32 B sends=batched: 4 x 600 ms",
+                        "tcp-nio offered 256 B 1k/s cubic loss=1%:delay=10ms: 4 x 2 s",
+                        "tcp-blocking closed 32 B: 5 x 600 ms",
+                        "tcp-blocking oneWay 32 B sends=batched: 4 x 600 ms",
+                        "tcp-blocking offered 256 B 1k/s cubic loss=1%:delay=10ms: 4 x 2 s",
+                        "aeron-udp closed 32 B: 5 x 600 ms",
+                        "aeron-udp oneWay 32 B sends=batched: 4 x 600 ms",
+                        "aeron-udp offered 256 B 1k/s loss=1%:delay=10ms: 4 x 2 s",
+                        "aeron-ipc closed 32 B: 5 x 600 ms",
+                        "aeron-ipc oneWay 32 B sends=batched: 4 x 600 ms");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"nft | tcp-nio,tcp-blocking,aeron-udp | loss=1%", "udp-proxy | arq-selective | loss=1%:delay=10ms"
+            })
+    void shouldAdaptTheDefaultRunToTheLinkEmulator(String link, String transports, String impairment) {
+        assertThat(plan(Profiles.OVERVIEW, "", link).rows())
+                .filteredOn(row -> row.params().containsKey("impair"))
+                .allSatisfy(row -> assertThat(row.params()).containsEntry("impair", impairment))
+                .map(PlannedRow::transport)
+                .containsExactly(transports.split(",", -1));
+    }
+
+    @Test
+    void shouldPlanTheDefaultRunFromItsFileAsAnOrdinaryExperiment() {
+        String file = DIRECTORY.resolve("overview.yaml").toString();
+
+        assertThat(DryRun.of(home, "run", file, "--seed=1").plan())
+                .isEqualTo(DryRun.of(home, "run", "--seed=1").plan().replace("Profile overview", "Profile quick"));
+    }
+
+    static Stream<String> suites() {
+        return Suites.builtIn().stream().map(Suite::label).distinct();
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldGiveEverySuiteDistinctRowsAndEnoughRoundsForAVerdict(String suite) {
+        for (String profile : List.of(Profiles.QUICK, "standard", "thorough")) {
+            assertThat(plan(profile, suite, "tun").rows())
+                    .allMatch(row -> row.rounds() >= Verdict.MIN_ROUNDS)
+                    .map(PlannedRow::toString)
+                    .doesNotHaveDuplicates();
+        }
+        assertThat(plan(Profiles.QUICK, suite, "tun").estimatedDuration()).isLessThan(Duration.ofMinutes(45));
+    }
+
+    /** The self-test of the warm-up and the forks of a sweep rely on this. */
+    @Test
+    void shouldWarmUpLikeAForkWithoutAProfile() {
+        RunPlan plan = plan(Profiles.QUICK, "roundtrip,openloop,fanout", "tun");
+
+        assertThat(plan.jmhByBenchmark().values())
+                .extracting(JmhArguments::warmup)
+                .containsOnly(JmhArguments.parse(List.of()).warmup());
+    }
+
+    @Test
+    void shouldTakeWhatAProfileFileOmitsFromTheQuickProfile() throws IOException {
+        Path file = Files.writeString(home.resolve("p.yaml"), """
+                suites: throughput
+                rounds: 7
+                perSuite:
+                  throughput: {transports: tcp-nio}
+                  codecs: {rounds: 2}
+                """);
+
+        assertThat(DryRun.of(home, "run", "--profile=" + file).plan())
+                .contains(
+                        "Profile custom: 1 row, 7 rounds", "1 x 2 s measurement", "tcp-nio oneWay 32 B sends=batched");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "rounds: 2;seed: 1 | p.yaml:2: unknown key 'seed'",
+                "perSuite:;  losses: {impair: noise=1} | p.yaml:2: ",
+                "timeLimit: soon | p.yaml:1: --time-limit soon",
+                "perSuite:;  loses: {rounds: 2} | 'loses' is not known",
+                "jmh: -p conections=5 | -p conections, which no benchmark has",
+                "transports: tcp-noi | unknown transport 'tcp-noi'"
+            })
+    void shouldRejectAnInvalidProfileFile(String lines, String expected) throws IOException {
+        Path file = Files.writeString(home.resolve("p.yaml"), lines.replace(';', '\n'));
+
+        assertThat(DryRun.of(home, "run", "--profile=" + file).error()).contains(expected);
+    }
+
+    /** Plans without asking whether this host has the link. */
+    private static RunPlan plan(String name, String suites, String link) {
+        ExperimentOptions options = new ExperimentOptions();
+        options.link = link;
+        SettingsYaml yaml = new SettingsYaml(options);
+        Profile profile = Profiles.read(name, yaml).withDefaults(Profiles.read(Profiles.QUICK, yaml));
+        return Plans.plan(profile, suites, Plans.settings("", "", "", ""));
+    }
+}

@@ -1,0 +1,82 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.plan.Plans.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+/** Tests the rows that depend on the traits of a suite, with the installed benchmarks and transports. */
+class SuiteRowsTest {
+    @Test
+    void shouldApplyTcpSettingsOnlyToTcpOverAnImpairedLink() {
+        RunPlan plan = plan(
+                "LossRecoveryBenchmark.closed",
+                settings("tcp-nio,aeron-udp", "", "", "none,loss=2%", "-p", "congestion=reno,bbr", "-p", "rtoMin=5ms"));
+
+        assertThat(plan.rows())
+                .map(PlannedRow::toString)
+                .containsExactly(
+                        "tcp-nio closed 256 B",
+                        "tcp-nio closed 256 B 5ms reno loss=2%",
+                        "tcp-nio closed 256 B 5ms bbr loss=2%",
+                        "aeron-udp closed 256 B",
+                        "aeron-udp closed 256 B loss=2%");
+    }
+
+    @Test
+    void shouldPlanOnlyOpenLoopForUnreliableTransport() {
+        RunPlan plan = plan("losses,goodput", settings("udp,tcp-nio", "", "", "loss=2%:delay=1ms"));
+
+        assertThat(plan.rows())
+                .filteredOn(row -> row.transport().equals("udp"))
+                .singleElement()
+                .satisfies(row -> assertThat(row.scenarioLabel()).startsWith("offered"));
+        assertThat(plan.skipped().get("udp")).contains("max message size");
+    }
+
+    @Test
+    void shouldRejectTransportThatCrossesNoNetwork() {
+        assertThatThrownBy(() -> plan("losses", settings("inproc", "", "", "loss=1%")))
+                .isInstanceOf(ExperimentException.class)
+                .hasMessageContaining("never cross a network");
+    }
+
+    @Test
+    void shouldUseSelectedConnectionCount() {
+        assertThat(plan("ConnectionBenchmark.echoed", settings("tcp-nio", "", "", "", "-p", "connections=7"))
+                        .rows())
+                .extracting(PlannedRow::connections)
+                .containsExactly(7);
+    }
+
+    @Test
+    void shouldSkipAnUnreliableTransportOnlyInTheSuitesThatNeedDelivery() {
+        RunPlan plan = plan("connections,roundtrip", settings("tcp-nio,udp", "", "", ""));
+
+        assertThat(plan.rows())
+                .filteredOn(row -> row.transport().equals("udp"))
+                .extracting(PlannedRow::benchmark)
+                .containsOnly("io.fizeau.bench.suite.RoundTripBenchmark.closed");
+        assertThat(plan.skipped().get("udp")).contains("needs guaranteed delivery");
+    }
+
+    @Test
+    void shouldMeasureEachUnsecuredBaselineOnce() {
+        String transports = "tcp-nio+crc32c,tcp-nio+aes-gcm,tcp-nio,tcp-nio?noDelay=false+crc32c";
+
+        assertThat(plan("SecurityBenchmark.closed", settings(transports, "32", "", ""))
+                        .rows())
+                .extracting(PlannedRow::transport)
+                .containsExactly(
+                        "tcp-nio",
+                        "tcp-nio+crc32c",
+                        "tcp-nio+aes-gcm",
+                        "tcp-nio?noDelay=false",
+                        "tcp-nio?noDelay=false+crc32c");
+    }
+
+    private static RunPlan plan(String suites, SuiteSettings selection) {
+        return Plans.plan(Plans.SIX_ROUNDS, suites, selection);
+    }
+}

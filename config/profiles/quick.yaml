@@ -1,0 +1,54 @@
+# The default profile of a run that selects anything. It also supplies whatever another profile omits.
+# To change it, copy it and use --profile FILE. See docs/how-to/experiments.md#profiles.
+suites: [roundtrip, openloop, throughput]
+impairedSuites: [losses, goodput, blackout] # the suites of a run with --impair
+rounds: 6 # a verdict needs at least 4
+warmup: 1s # the adaptive warm-up adds up to ten times this
+jmh: -r 1s
+timeLimit: 10m # for the additional rounds of a run with variants or --precision
+
+# What is not set here comes from the benchmark's @Param annotations.
+perSuite:
+  roundtrip: {transports: &transports [tcp-nio, aeron-udp, aeron-ipc], sizes: 32}
+  batch: {transports: *transports, sizes: 32}
+  openloop: {transports: *transports, sizes: 32}
+  throughput:
+    transports: *transports
+    sizes: 32
+    jmh: -r 2s -p sends=batched # host stalls affect mean throughput more than median latency
+  baseline: {sizes: 32, rounds: 4}
+  connections: {rounds: 4}
+  ConnectionBenchmark.echoed:
+    jmh: -p connections=1,100,1000 # 10,000 connections take too long to open
+  security:
+    rounds: 4
+    warmup: 4s # most of the JDK's TLS code is not yet compiled after one second
+  fanout: {jmh: -r 5s} # a slow subscriber must first fill its buffers
+  consensus: {rounds: 4, jmh: -r 2s}
+  failover: {rounds: 4, jmh: -r 4s} # two faults with the default election timeout
+  balancing: {jmh: -r 5s}
+  caching: {jmh: -r 5s}
+  compression:
+    impair: rate=10gbit # the benchmark lowers the rate until it finds the break-even
+    rounds: 4
+    jmh: -p congestion=cubic
+
+  # A fork of less than 5 s sees too few losses. TCP gets Linux's default settings, whatever the host uses.
+  losses:
+    impair: loss=1%:delay=10ms
+    rounds: 4
+    jmh: &linkOptions -r 5s -p congestion=cubic -p rtoMin=200ms
+  LossRecoveryBenchmark.offered: # stop-and-wait cannot sustain the rate
+    transports: [tcp-nio, aeron-udp, udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]
+  LossRecoveryBenchmark.closed: # a lost message would stall udp
+    transports: &reliable [tcp-nio, aeron-udp, arq-stop-and-wait, arq-go-back-n, arq-selective, arq-nak, arq-fec]
+  goodput:
+    transports: *reliable
+    impair: loss=1%:delay=10ms:rate=100mbit:queue=256k # the queue holds one bandwidth-delay product
+    rounds: 4
+    jmh: *linkOptions
+  blackout:
+    transports: [tcp-nio, aeron-udp]
+    impair: delay=10ms
+    rounds: 4
+    jmh: *linkOptions

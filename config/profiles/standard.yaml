@@ -1,0 +1,17 @@
+# Ten rounds of longer forks. What this profile omits comes from quick.yaml.
+rounds: 10
+warmup: 3s
+jmh: -r 5s
+timeLimit: 1h
+
+perSuite:
+  roundtrip:
+    transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds, shm]
+  batch: {transports: *transports}
+  openloop: {transports: *transports}
+  throughput:
+    transports: *transports
+    jmh: -p sends=each,batched
+  ConnectionBenchmark.echoed:
+    jmh: -p connections=1,100,1000,10000
+  security: {warmup: 4s}

@@ -1,0 +1,19 @@
+# Twenty rounds of long forks, with three message sizes. What this profile omits comes from quick.yaml.
+rounds: 20
+warmup: 5s
+jmh: -r 10s
+timeLimit: 8h
+
+perSuite:
+  roundtrip: &latency
+    transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds, shm]
+    sizes: &sizes [32, 256, 1024]
+  batch: *latency
+  openloop: *latency
+  throughput:
+    transports: *transports
+    sizes: *sizes
+    jmh: -p sends=each,batched
+  baseline: {sizes: *sizes}
+  ConnectionBenchmark.echoed:
+    jmh: -p connections=1,100,1000,10000

@@ -1,0 +1,44 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.run.ForkResult;
+
+/**
+ * The rule that says which latency percentiles of a fork measure the host's stalls instead of the transport. Stalls can
+ * determine a percentile if they delay more messages than lie beyond it, and are long enough to explain its value. Such
+ * a percentile is uncertain. A fork that recorded no stalls has none. Stateless.
+ */
+public final class StallRule {
+    /**
+     * The latency that stalls can explain, in multiples of the longest stall. Stalls can follow each other, and the
+     * backlog of an open loop takes time to drain.
+     */
+    private static final double MAX_DELAY_IN_LONGEST_STALLS = 4;
+
+    private StallRule() {}
+
+    /**
+     * Returns whether host stalls can determine a percentile of the fork's message latencies.
+     *
+     * @param percent from 0 to 100, such as 99.
+     * @param valueNs the value of the percentile.
+     */
+    static boolean canDetermine(final ForkResult fork, final double percent, final double valueNs) {
+        return delayedFraction(fork) > (100 - percent) / 100 && valueNs <= maxDelayNs(fork);
+    }
+
+    /** Returns the highest latency that the fork's stalls can explain, or NaN if it recorded no stalls. */
+    public static double maxDelayNs(final ForkResult fork) {
+        return MAX_DELAY_IN_LONGEST_STALLS * StallMetrics.maxStallNs(fork);
+    }
+
+    /** Returns the fraction of the messages that stalls delayed, or NaN if it is unknown. */
+    private static double delayedFraction(final ForkResult fork) {
+        if (OpenLoopMetrics.count(fork, "scheduled") > 0) {
+            // An open loop keeps to its schedule during a stall.
+            return StallMetrics.fraction(fork);
+        }
+        // A closed loop has one message in flight, so each stall delays one round trip.
+        final double meanRoundTripSeconds = ForkMetrics.mergedSecondary(fork, "service") / 1e9;
+        return ForkMetrics.mergedSecondary(fork, StallMetrics.RATE) * meanRoundTripSeconds;
+    }
+}

@@ -1,0 +1,78 @@
+package io.fizeau.results.slo;
+
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A service-level objective (SLO): an upper limit on a latency percentile. Immutable.
+ *
+ * @param name the percentile's name, such as {@code p99}.
+ * @param percentile the percentile, such as 99; 100 for the maximum.
+ * @param limitNs the limit in nanoseconds.
+ * @param text the limit as the user wrote it.
+ */
+public record SloLimit(String name, double percentile, long limitNs, String text) {
+    /** A lost message is recorded with the deadline as its latency, so a higher limit would not detect loss. */
+    private static final long MAX_LIMIT_NS = 1_000_000_000;
+
+    private static final Map<String, Long> UNIT_NS =
+            Map.of("ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L);
+    private static final Pattern SYNTAX = Pattern.compile("([^=]*)=(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s)");
+
+    /**
+     * Parses limits, preserving their order.
+     *
+     * @param texts such as {@code p99=100us}.
+     * @throws ResultsException if a limit is malformed or a percentile occurs twice.
+     */
+    public static List<SloLimit> parse(final List<String> texts) {
+        final List<SloLimit> limits = new ArrayList<>();
+        for (final String text : texts) {
+            final SloLimit limit = parse(text);
+            if (limits.stream().anyMatch(other -> other.name.equals(limit.name))) {
+                throw new ResultsException("--slo names " + limit.name + " twice");
+            }
+            limits.add(limit);
+        }
+        return List.copyOf(limits);
+    }
+
+    /** Returns the limited metric. */
+    public Metric metric() {
+        return Metrics.percentile(name);
+    }
+
+    /** Returns whether the limit applies to the maximum latency. */
+    public boolean isMax() {
+        return percentile == 100;
+    }
+
+    private static SloLimit parse(final String text) {
+        final Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
+            throw invalidSlo(text, "expected a percentile and a time with a unit (ns, us, ms or s), such as p99=100us");
+        }
+        final String name = matcher.group(1);
+        if (!Metrics.PERCENTILES.contains(name)) {
+            throw invalidSlo(text, "the known percentiles are " + String.join(", ", Metrics.PERCENTILES));
+        }
+        final double percentile = name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
+        final BigDecimal parsedLimitNs = new BigDecimal(matcher.group(2))
+                .multiply(BigDecimal.valueOf(UNIT_NS.getOrDefault(matcher.group(3), 1L)));
+        if (parsedLimitNs.signum() <= 0 || parsedLimitNs.compareTo(BigDecimal.valueOf(MAX_LIMIT_NS)) > 0) {
+            throw invalidSlo(text, "the time must be more than 0 and at most 1s, the message deadline");
+        }
+        return new SloLimit(name, percentile, parsedLimitNs.longValue(), text);
+    }
+
+    private static ResultsException invalidSlo(final String text, final String reason) {
+        return new ResultsException("--slo " + text + " is invalid: " + reason);
+    }
+}

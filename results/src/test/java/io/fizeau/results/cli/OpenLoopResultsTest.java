@@ -1,0 +1,182 @@
+package io.fizeau.results.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.compare.ComparisonOptions;
+import io.fizeau.results.compare.ComparisonSide;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RunComparisons;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metrics;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The values, verdicts and warnings that the commands derive from the forks of an open loop. */
+class OpenLoopResultsTest {
+    @TempDir
+    private Path temp;
+
+    private RunFolderBuilder builder;
+
+    @BeforeEach
+    void setUp() {
+        builder = new RunFolderBuilder(temp.resolve("run"));
+    }
+
+    @Test
+    void shouldGiveNoVerdictFromTooFewEpisodes() {
+        row("tcp-nio", round -> p99(400));
+        // A fork omits a percentile with too few episodes.
+        row("udp", round -> Map.of("response:max", 2e7 + round));
+        assertSecondRow(Verdict.UNCERTAIN);
+        assertThat(execute("show", builder.write())).containsPattern("udp .*(~20.0 ms +){2}.*uncertain");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, EQUIVALENT", "50, UNCERTAIN"})
+    void shouldGiveNoVerdictIfBothSidesAreCensoredAtTheDeadline(final double lost, final Verdict expected) {
+        final List<Run> runs = new ArrayList<>();
+        for (final String side : List.of("base", "base2", "candidate", "candidate2")) {
+            builder = new RunFolderBuilder(temp.resolve(side));
+            builder.manifest().put("label", side);
+            for (final String transport : List.of("tcp-nio", "udp")) {
+                row(transport, round -> {
+                    final double p99Ns = 900 + (round + side.length() + transport.length()) % 3;
+                    final Map<String, Double> metrics = p99(p99Ns);
+                    metrics.putAll(Map.of(
+                            "messages:scheduled",
+                            1e3,
+                            "messages:accepted",
+                            1e3,
+                            "messages:onTime",
+                            1e3 - lost,
+                            "messages:lost",
+                            lost));
+                    return metrics;
+                });
+            }
+            runs.add(RunReader.read(builder.write()));
+        }
+        final ComparisonSide base = new ComparisonSide("base", runs.subList(0, 2));
+        final ComparisonSide candidate = new ComparisonSide("candidate", runs.subList(2, 4));
+        assertThat(RunComparisons.of(base, candidate, ComparisonOptions.DEFAULT, false)
+                        .comparisons())
+                .filteredOn(line -> line.metric().id().equals("p99"))
+                .extracting(line -> line.verdict().name())
+                .containsOnly(expected.name());
+        assertSecondRow(expected);
+    }
+
+    @Test
+    void shouldShowTheMaxOfAllForks() {
+        row("udp", round -> Map.of("response:max", round == 1 ? 900.0 : 100.0));
+        assertThat(RowMetrics.value(RunReader.read(builder.write()).rows().get(0), Metrics.MAX)
+                        .value())
+                .isEqualTo(900);
+    }
+
+    @Test
+    void shouldWarnOfUnsettledForksInAComparison() {
+        row("udp", round -> p99(900));
+        final Path base = builder.write();
+        builder = new RunFolderBuilder(temp.resolve("candidate"));
+        builder.manifest().put("label", "candidate");
+        row("udp", round -> Map.of("response:max", 1e3, WarmUpMetrics.TIMED_OUT, 1.0));
+        assertThat(execute("compare", base, builder.write(), "--format=csv"))
+                .contains("candidate: warm-up not settled")
+                .doesNotContain("baseline: warm-up");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"show", "show --full", "show --why=udp"})
+    void shouldWarnOfUnsettledForksInEveryCommand(final String command) {
+        row("udp", round -> {
+            final Map<String, Double> metrics = p99(900);
+            metrics.put(WarmUpMetrics.JIT, 0.6);
+            return metrics;
+        });
+        final List<Object> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+        arguments.add(builder.write());
+        assertThat(execute(arguments.toArray())).containsIgnoringCase("not settled");
+    }
+
+    @Test
+    void shouldWarnOfDifferentBatchSizesInAComparison() {
+        final Path base = builder.transport("udp", "spinning")
+                .oneWay(0, "udp", "batched", 1e6)
+                .write();
+        builder = new RunFolderBuilder(temp.resolve("candidate"));
+        builder.manifest().put("label", "candidate");
+        builder.transport("udp", "spinning").oneWay(0, "udp", "batched", 2e6).note("clientBatchBytes", "8192");
+        assertThat(execute("compare", base, builder.write(), "--format=csv"))
+                .contains("the batch sizes differ: not reported in the baseline, 8192 B in the candidate");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pathBytes=0&windowBytes=131072, true", "pathBytes=0&windowBytes=262144, false"})
+    void shouldWarnIfAeronsWindowWasNotSizedForTheLink(final String settings, final boolean isWarned) {
+        builder.transport("aeron-udp", "spinning")
+                .overLink(
+                        0,
+                        "GoodputBenchmark.stream",
+                        Map.of("transport", "aeron-udp", "impair", "delay=10ms"),
+                        Map.of("goodput", 35.0))
+                .note("clientDriver", "invoker")
+                .note("clientSettings", "aeron-udp?" + settings);
+        assertThat(execute("show", builder.write()).replaceAll("\\s+", " ").contains("default window"))
+                .isEqualTo(isWarned);
+    }
+
+    private void assertSecondRow(final Verdict verdict) {
+        final MetricComparison lead =
+                RunEvaluation.of(RunReader.read(builder.write())).comparisons().get(0);
+        assertThat(lead.verdict()).isEqualTo(verdict);
+    }
+
+    private void row(final String transport, final IntFunction<Map<String, Double>> metricsOfRound) {
+        builder.transport(transport, "spinning");
+        for (int round = 0; round < Verdict.MIN_ROUNDS; round++) {
+            builder.customMetrics(
+                    round,
+                    "OpenLoopBenchmark.offered",
+                    Map.of("transport", transport, "rate", "1k", "messageBytes", "32"),
+                    1_000,
+                    metricsOfRound.apply(round));
+        }
+    }
+
+    private static Map<String, Double> p99(final double p99Ns) {
+        final Map<String, Double> metrics = new HashMap<>();
+        for (final String latency : List.of("response", "service")) {
+            metrics.putAll(Map.of(latency + ":p50", 50.0, latency + ":p99", p99Ns, latency + ":max", 1e3));
+        }
+        return metrics;
+    }
+
+    private static String execute(final Object... arguments) {
+        final StringWriter out = new StringWriter();
+        ResultsCommand.commandLine()
+                .setOut(new PrintWriter(out))
+                .execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+        return out.toString();
+    }
+}
