@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The transports netty and grpc need no option, although their libraries are not on Fizeau's class path. */
-@Timeout(300)
 class BundledPluginsIT {
     private static final Path PLUGIN = Path.of("../transports/plugins/netty/target/plugin");
 

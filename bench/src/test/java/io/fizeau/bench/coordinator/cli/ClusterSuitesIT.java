@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.fork.cluster.NodeDirectories;
 import io.fizeau.core.cluster.ClusterProtocol;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Black-box tests of the cluster suites. Every fork also checks its history, or the number of applied writes. */
-@Timeout(400)
 @Tag("alone")
 @Tag("full")
 class ClusterSuitesIT {
@@ -181,7 +178,7 @@ class ClusterSuitesIT {
 
     /** Waits for the script that sleeps during a fault. */
     private static void awaitFault(FizeauProcess fizeau) {
-        await().atMost(Duration.ofSeconds(90))
+        fizeau.whileRunning()
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> fizeau.handle()
                         .descendants()

@@ -10,13 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Types a command line and a tab into an interactive bash, in which {@code fizeau} prints its arguments. */
-@Timeout(60)
 @Tag("full")
 class CompletionScriptIT {
     @TempDir

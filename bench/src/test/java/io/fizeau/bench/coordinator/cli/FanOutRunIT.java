@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * slow subscriber consumes half of that. The expected times follow from these rates, not from the host's speed.
  */
 @Tag("alone")
-@Timeout(120)
 @Tag("full")
 class FanOutRunIT {
     /** These buffers hold about ten messages of 8 KiB. */

@@ -14,14 +14,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.awaitility.core.ConditionFactory;
 
-/** Runs the CLI in a child process with the test class path. */
-final class FizeauProcess implements AutoCloseable {
-    private static final long MAX_SILENCE_SECONDS = 200;
+/**
+ * The CLI in a child process. A run starts several JVMs, whose start-up time depends on the machine and on the tests
+ * next to it. So a wait has no deadline: it fails when the process stops reporting progress.
+ */
+public final class FizeauProcess implements AutoCloseable {
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(200);
 
     private final Process process;
     private final Path out;
     private final Path err;
+    private long outputBytes;
+    private long lastOutputNs = System.nanoTime();
 
     private FizeauProcess(Process process, Path out, Path err) {
         this.process = process;
@@ -29,6 +35,7 @@ final class FizeauProcess implements AutoCloseable {
         this.err = err;
     }
 
+    /** Starts the CLI with the test class path. */
     static FizeauProcess start(Path home, String... arguments) throws IOException {
         return start(home, ProcessBuilder::new, arguments);
     }
@@ -59,9 +66,13 @@ final class FizeauProcess implements AutoCloseable {
                 System.getProperty("java.class.path"),
                 FizeauCommand.class.getName()));
         command.addAll(List.of(arguments));
-        Path out = Files.createTempFile(home, "out", ".txt");
-        Path err = Files.createTempFile(home, "err", ".txt");
-        ProcessBuilder builder = starter.apply(command);
+        return start(home, starter.apply(command));
+    }
+
+    /** Starts any command that runs the CLI, and keeps its output in a directory. */
+    public static FizeauProcess start(Path directory, ProcessBuilder builder) throws IOException {
+        Path out = Files.createTempFile(directory, "out", ".txt");
+        Path err = Files.createTempFile(directory, "err", ".txt");
         // A build that a script runs in the background ignores Ctrl-C, and so would its children.
         builder.command().addAll(0, List.of("env", "--default-signal=INT"));
         Process process =
@@ -77,26 +88,43 @@ final class FizeauProcess implements AutoCloseable {
     }
 
     /** Waits for the process while it reports progress, and returns its exit status. */
-    int exitStatus() throws InterruptedException {
-        String output = "";
-        while (!process.waitFor(MAX_SILENCE_SECONDS, TimeUnit.SECONDS)) {
-            String previous = output;
-            output = out() + err();
-            assertThat(output).as("no output for %d s", MAX_SILENCE_SECONDS).isNotEqualTo(previous);
+    public int exitStatus() throws InterruptedException {
+        while (!process.waitFor(1, TimeUnit.SECONDS)) {
+            assertProgress();
         }
         return process.exitValue();
     }
 
-    String out() {
+    /** Returns a wait that lasts while the process runs and reports progress. */
+    public ConditionFactory whileRunning() {
+        return await().forever().pollInSameThread().failFast(() -> {
+            assertThat(process.isAlive())
+                    .withFailMessage(() -> "exited with " + process.exitValue() + ": " + out() + err())
+                    .isTrue();
+            assertProgress();
+        });
+    }
+
+    private void assertProgress() {
+        long bytes = out.toFile().length() + err.toFile().length();
+        if (bytes != outputBytes) {
+            outputBytes = bytes;
+            lastOutputNs = System.nanoTime();
+        }
+        assertThat(Duration.ofNanos(System.nanoTime() - lastOutputNs))
+                .as(() -> "the time without output after: " + out() + err())
+                .isLessThan(MAX_SILENCE);
+    }
+
+    public String out() {
         return text(out);
     }
 
-    /** Returns stderr without the JVM's notice about JAVA_TOOL_OPTIONS. */
-    String err() {
-        return text(err).replaceAll("(?m)^Picked up .*\\R", "");
+    public String err() {
+        return text(err);
     }
 
-    ProcessHandle handle() {
+    public ProcessHandle handle() {
         return process.toHandle();
     }
 
@@ -108,7 +136,7 @@ final class FizeauProcess implements AutoCloseable {
 
     /** Asserts that all processes exit. Orphans remain as zombies until they are reaped, so this polls. */
     static void assertExited(List<ProcessHandle> processes) {
-        await().atMost(Duration.ofSeconds(20))
+        await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
     }
 
@@ -118,9 +146,10 @@ final class FizeauProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
+    /** Returns an output without the JVM's notice about JAVA_TOOL_OPTIONS. */
     private static String text(Path file) {
         try {
-            return Files.readString(file, StandardCharsets.UTF_8);
+            return Files.readString(file, StandardCharsets.UTF_8).replaceAll("(?m)^Picked up .*\\R", "");
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -13,14 +13,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Black-box tests of {@code --flamegraph}, with known answers. */
 @Tag("alone")
-@Timeout(240)
 @Tag("full")
 class FlameGraphIT {
     @TempDir

@@ -14,13 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a run whose folder is on a 1 MB file system that another process fills. */
-@Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux: mount namespaces")
 @Tag("full")
 class FullDiskIT {

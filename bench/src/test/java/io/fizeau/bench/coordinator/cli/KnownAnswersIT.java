@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs each experiment of {@code doctor --self-test} as a user does, and fails if it misses its known answer. */
 @Tag("full")
 @Tag("alone")
-@Timeout(300)
 class KnownAnswersIT {
     private static final String[] COLUMNS = {"experiment", "metric", "expected", "measured", "verdict", "note"};
 

@@ -13,13 +13,11 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a temporary release directory, whose main class prints how it was started. */
-@Timeout(120)
 @Tag("full")
 class LauncherIT {
     private static final String ANOTHER_USER = "54321";

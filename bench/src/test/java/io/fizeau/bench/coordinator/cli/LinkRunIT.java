@@ -2,25 +2,21 @@ package io.fizeau.bench.coordinator.cli;
 
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests runs over an impaired link in their own network namespace. */
-@Timeout(300)
 @Tag("full")
 class LinkRunIT {
     @TempDir
@@ -93,14 +89,13 @@ class LinkRunIT {
                 "--",
                 "-r",
                 "20s")) {
-            await().atMost(Duration.ofMinutes(2))
+            fizeau.whileRunning()
                     .until(() -> fizeau.handle().descendants().count() >= 4
                             && fizeau.out().contains("[1/"));
             final List<ProcessHandle> descendants =
                     fizeau.handle().descendants().toList();
             fizeau.signal("KILL");
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(descendants).noneMatch(ProcessHandle::isAlive));
+            FizeauProcess.assertExited(descendants);
         }
     }
 

@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that killing the server during an open loop fails the fork promptly and keeps the earlier results. */
-@Timeout(300)
 @Tag("full")
 class LostServerRunIT {
     private static final String SERVER = "ServerMain";
@@ -51,10 +49,10 @@ class LostServerRunIT {
                 "1",
                 "-r",
                 "4s")) {
-            ProcessHandle first = await().atMost(Duration.ofSeconds(90))
+            ProcessHandle first = fizeau.whileRunning()
                     .until(() -> server(fizeau.handle()), Optional::isPresent)
                     .orElseThrow();
-            ProcessHandle second = await().atMost(Duration.ofSeconds(90))
+            ProcessHandle second = fizeau.whileRunning()
                     .until(
                             () -> server(fizeau.handle()).filter(server -> server.pid() != first.pid()),
                             Optional::isPresent)

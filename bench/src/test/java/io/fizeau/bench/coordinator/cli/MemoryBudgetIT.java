@@ -36,14 +36,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory budget of every registered transport, and of every registered layer over {@code tcp-nio}. */
-@Timeout(300)
 @Tag("full")
 class MemoryBudgetIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -98,10 +96,7 @@ class MemoryBudgetIT {
         try (FizeauProcess serve = FizeauProcess.start(home, flags, "serve", "--cpu", "none", "--transport", spec);
                 Node attacker = open(transport);
                 Node client = open(transport)) {
-            await().pollInterval(Duration.ofMillis(10))
-                    .atMost(TIMEOUT)
-                    .until(() -> !serve.handle().isAlive() || serve.out().contains("Client:"));
-            assertThat(serve.out()).as(serve.err()).contains("Client:");
+            serve.whileRunning().until(() -> serve.out().contains("Client:"));
             Address address = ServeSurvivalIT.address(serve);
             Runnable poll = () -> {
                 if (!serve.handle().isAlive()) {

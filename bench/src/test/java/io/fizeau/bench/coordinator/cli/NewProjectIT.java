@@ -7,20 +7,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a project from {@code fizeau new} builds with Maven, passes the TCK, and can be measured. */
-@Timeout(600)
 @Tag("full")
 class NewProjectIT {
-    private static final long BUILD_TIMEOUT_SECONDS = 400;
 
     @TempDir
     Path home;
@@ -88,20 +84,14 @@ class NewProjectIT {
     }
 
     private String shell(Path project, String commandLine) throws IOException, InterruptedException {
-        Path log = home.resolve("build.log");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", commandLine)
                 .directory(project.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
+                .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process process = builder.start();
-        try {
-            assertThat(process.waitFor(BUILD_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+        try (FizeauProcess shell = FizeauProcess.start(home, builder)) {
+            shell.exitStatus();
+            return shell.out();
         }
-        return Files.readString(log);
     }
 
     private Path runFolder() throws IOException {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Model.OptionSpec;
  * For every suite and option, the plan changes or validation rejects the combination. Every option is accepted where the
  * docs say that it applies.
  */
-@Timeout(120)
 class OptionEffectIT {
     /** A value of each key that differs from its default. */
     private static final Map<String, String> VALUES = Map.ofEntries(

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,7 +36,6 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * JVMs, and most need a network namespace.
  */
 @Tag("full")
-@Timeout(240)
 class OptionPairsIT {
     private static final String CURRENT_JAVA_VERSION = System.getProperty("java.version");
 

@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands as on a system without {@code /proc}, such as macOS. */
-@Timeout(240)
 @Tag("full")
 class PortablePlatformIT {
     @TempDir

@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,20 +9,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests complete runs of trivial benchmarks in a child process. */
-@Timeout(300)
 class RunCommandIT {
     @TempDir
     Path home;
@@ -143,7 +139,7 @@ class RunCommandIT {
     void shouldKeepFinishedForksAndEndItsChildrenWhenItIsInterrupted(String signal)
             throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 500)) {
-            await().atMost(Duration.ofSeconds(90))
+            fizeau.whileRunning()
                     .until(() -> fizeau.out().contains("[3/")
                             && fizeau.handle().descendants().count() > 0);
             List<ProcessHandle> children = fizeau.handle().descendants().toList();

@@ -1,21 +1,17 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the command {@code doctor --self-test}. {@link KnownAnswersIT} checks its experiments. */
-@Timeout(300)
 @Tag("full")
 class SelfTestIT {
     @TempDir
@@ -43,8 +39,7 @@ class SelfTestIT {
         try (FizeauProcess fizeau =
                 FizeauProcess.start(home, "doctor", "--self-test", "--only", "poisson-exponential")) {
             // A fork, and the fork's server.
-            await().atMost(Duration.ofSeconds(90))
-                    .until(() -> fizeau.handle().descendants().count() > 1);
+            fizeau.whileRunning().until(() -> fizeau.handle().descendants().count() > 1);
             final List<ProcessHandle> children = fizeau.handle().descendants().toList();
 
             fizeau.signal("INT");

@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
@@ -20,10 +19,8 @@ import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(300)
 @Tag("full")
 class ServeCommandIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (\\S+:\\d+)");
@@ -44,14 +41,14 @@ class ServeCommandIT {
     @Test
     void shouldServeOnLoopbackUntilItIsInterruptedAndFreeItsPort() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = FizeauProcess.start(home, "serve", "--transport", "tcp-nio")) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> fizeau.out().contains("Client:"));
+            fizeau.whileRunning().until(() -> fizeau.out().contains("Client:"));
             HostPort address = address(fizeau);
             assertThat(InetAddress.getByName(address.host()).isLoopbackAddress())
                     .isTrue();
             new Socket(address.host(), address.port()).close();
             try (Socket invalidPeer = new Socket(address.host(), address.port())) {
                 invalidPeer.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                await().atMost(TIMEOUT)
+                fizeau.whileRunning()
                         .until(() -> fizeau.err().contains("tcp-nio refused 127.0.0.1:" + invalidPeer.getLocalPort()));
             }
 
@@ -68,7 +65,7 @@ class ServeCommandIT {
         assumeTrue(isInstalled("python3"), "no python3 on the path: install it to see that any client can connect");
         try (FizeauProcess fizeau =
                 FizeauProcess.start(home, "serve", "--transport", "tcp-nio?framing=none", "--bind", "127.0.0.1:0")) {
-            await().atMost(TIMEOUT).until(() -> fizeau.out().contains("Client: any program"));
+            fizeau.whileRunning().until(() -> fizeau.out().contains("Client: any program"));
             HostPort address = address(fizeau);
             Path responses = home.resolve("answers.txt");
             Process python = new ProcessBuilder("python3", "-c", CLIENT, address.host(), "" + address.port())

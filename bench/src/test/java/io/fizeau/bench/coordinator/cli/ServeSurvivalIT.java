@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
@@ -41,13 +40,11 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a server survives, or fails under, memory exhaustion and a suspension of its process. */
-@Timeout(300)
 @Tag("full")
 class ServeSurvivalIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on CPU \\d+)?, stop with");
@@ -108,9 +105,7 @@ class ServeSurvivalIT {
                 peers.add(peer);
                 write(peer, bytes.rewind());
             }
-            await().atMost(TIMEOUT)
-                    .until(() -> !serve.handle().isAlive() || serve.err().contains(REJECTED));
-            assertThat(serve.err()).contains(REJECTED);
+            serve.whileRunning().until(() -> serve.err().contains(REJECTED));
             if (!admitsOthers) {
                 CloseHelper.closeAll(peers);
             }
@@ -158,7 +153,7 @@ class ServeSurvivalIT {
                     return new ProcessBuilder(command);
                 },
                 trigger.toString())) {
-            await().atMost(TIMEOUT).until(() -> serve.out().contains("Client:"));
+            serve.whileRunning().until(() -> serve.out().contains("Client:"));
             Files.createFile(trigger);
 
             assertThat(serve.exitStatus()).isEqualTo(ExitStatus.FAILED);
@@ -215,7 +210,7 @@ class ServeSurvivalIT {
 
     private FizeauProcess serve(String flag, String spec) throws IOException {
         FizeauProcess serve = FizeauProcess.start(home, List.of(flag), "serve", "--transport", spec);
-        await().atMost(TIMEOUT).until(() -> serve.out().contains("Client:"));
+        serve.whileRunning().until(() -> serve.out().contains("Client:"));
         return serve;
     }
 

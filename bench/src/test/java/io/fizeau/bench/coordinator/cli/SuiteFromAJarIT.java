@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.suite.SpecBenchmark;
@@ -12,17 +11,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A suite is its benchmark class and one descriptor, loaded by {@code --plugin}. */
-@Timeout(300)
 class SuiteFromAJarIT {
     @TempDir
     Path home;
@@ -50,7 +46,7 @@ class SuiteFromAJarIT {
     @Test
     void shouldEndTheRelaunchedCoordinatorIfItsParentIsKilled() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = start(1_000)) {
-            await().atMost(Duration.ofMinutes(2)).until(() -> fizeau.out().contains("round 1/"));
+            fizeau.whileRunning().until(() -> fizeau.out().contains("round 1/"));
             List<ProcessHandle> processes = fizeau.handle().descendants().toList();
             fizeau.signal("KILL");
 

@@ -20,11 +20,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs one short fork of each built-in suite, from the command line to the report. */
-@Timeout(600) // starts two or three JVMs for each suite
 class SuiteRunsIT {
     @TempDir
     Path home;

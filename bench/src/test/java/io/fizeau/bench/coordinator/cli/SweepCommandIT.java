@@ -1,25 +1,21 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests complete sweeps in a child process. The rates depend on the host, so only termination and the stored results
  * are checked.
  */
-@Timeout(300)
 @Tag("full")
 class SweepCommandIT {
     @TempDir
@@ -52,7 +48,7 @@ class SweepCommandIT {
     @Test
     void shouldKeepResultsWhenInterrupted() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = sweep()) {
-            await().atMost(Duration.ofMinutes(2))
+            fizeau.whileRunning()
                     .until(() -> fizeau.out().contains("[2, ")
                             && fizeau.handle().descendants().count() > 0);
 

@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.coordinator.selftest.fault.FaultPlugin;
 import io.fizeau.core.host.HostFiles;
@@ -26,19 +25,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs time-sliced forks through the command line, and disturbs them from outside. */
-@Timeout(300)
 @Tag("full")
 class TimeSlicesIT {
     /** Spinning transports detect the host's stalls, and so do not mistake them for timer-driven work. */
     private static final String PAIR = "--transports=tcp-nio,tcp-nio+crc32c";
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     Path home;
@@ -78,7 +73,7 @@ class TimeSlicesIT {
     @Tag("alone") // needs slices, which the load of other tests can disable
     void shouldLeaveNoProcessAndKeepFinishedRounds(String signal) throws Exception {
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=50")) {
-            await().atMost(TIMEOUT).until(() -> fizeau.out().contains("round 2/50"));
+            fizeau.whileRunning().until(() -> fizeau.out().contains("round 2/50"));
             List<ProcessHandle> processes = awaitStoppedFork(fizeau);
             fizeau.signal(signal);
 
@@ -174,13 +169,10 @@ class TimeSlicesIT {
 
     /** Returns all processes of the run at a time when a fork is stopped and the next one is starting. */
     private static List<ProcessHandle> awaitStoppedFork(FizeauProcess fizeau) {
-        await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(10))
-                .pollInSameThread()
-                .until(() -> {
-                    assertThat(fizeau.out()).doesNotContain("without time slices");
-                    return stoppedForks(fizeau).count() > 0;
-                });
+        fizeau.whileRunning().pollInterval(Duration.ofMillis(10)).until(() -> {
+            assertThat(fizeau.out()).doesNotContain("without time slices");
+            return stoppedForks(fizeau).count() > 0;
+        });
         return fizeau.handle().descendants().toList();
     }
 

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Known answers for a fork's timeline: each disturbance is marked where the latency that it caused is. */
-@Timeout(240)
 @Tag("full")
 class TimelineIT {
     @TempDir

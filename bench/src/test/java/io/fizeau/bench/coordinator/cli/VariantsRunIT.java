@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,16 +9,13 @@ import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests runs with variants, in a separate process. */
-@Timeout(300)
 @Tag("full")
 class VariantsRunIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
@@ -97,7 +93,7 @@ class VariantsRunIT {
     void shouldKeepTheRunWhenItIsInterrupted() throws IOException, InterruptedException {
         try (FizeauProcess fizeau =
                 start("--against=self", "--transports=inproc", "--suites=TinyBenchmark.sampled", "--rounds=300")) {
-            await().atMost(Duration.ofMinutes(2))
+            fizeau.whileRunning()
                     .until(() -> fizeau.out().contains("[3/")
                             && fizeau.handle().descendants().count() > 0);
             fizeau.signal("INT");

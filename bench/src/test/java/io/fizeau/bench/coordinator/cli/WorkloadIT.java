@@ -18,12 +18,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Black-box tests of workloads, from the command line to the run folder. */
 @Tag("alone")
-@Timeout(300)
 @Tag("full")
 class WorkloadIT {
     /** The time of 60,000 B at 10 Mbit/s. Packet headers add 4 to 5%. */

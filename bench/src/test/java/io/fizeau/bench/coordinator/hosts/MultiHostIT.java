@@ -1,11 +1,11 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -15,19 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the launcher on hosts that are network namespaces, with the real ssh and sshd. */
-@Timeout(180)
 @Tag("full")
 class MultiHostIT {
     private static final List<String> SHORT_RUN = List.of(
@@ -53,14 +50,13 @@ class MultiHostIT {
             """;
 
     @Test
-    void shouldMeasureBetweenTwoHostsAndFetchResults() throws IOException {
+    void shouldMeasureBetweenTwoHostsAndFetchResults() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, BANNERS)) {
-            NamespaceHosts.LauncherProcess run =
-                    hosts.fizeau("run --hosts box1,box2 --rounds 1 --flamegraph", SHORT_RUN, "-r", "100ms");
+            FizeauProcess run = hosts.fizeau("run --hosts box1,box2 --rounds 1 --flamegraph", SHORT_RUN, "-r", "100ms");
 
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             Path folder = hosts.runFolder();
-            assertThat(run.outputText()).contains("Run folder: " + folder, "network   client box1");
+            assertThat(run.out()).contains("Run folder: " + folder, "network   client box1");
             JsonNode manifest =
                     new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
             assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
@@ -78,19 +74,19 @@ class MultiHostIT {
 
     /** Each host has its own /tmp. The server fails the fork if it does not have the samples for its responses. */
     @Test
-    void shouldCopyTheTraceAndTheSamplesToHostsThatLackThem(@TempDir Path directory) throws IOException {
+    void shouldCopyTheTraceAndTheSamplesToHostsThatLackThem(@TempDir Path directory) throws Exception {
         Path trace = Files.writeString(directory.resolve("trace.csv"), "0,64,4000\n0.001,200,64\n");
         Path samples = Files.writeString(directory.resolve("samples"), "sample ".repeat(1_000));
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+            FizeauProcess run = hosts.fizeau(
                     "run --hosts box1,box2 --rounds 1 --transports tcp-nio --replay " + trace + " --payload " + samples,
                     SHORT_RUN.subList(4, SHORT_RUN.size()),
                     "-r",
                     "100ms");
 
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(forkNotes(hosts)).hasSize(1);
-            assertThat(run.outputText()).contains("(2 rows), samples ", "1-4 KiB");
+            assertThat(run.out()).contains("(2 rows), samples ", "1-4 KiB");
             assertThat(hosts.runFolder().resolve("histograms/000-size.4k.hlog")).exists();
         }
     }
@@ -101,15 +97,12 @@ class MultiHostIT {
         "mount -t tmpfs -o size=9m none $dir/box1, on box1: .*No space left on device",
         "rm $dir/key.pub && touch $dir/key.pub, cannot log in to box1 by ssh: .*Permission denied"
     })
-    void shouldReportUnusableHostInOneLine(String setupScript, String reason) throws IOException {
+    void shouldReportUnusableHostInOneLine(String setupScript, String reason) throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(1, setupScript)) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
+            FizeauProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
 
-            assertThat(run.awaitExit()).isEqualTo(2);
-            assertThat(run.outputText().lines().skip(1))
-                    .singleElement()
-                    .asString()
-                    .containsPattern(reason);
+            assertThat(run.exitStatus()).isEqualTo(2);
+            assertThat(run.out().lines().skip(1)).singleElement().asString().containsPattern(reason);
             hosts.awaitNoProcesses();
         }
     }
@@ -137,38 +130,34 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldRejectHostsWhoseDefaultJdksDiffer() throws IOException {
+    void shouldRejectHostsWhoseDefaultJdksDiffer() throws Exception {
         try (NamespaceHosts hosts =
                 NamespaceHosts.start(1, "sed -i 's#^SetEnv.*#& FIZEAU_JAVA=" + otherJdk() + "#' $dir/sshd1")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
+            FizeauProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
 
-            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(2);
-            assertThat(run.outputText()).containsPattern("localhost has JDK 17.* and box1 has JDK");
+            assertThat(run.exitStatus()).as(run.out()).isEqualTo(2);
+            assertThat(run.out()).containsPattern("localhost has JDK 17.* and box1 has JDK");
         }
     }
 
     @Test
-    void shouldRejectAJdkThatTheServersHostLacksBeforeMeasuring() throws IOException {
+    void shouldRejectAJdkThatTheServersHostLacksBeforeMeasuring() throws Exception {
         Path jdk = otherJdk();
         try (NamespaceHosts hosts = NamespaceHosts.start(1, "mount -t tmpfs none " + jdk)) {
-            NamespaceHosts.LauncherProcess run =
-                    hosts.fizeau("run --hosts localhost,box1", SHORT_RUN, "-jvm", jdk + "/bin/java");
+            FizeauProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN, "-jvm", jdk + "/bin/java");
 
-            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(2);
-            assertThat(run.outputText().lines().skip(1))
-                    .singleElement()
-                    .asString()
-                    .containsPattern("on box1: .*not found");
+            assertThat(run.exitStatus()).as(run.out()).isEqualTo(2);
+            assertThat(run.out().lines().skip(1)).singleElement().asString().containsPattern("on box1: .*not found");
             assertThat(hosts.out()).doesNotExist();
         }
     }
 
     @Test
-    void shouldRunTheServerWithTheJdkOptionsAndPluginOfTheClient(@TempDir Path directory) throws IOException {
+    void shouldRunTheServerWithTheJdkOptionsAndPluginOfTheClient(@TempDir Path directory) throws Exception {
         String java = otherJdk() + "/bin/java";
         Path plugin = PluggedLayer.writeJar(directory);
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+            FizeauProcess run = hosts.fizeau(
                     "run --hosts box1,box2 --rounds 1 --transports tcp-nio+plugged --plugin " + plugin,
                     SHORT_RUN.subList(2, SHORT_RUN.size()),
                     "-r",
@@ -180,7 +169,7 @@ class MultiHostIT {
                     "-jvmArgsAppend",
                     "-XX:+UseG1GC -Xmx640m");
 
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(forkNotes(hosts)).isNotEmpty().allSatisfy(notes -> {
                 assertThat(notes.path("serverJvm").asText())
                         .doesNotStartWith("17")
@@ -195,14 +184,14 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldRunSameBuildOnClientAndServer(@TempDir Path directory) throws IOException {
+    void shouldRunSameBuildOnClientAndServer(@TempDir Path directory) throws Exception {
         Path other = Files.copy(Path.of("target/benchmarks.jar"), directory.resolve("other.jar"));
         Files.writeString(other, "\0", StandardOpenOption.APPEND);
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run =
+            FizeauProcess run =
                     hosts.fizeau("run --hosts box1,box2 --rounds 1 --against " + other, SHORT_RUN, "-r", "100ms");
 
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(forkNotes(hosts))
                     .hasSize(2)
                     .allSatisfy(notes -> assertThat(notes.get("serverBuild")).isEqualTo(notes.get("clientBuild")))
@@ -212,13 +201,13 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldSpreadBalancedServersWithTheOptionsOfTheClient() throws IOException {
+    void shouldSpreadBalancedServersWithTheOptionsOfTheClient() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+            FizeauProcess run = hosts.fizeau(
                     "run --hosts localhost,box1 --rounds 1 --suites balancing --skip-tck -- -wi 0 -r 200ms",
                     List.of("-p", "policy=random", "-p", "load=0.5", "-jvmArgsAppend", "-Xmx640m"));
 
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(forkNotes(hosts))
                     .singleElement()
                     .satisfies(notes ->
@@ -227,15 +216,14 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldUseOwnerOnlyKeysForOneRunAndDeleteThem() throws IOException {
+    void shouldUseOwnerOnlyKeysForOneRunAndDeleteThem() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+            FizeauProcess run = hosts.fizeau(
                     "run --hosts box1,box2 --rounds 1 --transports tls-nio+aes-gcm",
                     SHORT_RUN.subList(2, SHORT_RUN.size()),
                     "-r",
                     "1s");
-            await().atMost(Duration.ofSeconds(90))
-                    .until(() -> hosts.processes(2).contains("ServerMain"));
+            run.whileRunning().until(() -> hosts.processes(2).contains("ServerMain"));
             List<Path> passwords = hosts.find("password");
             String password = Files.readString(passwords.get(0));
 
@@ -245,7 +233,7 @@ class MultiHostIT {
                         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
             });
             assertThat(hosts.processes(1) + hosts.processes(2)).doesNotContain(password);
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(forkNotes(hosts)).isNotEmpty();
             hosts.awaitNoProcesses();
             assertThat(hosts.find("password")).isEmpty();
@@ -255,50 +243,46 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldFinishRunWhenServerHostDies() throws IOException {
+    void shouldFinishRunWhenServerHostDies() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run =
-                    hosts.fizeau("run --hosts box1,box2 --rounds 2", SHORT_RUN, "-r", "4s");
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> hosts.processes(2).contains("ServerMain"));
+            FizeauProcess run = hosts.fizeau("run --hosts box1,box2 --rounds 2", SHORT_RUN, "-r", "4s");
+            run.whileRunning().until(() -> hosts.processes(2).contains("ServerMain"));
 
             hosts.sh("kill", 2);
 
-            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(1);
-            assertThat(run.outputText()).contains("the server process ended");
+            assertThat(run.exitStatus()).as(run.out()).isEqualTo(1);
+            assertThat(run.out()).contains("the server process ended");
             assertThat(hosts.runFolder().resolve("manifest.json")).exists();
             hosts.awaitNoProcesses();
         }
     }
 
     @Test
-    void shouldStopClientAndServerAndKeepResultsWhenConnectionBreaks() throws IOException {
+    void shouldStopClientAndServerAndKeepResultsWhenConnectionBreaks() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run =
-                    hosts.fizeau("run --hosts box1,box2 --rounds 9", SHORT_RUN, "-r", "500ms");
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> !hosts.find("000.json").isEmpty());
+            FizeauProcess run = hosts.fizeau("run --hosts box1,box2 --rounds 9", SHORT_RUN, "-r", "500ms");
+            run.whileRunning().until(() -> !hosts.find("000.json").isEmpty());
 
             hosts.sh("cut", 1);
 
             hosts.awaitNoProcesses();
-            assertThat(run.awaitExit()).isNotZero();
-            assertThat(run.outputText()).contains("The results remain on the host: scp -r 'box1:");
+            assertThat(run.exitStatus()).isNotZero();
+            assertThat(run.out()).contains("The results remain on the host: scp -r 'box1:");
             assertThat(hosts.find("manifest.json"))
                     .anySatisfy(file -> assertThat(file).content().contains("interrupted after"));
         }
     }
 
     @Test
-    void shouldKillAndStopNodesOnSeparateHostsAndRedactEveryFile() throws IOException {
+    void shouldKillAndStopNodesOnSeparateHostsAndRedactEveryFile() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+            FizeauProcess run = hosts.fizeau(
                     "run --hosts localhost,root@box1,box2 --rounds 1 --redact --skip-tck --suites failover --transports tcp-nio+raft",
                     List.of("--", "-wi", "0", "-i", "1"),
                     "-r",
                     "100ms");
 
-            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(run.exitStatus()).as(run.out()).isZero();
             try (Stream<Path> files = Files.walk(hosts.runFolder())) {
                 assertThat(files.filter(Files::isRegularFile))
                         .contains(hosts.runFolder().resolve("remote/manifest-2.json"))
@@ -312,29 +296,27 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldFailAndKeepRemoteResultsWhenOutIsUnwritable() throws IOException {
+    void shouldFailAndKeepRemoteResultsWhenOutIsUnwritable() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
-            NamespaceHosts.LauncherProcess run =
-                    hosts.fizeau("run --hosts box1,localhost --rounds 1", SHORT_RUN, "-r", "100ms");
-            await().atMost(Duration.ofSeconds(60)).until(() -> run.outputText().contains("Connecting"));
+            FizeauProcess run = hosts.fizeau("run --hosts box1,localhost --rounds 1", SHORT_RUN, "-r", "100ms");
+            run.whileRunning().until(() -> run.out().contains("Connecting"));
             Files.createFile(hosts.out());
 
-            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(4);
-            assertThat(run.outputText()).contains("scp -r 'box1:");
+            assertThat(run.exitStatus()).as(run.out()).isEqualTo(4);
+            assertThat(run.out()).contains("scp -r 'box1:");
             assertThat(hosts.find("000.json")).hasSize(1);
 
-            NamespaceHosts.LauncherProcess next = hosts.fizeau("run --hosts box1,localhost", SHORT_RUN);
-            assertThat(next.awaitExit()).isEqualTo(2);
-            assertThat(next.outputText()).contains("--out").doesNotContain("Connecting");
+            FizeauProcess next = hosts.fizeau("run --hosts box1,localhost", SHORT_RUN);
+            assertThat(next.exitStatus()).isEqualTo(2);
+            assertThat(next.out()).contains("--out").doesNotContain("Connecting");
         }
     }
 
     @Test
-    void shouldNotRunCommandsThatAHostSendsToItsControlSocket() throws IOException {
+    void shouldNotRunCommandsThatAHostSendsToItsControlSocket() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts box1,box2", SHORT_RUN, "-r", "60s");
-            await().atMost(Duration.ofSeconds(90))
-                    .until(() -> hosts.processes(2).contains("ServerMain"));
+            FizeauProcess run = hosts.fizeau("run --hosts box1,box2", SHORT_RUN, "-r", "60s");
+            run.whileRunning().until(() -> hosts.processes(2).contains("ServerMain"));
             assertThat(hosts.find("link"))
                     .as("only the client's host has a socket")
                     .hasSize(1);
@@ -350,8 +332,8 @@ class MultiHostIT {
             assertThat(send(socket, "nodes 2000000000")).contains("must be from 1 to 9");
             assertThat(send(socket, "reach aeron:ipc?dir=/home#1")).contains("rejected");
             assertThat(victim).doesNotExist();
-            run.process().children().forEach(ProcessHandle::destroy);
-            run.awaitExit();
+            run.handle().children().forEach(ProcessHandle::destroy);
+            run.exitStatus();
         }
     }
 
@@ -363,7 +345,7 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldReplaceModifiedCachedFilesAndEvictOnlyItsOwn() throws IOException {
+    void shouldReplaceModifiedCachedFilesAndEvictOnlyItsOwn() throws Exception {
         String staleCache = """
                 cache=$dir/box1/.cache/fizeau/hosts; old=$cache/0123456789abcdef01234567
                 mkdir -p $old/lib $old/runs $cache/notes
@@ -373,7 +355,7 @@ class MultiHostIT {
         try (NamespaceHosts hosts = NamespaceHosts.start(1, staleCache)) {
             // The missing JDK is detected after Fizeau has been installed.
             String command = "run --hosts localhost,box1 --java /missing/bin/java";
-            hosts.fizeau(command, SHORT_RUN).awaitExit();
+            hosts.fizeau(command, SHORT_RUN).exitStatus();
             assertThat(hosts.find("keep")).hasSize(2);
             assertThat(hosts.find("0123456789abcdef01234567/lib")).isEmpty();
             Path jar = hosts.find("benchmarks.jar").stream()
@@ -382,7 +364,7 @@ class MultiHostIT {
                     .orElseThrow();
             Files.writeString(jar, "modified", StandardOpenOption.APPEND);
 
-            hosts.fizeau(command, SHORT_RUN).awaitExit();
+            hosts.fizeau(command, SHORT_RUN).exitStatus();
 
             assertThat(Files.mismatch(jar, Path.of("target/benchmarks.jar"))).isEqualTo(-1);
         }

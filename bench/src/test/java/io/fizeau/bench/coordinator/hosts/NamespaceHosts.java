@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.hosts;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,7 +73,7 @@ final class NamespaceHosts implements AutoCloseable {
     }
 
     /** Starts the launcher at box 0, as a user would. */
-    LauncherProcess fizeau(String command, List<String> arguments, String... extraArguments) throws IOException {
+    FizeauProcess fizeau(String command, List<String> arguments, String... extraArguments) throws IOException {
         List<String> all = new ArrayList<>(List.of(
                 "nsenter", "--net=/run/netns/" + directory.getFileName() + "-0", directory + "/release/fizeau"));
         all.addAll(Arrays.asList(command.split(" ")));
@@ -82,14 +82,12 @@ final class NamespaceHosts implements AutoCloseable {
         }
         all.addAll(arguments);
         all.addAll(Arrays.asList(extraArguments));
-        Path outputFile = Files.createTempFile(directory, "said", ".txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(outputFile.toFile());
+        ProcessBuilder builder = new ProcessBuilder(all).redirectErrorStream(true);
         builder.environment().put("FIZEAU_SSH", "ssh -F " + directory.resolve("config"));
         builder.environment().put("SLURM_CONF", directory.resolve("slurm.conf").toString());
         // Ignores other JMH instances on this machine.
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1");
-        return new LauncherProcess(builder.start(), outputFile);
+        return FizeauProcess.start(directory, builder);
     }
 
     /** Returns the command lines of the processes on a box, except for ssh. */
@@ -152,25 +150,6 @@ final class NamespaceHosts implements AutoCloseable {
             for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
-        }
-    }
-
-    /** A running launcher. */
-    record LauncherProcess(Process process, Path output) {
-        int awaitExit() {
-            try {
-                if (!process.waitFor(120, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                    throw new IllegalStateException("the launcher did not exit: " + outputText());
-                }
-                return process.exitValue();
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-
-        String outputText() {
-            return text(output).replaceAll("(?m)^Picked up .*\\R", "");
         }
     }
 }

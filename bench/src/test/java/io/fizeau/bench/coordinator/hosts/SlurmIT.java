@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the parts of an experiment on a real Slurm cluster. One node fails, and the job detects that before Slurm does. */
-@Timeout(600)
 @Tag("full")
 class SlurmIT {
     private static final List<String> SHORT_RUN = List.of(
@@ -40,14 +38,14 @@ class SlurmIT {
             "1s");
 
     @Test
-    void shouldRunEachPartOnTwoNodesAndRequeueAfterNodeFailure() throws IOException {
+    void shouldRunEachPartOnTwoNodesAndRequeueAfterNodeFailure() throws Exception {
         assumeTrue(
                 Files.exists(Path.of("/usr/sbin/slurmctld")) && Files.exists(Path.of("/usr/sbin/munged")),
                 "needs Slurm: install slurmctld, slurmd, slurm-client and munge");
         try (NamespaceHosts hosts = NamespaceHosts.start(3, "")) {
             hosts.sh("slurm", 3);
-            NamespaceHosts.LauncherProcess submitted = hosts.fizeau("run --slurm 2 --against self", SHORT_RUN);
-            assertThat(submitted.awaitExit()).as(submitted.outputText()).isZero();
+            FizeauProcess submitted = hosts.fizeau("run --slurm 2 --against self", SHORT_RUN);
+            assertThat(submitted.exitStatus()).as(submitted.out()).isZero();
             Path run = hosts.runFolder();
             await().forever().until(() -> hosts.processes(2).contains("ServerMain"));
 
@@ -58,8 +56,8 @@ class SlurmIT {
                 return hosts.isQueueEmpty();
             });
             String logs = hosts.jobLogs();
-            NamespaceHosts.LauncherProcess progress = hosts.fizeau("show --progress", List.of(run.toString()));
-            assertThat(progress.awaitExit()).as(progress.outputText() + logs).isZero();
+            FizeauProcess progress = hosts.fizeau("show --progress", List.of(run.toString()));
+            assertThat(progress.exitStatus()).as(progress.out() + logs).isZero();
             JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();
             assertThat(RunReader.read(run).rows())
