@@ -43,9 +43,10 @@
     <test.jvm.args>-Dfizeau.tck.strict=true --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${native.access}</test.jvm.args>
     <!--
       JIT options for test JVMs and their child JVMs. These run for seconds, so only very hot code is worth compiling
-      with C2. Modules whose tests are not CPU-bound disable C2.
+      with C2. Ciphers are the exception, because only C2 has their intrinsics. Modules whose tests are not CPU-bound
+      disable C2.
     -->
-    <test.jit>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=120000 -XX:Tier4CompileThreshold=3000000 -XX:Tier4BackEdgeThreshold=8000000</test.jit>
+    <test.jit>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=120000 -XX:Tier4CompileThreshold=3000000 -XX:Tier4BackEdgeThreshold=8000000 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01</test.jit>
     <!--
       The number of JVMs that run test classes in parallel. Tests cannot run in parallel within one JVM, because the
       TCK counts the threads and file descriptors of its process. The default is two, because each busy-spinning
