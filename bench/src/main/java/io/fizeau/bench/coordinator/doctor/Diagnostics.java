@@ -31,7 +31,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     private static final Duration STALL_PROBE_DURATION = Duration.ofMillis(1_500);
     private static final String STALLS = "host stalls";
     private static final double NS_PER_MS = 1e6;
-    private static final Duration LOAD_PROBE_DURATION = Duration.ofMillis(500);
+    private static final Duration LOAD_PROBE_DURATION = Duration.ofMillis(250);
     /**
      * The fraction of CPU time that other processes may take on an idle host. It allows for the 10 ms granularity of
      * CPU time accounting.
@@ -40,7 +40,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
 
     /**
      * Returns a one-line summary of the current CPU contention. Spins up to two threads, as client and server will, for
-     * half a second.
+     * a quarter of a second.
      */
     public static String loadSummary() {
         if (!(ManagementFactory.getOperatingSystemMXBean()
