@@ -1,7 +1,7 @@
 """Loads Fizeau runs into pandas and plots them in a common style.
 
-All values, validity flags and verdicts come from ``./fizeau export``, ``show`` and ``compare``. This package computes
-only the median and range over forks. It plots one point or line per row and marks invalid rows.
+All values, validity flags and verdicts come from ``./fizeau export``, ``show`` and ``compare``. This package
+plots one point or line per row and marks invalid rows.
 
 It reads the runs passed to ``load``. The default is the environment variable FIZEAU_RUNS (a directory of runs, or a
 colon-separated list of runs), and then ``results/reference`` next to the launcher.

@@ -185,8 +185,12 @@ def percentile_axis(ax, highest=99.9):
     ax.set_xlabel("percentile (log 1/(1-q))")
 
 
+def _geometric_mean(values):
+    return np.exp(np.log(values).mean()) if values.min() > 0 else values.median()
+
+
 def plot_percentiles(ax, data, rows, latency, label):
-    """Plots the percentile curve of each row: the median over forks, with a band from min to max.
+    """Plots the percentile curve of each row: the geometric mean over forks, with a band from min to max.
 
     Every fork contributes at every percentile. A curve ends where fewer than half of the forks have ten samples above
     the percentile. Invalid rows are faded and end in a cross.
@@ -199,22 +203,22 @@ def plot_percentiles(ax, data, rows, latency, label):
             continue
         has_enough_samples = (points.percentile == 50) | (points.beyond >= 10)
         is_plotted = has_enough_samples.groupby(points.percentile).mean() >= 0.5
-        stats = points.groupby("percentile").value_ns.agg(["median", "min", "max"])[is_plotted]
+        stats = points.groupby("percentile").value_ns.agg(mean=_geometric_mean, min="min", max="max")[is_plotted]
         x = percentile_position(stats.index)
         name, options = _series(row, rows)
         options.pop("marker")
         ax.fill_between(x, stats["min"], stats["max"], color=options["color"], alpha=0.18, linewidth=0)
-        ax.plot(x, stats["median"], label=name if row.valid else f"{name} (INVALID)",
+        ax.plot(x, stats["mean"], label=name if row.valid else f"{name} (INVALID)",
                 alpha=1 if row.valid else 0.55, **options)
         if not row.valid:
-            ax.plot(x[-1:], stats["median"].iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
+            ax.plot(x[-1:], stats["mean"].iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
         highest = max(highest, float(stats.index.max()))
     time_axis(ax.yaxis, label)
     percentile_axis(ax, highest)
 
 
 def plot_lines(ax, summary, x, y, by="transport", label=None):
-    """Plots one line per transport: medians over forks, with error bars from min to max. Crosses mark invalid rows."""
+    """Plots one line per transport: the values of the tables, with error bars from min to max. Crosses mark invalid rows."""
     has_several_runs = summary.run.nunique() > 1
     for (run, key), group in summary.dropna(subset=[y]).groupby(["run", by], sort=False):
         group = group.sort_values(x)
@@ -222,7 +226,7 @@ def plot_lines(ax, summary, x, y, by="transport", label=None):
         options.update((label or {}).get(key, {}))
         name = options.pop("label", key)
         name = f"{run}: {name}" if has_several_runs else name
-        spread = [group[y] - group[f"{y}_low"], group[f"{y}_high"] - group[y]]
+        spread = [(group[y] - group[f"{y}_low"]).clip(lower=0), (group[f"{y}_high"] - group[y]).clip(lower=0)]
         ax.errorbar(group[x], group[y], yerr=spread, capsize=3, elinewidth=1, label=name, **options)
         invalid = group[~group.valid]
         ax.plot(invalid[x], invalid[y], linestyle="", marker="x", color="black", markersize=9, markeredgewidth=1.4)

@@ -43,6 +43,7 @@ class Data:
 
     runs: pd.DataFrame
     rows: pd.DataFrame
+    metrics: pd.DataFrame
     forks: pd.DataFrame
     percentiles: pd.DataFrame
     brackets: pd.DataFrame
@@ -89,11 +90,10 @@ class Data:
         return forks.dropna(subset=["value"])
 
     def summary(self, rows, *metrics):
-        """Returns the rows with the median, min and max over forks of each metric m, as m, m_low and m_high."""
+        """Returns the rows with each metric m as the tables print it, and its range over forks as m_low and m_high."""
         out = rows.copy()
         for metric in metrics:
-            by_row = self.values(rows, metric).groupby(["run", "row"]).value
-            spread = by_row.agg(["median", "min", "max"]).reset_index()
+            spread = self.metrics.loc[self.metrics.metric == metric, ["run", "row", "value", "min", "max"]]
             spread.columns = ["run", "row", metric, f"{metric}_low", f"{metric}_high"]
             out = out.merge(spread, on=["run", "row"], how="left")
         return out
@@ -240,6 +240,7 @@ def read(directory, paths=None):
     return Data(
         table("runs", run="string", label="string", incomplete_reason="string", commit="string", jdk="string"),
         rows,
+        table("metrics", metric="string", unit="string", **text),
         forks,
         table("percentiles", latency="string", **text),
         table("brackets", state="string", reason="string", **text),

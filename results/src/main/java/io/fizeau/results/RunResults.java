@@ -1,11 +1,12 @@
 package io.fizeau.results;
 
-import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.RegressionGate;
+import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.report.HtmlReport;
 import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
@@ -13,38 +14,28 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepTable;
-import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The results of one run: the API through which the runner reports them. Not thread-safe. */
 public final class RunResults {
     private static final String REPORT_FILE = "report.html";
 
-    private final Run run;
+    private final RunEvaluation evaluation;
 
-    private final ComparisonOptions options;
-
-    private RunResults(final Run run, final ComparisonOptions options) {
-        this.run = run;
-        this.options = options;
+    private RunResults(final RunEvaluation evaluation) {
+        this.evaluation = evaluation;
     }
 
     /**
-     * Reads a run folder.
+     * Reads a run folder, and evaluates it with the checks in its manifest.
      *
      * @throws ResultsException if the folder cannot be read or contains no fork.
      */
     public static RunResults read(final Path folder) {
-        return read(folder, ComparisonOptions.DEFAULT);
-    }
-
-    /**
-     * Reads a run folder, with the user's metrics and threshold for comparisons. If no row has a requested metric, the
-     * methods that evaluate the run throw an exception.
-     */
-    public static RunResults read(final Path folder, final ComparisonOptions options) {
-        return new RunResults(RunReader.read(folder), options);
+        return new RunResults(RunEvaluation.of(RunReader.read(folder)));
     }
 
     /**
@@ -52,26 +43,34 @@ public final class RunResults {
      *
      * @throws ResultsException if the folder cannot be read or contains no fork.
      */
-    public static RunEvaluation evaluateInterim(final Path folder, final ComparisonOptions options) {
-        return RunEvaluation.of(RunReader.readInterim(folder), "", options);
+    public static RunEvaluation evaluateInterim(final Path folder) {
+        return RunEvaluation.of(RunReader.readInterim(folder));
+    }
+
+    /**
+     * Returns the first primary metric of a run's latest fork, as the tables define it; empty if the fork has no value.
+     *
+     * @throws ResultsException if the folder cannot be read.
+     */
+    public static Optional<MetricValue> lastForkValue(final Path folder) {
+        return RunReader.readLastFork(folder)
+                .flatMap(row -> RowMetrics.firstPrimary(row).map(metric -> MetricValue.of(metric, row.forks())));
     }
 
     /** Returns the text that {@code fizeau show} prints, ending in a line break. */
     public String summaryText() {
-        final CommandOutput output = isSweep() ? SweepTable.of(run) : new RunTable(RunEvaluation.of(run, "", options));
+        final Run run = evaluation.run();
+        final CommandOutput output = run.manifest().sweep().isPresent() ? SweepTable.of(run) : new RunTable(evaluation);
         return OutputFormat.TEXT.render(output, true);
     }
 
-    /** Returns whether all rows are valid. The rates at which a sweep failed do not count. */
-    public boolean isValid() {
-        return isSweep()
-                ? SweepTable.of(run).isValid()
-                : run.rows().stream().allMatch(row -> Validity.of(run, row).isValid());
-    }
-
-    /** Returns the outcome of the regression gate against the run's baseline. */
-    public RegressionGate gate() {
-        return RunEvaluation.of(run, "", options).gate();
+    /**
+     * Returns the run's {@link ExitStatus}.
+     *
+     * @param output receives the lines of the regression gate, if the run has one.
+     */
+    public int exitStatus(final Consumer<String> output) {
+        return ExitStatus.of(evaluation, output);
     }
 
     /**
@@ -80,8 +79,8 @@ public final class RunResults {
      * @throws ResultsException if the file cannot be written.
      */
     public WrittenReport writeReport() {
-        final HtmlReport report = RunReport.of(RunEvaluation.of(run, "", options), "fizeau");
-        final Path file = run.location().resolve(REPORT_FILE);
+        final HtmlReport report = RunReport.of(evaluation, "fizeau");
+        final Path file = evaluation.run().location().resolve(REPORT_FILE);
         try {
             OutputFile.writeNoFollow(file, report.html());
         } catch (final IOException e) {
@@ -89,9 +88,5 @@ public final class RunResults {
                     file + ": cannot be written (" + e.getClass().getSimpleName() + ')');
         }
         return new WrittenReport(file, report.problems());
-    }
-
-    private boolean isSweep() {
-        return run.manifest().sweep().isPresent();
     }
 }

@@ -7,6 +7,7 @@ import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteColumn;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class SuiteRunBuilder {
     private final RunFolderBuilder builder;
     private final SplittableRandom random;
     private int rounds = 6;
+    private ToDoubleFunction<Metric> cpuFactor = metric -> 1;
 
     public SuiteRunBuilder(Path folder) {
         builder = new RunFolderBuilder(folder);
@@ -33,6 +35,12 @@ public final class SuiteRunBuilder {
 
     public SuiteRunBuilder rounds(int count) {
         rounds = count;
+        return this;
+    }
+
+    /** Scales the CPU times of the following rows. */
+    public SuiteRunBuilder cpu(ToDoubleFunction<Metric> factor) {
+        cpuFactor = factor;
         return this;
     }
 
@@ -69,7 +77,7 @@ public final class SuiteRunBuilder {
         }
         for (Metric metric : suite.primaryMetrics()) {
             // The tail stays above a median that is ten times worse.
-            double typical = metric.id().equals("p99") ? 100_000 : 1000;
+            double typical = metric.id().equals("p99") ? 100_000 : metric.unit().equals("fraction") ? 0.94 : 1000;
             double value = typical * factor.applyAsDouble(metric) * (1 + NOISE * random.nextGaussian());
             if (metric.equals(Metrics.THROUGHPUT) || metric.equals(Metrics.TIME)) {
                 primary = result(value, metric.equals(Metrics.TIME) ? "ns/op" : "ops/s");
@@ -80,8 +88,11 @@ public final class SuiteRunBuilder {
                 secondary.set(metric.id(), result(value, metric.unit()));
             }
         }
-        secondary.set(Metrics.CLIENT_CPU.id(), result(700, "ns/op"));
-        secondary.set(Metrics.SERVER_CPU.id(), result(800, "ns/op"));
+        for (Metric cpu : SuiteColumn.CPU.metrics()) {
+            secondary.set(
+                    cpu.id(),
+                    result((cpu.equals(Metrics.SERVER_CPU) ? 800 : 700) * cpuFactor.applyAsDouble(cpu), cpu.unit()));
+        }
         builder.fork(
                 round,
                 "io.fizeau.bench.suite." + suite.benchmark()

@@ -434,6 +434,7 @@ public final class EchoHandler implements ConnectionHandler {
                 closeGenerator();
                 generator = new ResponseGenerator(maxResponseBytes, payload);
             }
+            generator.restart();
         }
 
         void closeGenerator() {

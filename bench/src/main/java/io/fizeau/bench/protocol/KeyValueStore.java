@@ -19,6 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class KeyValueStore implements StateMachine {
     /** The number of keys. */
     public static final int KEY_COUNT = 256;
+    /** The ID of the client that generates the load. */
+    public static final long LOAD_CLIENT_ID = 1;
+
     /** The length of a command without padding. */
     public static final int MIN_COMMAND_BYTES = 1 + Short.BYTES + Long.BYTES;
 
@@ -57,7 +60,7 @@ public final class KeyValueStore implements StateMachine {
         return response.getLong(offset + Long.BYTES, ORDER);
     }
 
-    /** Returns the highest sequence number that this node has applied, directly or through a snapshot; -1 for none. */
+    /** Returns the load client's highest sequence number that this node has applied, directly or through a snapshot; -1 for none. */
     public long highestSequence() {
         return highestSequence.get();
     }
@@ -80,7 +83,9 @@ public final class KeyValueStore implements StateMachine {
             records.putLong(record, version(records, record) + 1, ORDER);
             records.putBytes(record + Long.BYTES, command, offset + VALUE_OFFSET, Long.BYTES);
         }
-        highestSequence.lazySet(Math.max(sequence, highestSequence.get()));
+        if (clientId == LOAD_CLIENT_ID) {
+            highestSequence.lazySet(Math.max(sequence, highestSequence.get()));
+        }
         response.putBytes(0, records, record, RECORD_BYTES);
         return RECORD_BYTES;
     }

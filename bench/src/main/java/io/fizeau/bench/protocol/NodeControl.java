@@ -16,5 +16,11 @@ public final class NodeControl {
     /** From the node: the awaited sequence number, and the checksum of its store. */
     public static final String APPLIED = "fizeau-applied";
 
+    /** From the node: an error that it survives. */
+    public static final String ERROR = "fizeau-error";
+
+    /** From the node: the error because of which it exits. */
+    public static final String FAILED = "fizeau-failed";
+
     private NodeControl() {}
 }

@@ -1,7 +1,8 @@
 package io.fizeau.bench.protocol;
 
 /**
- * A liveness monitor of the server's process or thread, which a load generator checks while it waits. Thread-safe.
+ * A liveness monitor of the server's process or thread, which a load generator checks while it waits, and to which it reports
+ * delivery faults. Thread-safe.
  */
 public interface PeerMonitor {
     /** A monitor without any information about the server. */
@@ -22,6 +23,9 @@ public interface PeerMonitor {
     default String serverError() {
         return "";
     }
+
+    /** Records that the transport corrupted a message, or violated its guarantees of delivery. The default does nothing. */
+    default void onDeliveryFault(final String description) {}
 
     /** Returns an error message with the server's error appended, if there is one. */
     default String appendServerError(final String message) {

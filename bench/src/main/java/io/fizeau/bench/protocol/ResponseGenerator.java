@@ -61,6 +61,11 @@ final class ResponseGenerator implements AutoCloseable {
         return response;
     }
 
+    /** Starts a phase with the first payload. */
+    void restart() {
+        source.restart();
+    }
+
     /** Consumes the payload of a response that the transport has accepted. */
     void onSent(final int responseBytes) {
         source.onSent(responseBytes);

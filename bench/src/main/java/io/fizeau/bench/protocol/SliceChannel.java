@@ -12,7 +12,7 @@ import org.agrona.CloseHelper;
  * share. Not thread-safe.
  */
 public final class SliceChannel implements AutoCloseable {
-    private static final int READY_BYTES = 6 * Long.BYTES;
+    private static final int READY_BYTES = 5 * Long.BYTES;
 
     private final SocketChannel channel;
     private final ByteBuffer frame = ByteBuffer.allocateDirect(READY_BYTES);
@@ -31,7 +31,7 @@ public final class SliceChannel implements AutoCloseable {
                 .putLong(ready.iterationCount())
                 .putLong(ready.sliceCount())
                 .putLong(ready.leadInStartNs());
-        frame.putLong(ready.startNs()).putLong(ready.endNs()).putLong(ready.medianNs());
+        frame.putLong(ready.startNs()).putLong(ready.endNs());
         write();
         read(1);
         return frame.get() == 0 ? SliceTurn.PROCEED : SliceTurn.KEEP_ALIVE;
@@ -49,8 +49,7 @@ public final class SliceChannel implements AutoCloseable {
      */
     public SliceReady awaitReady() throws IOException {
         read(READY_BYTES);
-        return new SliceReady(
-                frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong());
+        return new SliceReady(frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong());
     }
 
     private void write() throws IOException {

@@ -8,7 +8,5 @@ package io.fizeau.bench.protocol;
  * @param leadInStartNs when the slice's lead-in, the unrecorded traffic before the measurement, started.
  * @param startNs when the slice's measurement started.
  * @param endNs when the slice's measurement ended.
- * @param medianNs the slice's median latency; 0 if it recorded no latencies.
  */
-public record SliceReady(
-        long iterationCount, long sliceCount, long leadInStartNs, long startNs, long endNs, long medianNs) {}
+public record SliceReady(long iterationCount, long sliceCount, long leadInStartNs, long startNs, long endNs) {}

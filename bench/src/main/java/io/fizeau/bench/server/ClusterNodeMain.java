@@ -70,7 +70,7 @@ public final class ClusterNodeMain {
             node.run(ClusterSetup.parse(List.of(args)), nodeId, port, List.copyOf(arguments));
         } catch (final IOException | RuntimeException | Error e) {
             if (!node.isStopping) {
-                node.out.println(TransportException.messageOf(e));
+                node.out.println(NodeControl.FAILED + ' ' + TransportException.messageOf(e));
                 Runtime.getRuntime().halt(1);
             }
         }
@@ -103,7 +103,9 @@ public final class ClusterNodeMain {
                                 hosts.get(id), id < nodePorts.size() ? Integer.parseInt(nodePorts.get(id)) : 0))
                         .toList(),
                 setup.idleMode(),
-                NodeContext.named("node-" + nodeId, error -> out.println(TransportException.messageOf(error))));
+                NodeContext.named(
+                        "node-" + nodeId,
+                        error -> out.println(NodeControl.ERROR + ' ' + TransportException.messageOf(error))));
         final ClusterServer server =
                 cluster.protocol().startNode(cluster.settings(), context, store, directory, isRestart);
         out.println(NodeControl.READY);

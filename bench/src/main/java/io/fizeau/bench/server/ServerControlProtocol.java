@@ -50,6 +50,9 @@ public final class ServerControlProtocol {
     private static final String HEAP_KEY = "heapBytes";
     private static final String OFF_HEAP_KEY = "offHeapBytes";
 
+    /** The prefix of the line on standard error that states why the server exits. */
+    static final String FATAL_ERROR = "fatal server error: ";
+
     private ServerControlProtocol() {}
 
     /**

@@ -140,7 +140,7 @@ public final class ServerMain {
 
     /** Prints the reason to standard error, which the parent reads, and exits. */
     private static void fail(final String reason) {
-        System.err.println("fatal server error: " + reason);
+        System.err.println(ServerControlProtocol.FATAL_ERROR + reason);
         WatchdogHolder.WATCHDOG.arm();
         new Thread(() -> System.exit(Watchdog.EXIT_STATUS), "fizeau-exit").start();
     }

@@ -20,9 +20,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,13 +48,11 @@ public final class ServerProcess implements BenchmarkServer {
      */
     private static final long EXIT_DETECTION_TIMEOUT_MS = 2_000;
 
-    private static final int MAX_ERROR_LINES = 20;
-
     private final Process process;
     private final Writer commandWriter;
     private final LinkedBlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final Map<String, String> notes = new ConcurrentSkipListMap<>();
-    private final Deque<String> lastErrorLines = new ArrayDeque<>();
+    private volatile String error = ""; // written by the thread that reads standard error
     private final Address address;
 
     private final boolean isLocal;
@@ -229,16 +225,16 @@ public final class ServerProcess implements BenchmarkServer {
     public String serverError() {
         try {
             if (!process.waitFor(EXIT_DETECTION_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                final String error = lastError();
-                return error.isEmpty() ? "" : "the server process reported: " + error;
+                final String reason = error;
+                return reason.isEmpty() ? "" : "the server process reported: " + reason;
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             return "";
         }
-        final String error = lastError();
+        final String reason = error;
         return "the server process ended with exit status " + process.exitValue()
-                + (error.isEmpty() ? "" : ": " + error);
+                + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     @Override
@@ -307,21 +303,12 @@ public final class ServerProcess implements BenchmarkServer {
         }
     }
 
+    /** Keeps the fatal error, or else the last line. Of a stack trace, it keeps only the first line. */
     private void onErrorLine(final String line) {
-        // Keep only the first line of a stack trace.
         if (BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
-            synchronized (lastErrorLines) {
-                if (lastErrorLines.size() == MAX_ERROR_LINES) {
-                    lastErrorLines.removeFirst();
-                }
-                lastErrorLines.addLast(line.strip());
+            if (!error.startsWith(ServerControlProtocol.FATAL_ERROR)) {
+                error = line.strip();
             }
-        }
-    }
-
-    private String lastError() {
-        synchronized (lastErrorLines) {
-            return lastErrorLines.isEmpty() ? "" : lastErrorLines.getLast();
         }
     }
 

@@ -2,7 +2,6 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
-import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.CreditBasedStream;
@@ -49,7 +48,8 @@ import org.openjdk.jmh.runner.IterationType;
  *
  * <p>The score is the throughput of compressed messages over the link that {@link #impair} defines. After each
  * measurement iteration, the benchmark searches for the bandwidth at which the transport has the same throughput with
- * and without its layers: {@code compression:breakEven}, in Mbit/s. {@code compression:predictedBreakEven} is the
+ * and without its layers: {@code compression:breakEven}, in Mbit/s; 0 if the layers save nothing.
+ * {@code compression:predictedBreakEven} is the
  * prediction from the speed of the layers in isolation: the lower of the compression and decompression rates.
  * {@code compression:latencyBreakEven} is the bandwidth below which compression reduces the latency of a single
  * message, that is, where size * (1 - 1/ratio) / bandwidth exceeds the sum of compression and decompression time.
@@ -65,6 +65,9 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     private static final double BITS_PER_BYTE = 8;
     /** Converts bits per nanosecond (Gbit/s) to Mbit/s. */
     private static final double MBIT_PER_GBIT = 1_000;
+
+    /** A smaller saving is below the resolution of the search, which would then find a random crossing. */
+    private static final double MIN_SAVED_FRACTION = 0.01;
 
     private static final double MAX_MBIT = 10_000;
     private static final double SEARCH_STEP_FACTOR = 1.3;
@@ -99,7 +102,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     public String impair;
 
     /** The TCP congestion control: reno, cubic, bbr, or host for the host's default. */
-    @Param(WireProtocol.HOST_DEFAULT)
+    @Param(TrialImpairment.HOST_DEFAULT)
     public String congestion;
 
     private BenchmarkFixture uncompressedFixture;
@@ -146,7 +149,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     private BenchmarkFixture open(final String spec) {
         return new BenchmarkFixture(settings(spec, SendMode.BATCHED, messageBytes)
                 .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload))
-                .withImpairment(TrialImpairment.parse(impair, congestion, WireProtocol.HOST_DEFAULT)));
+                .withImpairment(TrialImpairment.parse(impair, congestion, TrialImpairment.HOST_DEFAULT)));
     }
 
     /** Resets the counters. */
@@ -170,9 +173,15 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                 / compressedFixture.protocolCounters().end().wireBytes();
         final LayerTimes times =
                 LayerTimes.measure(Transports.installed().resolve(transport), this::payloads, messageBytes);
-        final double predictedMbit = toMbitPerSecond(messageBytes, Math.max(times.compressNs, times.decompressNs));
+        // Without a transform, only the wire shows what the layers save.
+        final boolean savesBytes = times.compressNs > 0 ? times.sizeFraction <= 1 - MIN_SAVED_FRACTION : ratio > 1;
+        final double predictedMbit =
+                savesBytes ? toMbitPerSecond(messageBytes, Math.max(times.compressNs, times.decompressNs)) : Double.NaN;
+        final double latencyMbit = savesBytes && ratio > 1
+                ? toMbitPerSecond(messageBytes * (1 - 1 / ratio), times.compressNs + times.decompressNs)
+                : Double.NaN;
         final double breakEvenMbit =
-                params.getType() == IterationType.MEASUREMENT ? findBreakEvenMbit(predictedMbit) : Double.NaN;
+                savesBytes && params.getType() == IterationType.MEASUREMENT ? findBreakEvenMbit(predictedMbit) : 0;
         link.apply(Impairment.parse(impair));
         IterationMetrics.ofCostMetrics(costMetrics)
                 .with(List.of(
@@ -180,10 +189,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                         SecondaryMetric.mean(Metrics.COMPRESS_TIME, times.compressNs),
                         SecondaryMetric.mean(Metrics.DECOMPRESS_TIME, times.decompressNs),
                         SecondaryMetric.mean("compression:predictedBreakEven", predictedMbit, "Mbit/s"),
-                        SecondaryMetric.mean(
-                                "compression:latencyBreakEven",
-                                toMbitPerSecond(messageBytes * (1 - 1 / ratio), times.compressNs + times.decompressNs),
-                                "Mbit/s"),
+                        SecondaryMetric.mean("compression:latencyBreakEven", latencyMbit, "Mbit/s"),
                         SecondaryMetric.mean(Metrics.BREAK_EVEN, breakEvenMbit)))
                 .publish();
         compressedFixture.endIteration();
@@ -258,8 +264,9 @@ public class CompressionBenchmark extends ClientServerBenchmark {
      *
      * @param compressNs the compression time.
      * @param decompressNs the decompression time.
+     * @param sizeFraction the encoded size as a fraction of the original size.
      */
-    private record LayerTimes(double compressNs, double decompressNs) {
+    private record LayerTimes(double compressNs, double decompressNs, double sizeFraction) {
         static LayerTimes measure(
                 final ConfiguredTransport transport, final IntFunction<List<byte[]>> payloads, final int messageBytes) {
             final int bytes = batchBytes(transport, messageBytes);
@@ -267,7 +274,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
             try {
                 final LayerTimes times = measure(layers, payloads.apply(bytes), bytes);
                 final double fraction = (double) messageBytes / bytes;
-                return new LayerTimes(times.compressNs * fraction, times.decompressNs * fraction);
+                return new LayerTimes(times.compressNs * fraction, times.decompressNs * fraction, times.sizeFraction);
             } finally {
                 layers.forEach(Transform::close);
             }
@@ -319,7 +326,11 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                 decompressNs += timesNs[1];
                 messages = outputs;
             }
-            return new LayerTimes(compressNs, decompressNs);
+            final double meanBytes = Arrays.stream(messages)
+                    .mapToInt(UnsafeBuffer::capacity)
+                    .average()
+                    .orElseThrow();
+            return new LayerTimes(compressNs, decompressNs, meanBytes / messageBytes);
         }
 
         private static int encode(final Transform layer, final DirectBuffer message, final UnsafeBuffer encodeBuffer) {

@@ -20,7 +20,8 @@ import org.openjdk.jmh.runner.IterationType;
 /**
  * Measures what a client sees when a node of a cluster crashes, stops or is partitioned. An open loop sends reads and writes.
  * Each operation of a measurement iteration is one fault and the recovery from it, so the results are the secondary ones:
- * see {@link ClusterMetrics}. Every iteration ends with a linearizability check of the client's history.
+ * see {@link ClusterMetrics}. Every iteration ends with a linearizability check of the history, which includes the
+ * reads of a second client from the deposed leader.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)

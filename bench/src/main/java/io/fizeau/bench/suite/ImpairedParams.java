@@ -1,6 +1,5 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.SendMode;
@@ -26,11 +25,11 @@ public abstract class ImpairedParams extends ClientServerBenchmark {
     public String impair;
 
     /** The TCP congestion control: reno, cubic, bbr, or host for the host's default and for non-TCP transports. */
-    @Param(WireProtocol.HOST_DEFAULT)
+    @Param(TrialImpairment.HOST_DEFAULT)
     public String congestion;
 
     /** TCP's minimum RTO: 200ms, 5ms, or host for the host's default. */
-    @Param(WireProtocol.HOST_DEFAULT)
+    @Param(TrialImpairment.HOST_DEFAULT)
     public String rtoMin;
 
     /** Returns trial settings that connect client and server through the link. */

@@ -21,6 +21,7 @@ import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -61,6 +62,11 @@ class ServerThreadTest {
         @Override
         public String description() {
             return "made up";
+        }
+
+        @Override
+        public WireProtocol wireProtocol() {
+            return WireProtocol.OTHER;
         }
 
         @Override

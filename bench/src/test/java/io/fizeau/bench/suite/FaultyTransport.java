@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,6 +45,11 @@ public final class FaultyTransport implements Transport {
         final List<Option<?>> options = new ArrayList<>(CORRECT.options());
         options.addAll(List.of(FAULT, RELIABLE, ALLOCATE));
         return options;
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.OTHER;
     }
 
     @Override

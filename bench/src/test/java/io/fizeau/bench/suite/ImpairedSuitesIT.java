@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,6 +134,14 @@ class ImpairedSuitesIT {
         final double computed = rows.get("compression:predictedBreakEven");
         assertThat(rows.get("compression:latencyBreakEven")).isLessThan(computed);
         assertThat(rows.get("compression:breakEven")).isBetween(computed / 3, computed * 3);
+    }
+
+    @Test
+    void shouldNeverBreakEvenWithIncompressibleData() throws Exception {
+        run("CompressionBenchmark.oneWay", 200, "transport=tcp-nio+lz4", "data=1", "impair=rate=100mbit");
+
+        assertThat(rows.get("compression:breakEven")).isZero();
+        assertThat(MetricValue.of(Metrics.BREAK_EVEN, 0).text()).isEqualTo("never");
     }
 
     @Tag("alone")

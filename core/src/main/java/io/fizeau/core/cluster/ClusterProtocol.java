@@ -8,6 +8,8 @@ import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * A consensus protocol that replicates a {@link StateMachine} over equal nodes, each in its own process. It is the last
@@ -54,6 +56,22 @@ public interface ClusterProtocol extends Layer {
      * @return the channel, which the caller must close.
      */
     LeaderChannel connect(Settings settings, ClusterContext context, long clientId, ResponseHandler handler);
+
+    /**
+     * Like {@link #connect}, but the channel sends each command to a given node, whether or not that node still leads. The
+     * linearizability check uses it to read from a deposed leader.
+     *
+     * @param nodeId returns the ID of the node, or {@link LeaderChannel#NO_LEADER} while the client is inactive.
+     * @return the channel, which the caller must close; empty, by default, if the protocol's client cannot select a node.
+     */
+    default Optional<LeaderChannel> connectPinned(
+            final Settings settings,
+            final ClusterContext context,
+            final long clientId,
+            final IntSupplier nodeId,
+            final ResponseHandler handler) {
+        return Optional.empty();
+    }
 
     @Override
     default Guarantees guarantees(final Settings settings, final Guarantees underlyingGuarantees) {

@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantees;
@@ -74,11 +75,18 @@ public final class ConfiguredTransport {
         return guarantees;
     }
 
-    /** Returns the transport's resolved options in this process, with the batch size and driver mode of the whole stack. */
+    /** Returns the transport's resolved options in this process, with the batch size, driver mode and fallbacks of the whole stack. */
     public EffectiveSettings effectiveSettings() {
         final List<EffectiveSettings> stack = effectiveStack();
         final EffectiveSettings outermost = stack.get(layers.size());
-        return new EffectiveSettings(stack.get(0).options(), outermost.batchBytes(), outermost.driverMode());
+        final List<String> fallbacks = new ArrayList<>(StandardOptions.cappedBuffers(transport.options(), settings));
+        stack.stream()
+                .map(EffectiveSettings::fallback)
+                .filter(fallback -> !fallback.isEmpty())
+                .distinct()
+                .forEach(fallbacks::add);
+        return new EffectiveSettings(
+                stack.get(0).options(), outermost.batchBytes(), outermost.driverMode(), String.join("; ", fallbacks));
     }
 
     /** Returns a spec that states the effective value, in this process, of every option of the transport and its layers. */

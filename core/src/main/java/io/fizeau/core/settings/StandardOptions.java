@@ -1,6 +1,10 @@
 package io.fizeau.core.settings;
 
+import io.fizeau.core.host.HostFiles;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The options that several transports offer. Each option has the same name, unit and meaning in all of these
@@ -18,6 +22,11 @@ public final class StandardOptions {
             "timeout for establishing a connection, including its handshake");
 
     private static final int MAX_SOCKET_BUFFER_BYTES = 1 << 30;
+
+    private static final String SEND_BUFFER = "sendBuffer";
+    private static final String SEND_BUFFER_LIMIT = "net.core.wmem_max";
+    private static final String RECEIVE_BUFFER = "receiveBuffer";
+    private static final String RECEIVE_BUFFER_LIMIT = "net.core.rmem_max";
 
     private StandardOptions() {}
 
@@ -45,17 +54,34 @@ public final class StandardOptions {
 
     /** Returns the option {@code sendBuffer}: SO_SNDBUF in bytes, where 0 selects the system default. */
     public static Option<Integer> sendBuffer(final int defaultBytes) {
-        return socketBuffer("sendBuffer", defaultBytes, "SO_SNDBUF", "net.core.wmem_max");
+        return socketBuffer(SEND_BUFFER, defaultBytes, "SO_SNDBUF", SEND_BUFFER_LIMIT);
     }
 
     /** Returns the option {@code receiveBuffer}: SO_RCVBUF in bytes, where 0 selects the system default. */
     public static Option<Integer> receiveBuffer(final int defaultBytes) {
-        return socketBuffer("receiveBuffer", defaultBytes, "SO_RCVBUF", "net.core.rmem_max");
+        return socketBuffer(RECEIVE_BUFFER, defaultBytes, "SO_RCVBUF", RECEIVE_BUFFER_LIMIT);
     }
 
     /** Returns the option {@code backlog}: the length of the accept queue. */
     public static Option<Integer> backlog(final int defaultValue) {
         return Option.integer("backlog", defaultValue, 1, 65_535, "listen backlog; capped by net.core.somaxconn");
+    }
+
+    /** Describes each socket buffer that the settings request, and that this host's kernel would silently reduce. */
+    public static List<String> cappedBuffers(final List<Option<?>> options, final Settings settings) {
+        final Map<String, String> sysctls =
+                Map.of(SEND_BUFFER, SEND_BUFFER_LIMIT, RECEIVE_BUFFER, RECEIVE_BUFFER_LIMIT);
+        final List<String> descriptions = new ArrayList<>();
+        for (final Option<?> option : options) {
+            final String sysctl = sysctls.get(option.name());
+            if (sysctl != null && settings.isExplicit(option) && settings.get(option) instanceof Integer bytes) {
+                final String limit = HostFiles.ofThisHost().readText("/proc/sys/" + sysctl.replace('.', '/'));
+                if (HostFiles.isAvailable(limit) && bytes > Long.parseLong(limit)) {
+                    descriptions.add(option.name() + '=' + limit + " instead of " + bytes + ", because of " + sysctl);
+                }
+            }
+        }
+        return descriptions;
     }
 
     private static Option<Integer> socketBuffer(

@@ -81,13 +81,8 @@ public interface Transport {
      */
     Address loopbackAddress(Settings settings);
 
-    /**
-     * Returns whether the transport sends UDP datagrams, which the kernel drops silently when a buffer is full. The
-     * default is false.
-     */
-    default boolean sendsDatagrams() {
-        return false;
-    }
+    /** Returns the lowest protocol that carries the messages. The TCK checks it against the socket of a listener. */
+    WireProtocol wireProtocol();
 
     /**
      * Returns the spec of this transport's plaintext equivalent, which is the baseline for measuring the cost of

@@ -14,6 +14,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,11 @@ class BaselineTransportTest {
         @Override
         public Optional<String> withoutSecurity(Settings settings) {
             return Optional.of(baseline);
+        }
+
+        @Override
+        public WireProtocol wireProtocol() {
+            return WireProtocol.OTHER;
         }
 
         @Override

@@ -45,7 +45,7 @@ interface CloseContract extends ContractContext {
     @MethodSource(PAIRED_MODES)
     default void shouldDeliverEverythingBeforeItClosesGracefullyDespiteLoss(final TckConfig config) {
         assumeGuarantees(config, Guarantee.RELIABLE);
-        Assumptions.assumeTrue(fixture().sendsDatagrams(), "sends no datagrams that could be lost");
+        Assumptions.assumeTrue(fixture().wireProtocol().usesDatagrams(), "sends no datagrams that could be lost");
         final TckServer server = fixture().startServer(config);
         Assumptions.assumeTrue(server.address() instanceof HostPort, "its datagrams cannot be relayed");
         final TckClient client = fixture().openClient(config);

@@ -26,12 +26,18 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.core.transport.WireProtocol;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -270,5 +276,48 @@ interface LifecycleContract extends ContractContext {
         final Address address = listener.address();
         temporaryNode.close();
         return address;
+    }
+
+    /** Otherwise a transport over TCP would not get the congestion control of the rows that it is compared with. */
+    @ParameterizedTest(name = DISPLAY_NAME)
+    @MethodSource(SERVER_MODES)
+    @Tag(ESSENTIAL)
+    default void shouldListenWithTheDeclaredWireProtocol(final TckConfig config) {
+        final WireProtocol declared = fixture().wireProtocol();
+        if (fixture().startServer(config).address() instanceof HostPort address) {
+            fixture()
+                    .awaitCondition(
+                            "a socket of the declared wire protocol " + declared + " at " + address.text(),
+                            () -> isListening(declared, address.resolve()));
+        } else {
+            assertTrue(
+                    declared == WireProtocol.OTHER || declared == WireProtocol.AERON,
+                    "declares the wire protocol " + declared + ", but does not listen at a host and port");
+        }
+    }
+
+    private static boolean isListening(final WireProtocol protocol, final InetSocketAddress address) {
+        return switch (protocol) {
+            case TCP -> acceptsTcp(address);
+            case UDP, AERON -> isUdpPortInUse(address);
+            case OTHER -> !acceptsTcp(address) && !isUdpPortInUse(address);
+        };
+    }
+
+    private static boolean acceptsTcp(final InetSocketAddress address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(address);
+            return true;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isUdpPortInUse(final InetSocketAddress address) {
+        try (DatagramSocket socket = new DatagramSocket(address)) {
+            return !socket.isBound();
+        } catch (final IOException e) {
+            return true;
+        }
     }
 }

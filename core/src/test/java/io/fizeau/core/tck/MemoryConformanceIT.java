@@ -3,6 +3,7 @@ package io.fizeau.core.tck;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
+import io.fizeau.core.transport.WireProtocol;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -16,6 +17,6 @@ final class MemoryConformanceIT extends TransportConformance {
 
     @Override
     protected Transports transports() {
-        return Transports.of(List.of(new MemoryTransport(Fault.NONE)), List.of());
+        return Transports.of(List.of(new MemoryTransport(Fault.NONE, WireProtocol.TCP)), List.of());
     }
 }

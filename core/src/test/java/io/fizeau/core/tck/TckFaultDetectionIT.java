@@ -15,6 +15,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
@@ -94,6 +95,11 @@ final class TckFaultDetectionIT {
         @Override
         public String description() {
             return "never there";
+        }
+
+        @Override
+        public WireProtocol wireProtocol() {
+            return WireProtocol.OTHER;
         }
 
         @Override

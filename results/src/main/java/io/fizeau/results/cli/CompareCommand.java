@@ -5,6 +5,7 @@ import io.fizeau.results.compare.RunComparison;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -90,18 +91,18 @@ public final class CompareCommand implements Callable<Integer> {
         if (reportOptions.isHtml()) {
             OptionRules.exclude(spec, "--html", "--format", "--all");
         }
+        final RunChecks checks = comparisonFlags.override(RunChecks.DEFAULT, null);
         final List<String> readErrors = new ArrayList<>();
         final ComparisonSide baseSide = readSide(base, additionalBaseRuns, readErrors);
         final ComparisonSide candidateSide = readSide(candidate, additionalCandidateRuns, readErrors);
-        if (comparisonFlags.isGated()
+        if (checks.failOnRegression()
                 && Stream.of(baseSide, candidateSide)
                         .flatMap(side -> side.sessions().stream())
                         .anyMatch(run -> run.manifest().sweep().isPresent())) {
             throw new ResultsException(
                     "--fail-on-regression does not apply to a sweep, whose sustainable rate has no confidence interval: gate on 'fizeau run --suites openloop,throughput'");
         }
-        final RunComparison comparison =
-                RunComparisons.of(baseSide, candidateSide, comparisonFlags.options(), isForced);
+        final RunComparison comparison = RunComparisons.of(baseSide, candidateSide, checks, isForced);
         final List<String> errors = new ArrayList<>(readErrors);
         if (reportOptions.isHtml()) {
             errors.addAll(reportOptions.writeComparison(comparison));
@@ -110,7 +111,11 @@ public final class CompareCommand implements Callable<Integer> {
             errors.addAll(comparison.errors());
         }
         ConsoleMessages.printErrors(spec.commandLine().getErr(), errors);
-        final int gateStatus = comparisonFlags.applyGate(comparison::gate);
+        final int gateStatus = checks.failOnRegression()
+                ? ExitStatus.of(
+                        comparison.gate(),
+                        line -> ConsoleMessages.print(spec.commandLine().getErr(), line))
+                : ExitStatus.OK;
         return errors.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
     }
 

@@ -1,62 +1,46 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.RegressionGate;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunChecks;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
-import java.util.function.Supplier;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The options for verdicts and the regression gate, shared by {@code show} and {@code compare}. */
 final class ComparisonFlags {
     @Option(
             names = "--metric",
+            split = ",",
             paramLabel = "ID",
-            description = "a metric to compare, such as p99.9; repeatable (default: the primary metrics of each suite)")
+            description =
+                    "the metrics to compare, such as p99.9 (default: those of the run, or else the primary metrics of each suite)")
     private List<String> metrics = new ArrayList<>();
 
     @Option(
             names = "--threshold",
-            paramLabel = "FRACTION",
+            paramLabel = "PERCENT",
             converter = FractionConverter.class,
-            description = "the equivalence margin, such as 2%% (default: each metric's own margin)")
+            description =
+                    "the equivalence and non-inferiority margin, such as 2%% (default: that of the run, or else as in 'fizeau run')")
     private @Nullable Double threshold;
 
     @Option(
             names = "--fail-on-regression",
-            description = "exit with 1 if a metric is worse than its baseline, and with 3 if a metric has no verdict")
-    private boolean isGated;
-
-    @Option(
-            names = "--allow-undecided",
             description =
-                    "with --fail-on-regression: list the comparisons without a verdict, but exclude them from the exit status")
-    private boolean isUndecidedAllowed;
+                    "exit with 1 on a significant regression or a failed fork, and with 3 unless a regression beyond --threshold is excluded")
+    private @Nullable Boolean isGated;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
-
-    boolean isGated() {
-        return isGated;
-    }
-
-    ComparisonOptions options() {
-        OptionRules.rejectUnless(spec, isGated, "--fail-on-regression", "--allow-undecided");
-        return new ComparisonOptions(
-                metrics, threshold == null ? OptionalDouble.empty() : OptionalDouble.of(threshold));
-    }
-
-    /** Prints the gate's result to the error output if the gate was requested, and returns the exit status. */
-    int applyGate(final Supplier<RegressionGate> gateSupplier) {
-        if (!isGated) {
-            return ExitStatus.OK;
+    /** Returns the given checks, with the options of the command line in place of theirs. */
+    RunChecks override(final RunChecks defaults, final @Nullable Boolean isStrict) {
+        if (threshold != null && threshold == 0) {
+            throw new ResultsException("threshold " + threshold + " must be greater than 0 and at most 1 (100 %)");
         }
-        final RegressionGate gate = isUndecidedAllowed ? gateSupplier.get().allowingUndecided() : gateSupplier.get();
-        gate.lines().forEach(line -> ConsoleMessages.print(spec.commandLine().getErr(), line));
-        return ExitStatus.of(gate);
+        return new RunChecks(
+                metrics.isEmpty() ? defaults.metrics() : metrics,
+                Objects.requireNonNullElse(threshold, defaults.threshold()),
+                Objects.requireNonNullElse(isGated, defaults.failOnRegression()),
+                Objects.requireNonNullElse(isStrict, defaults.strict()));
     }
 }

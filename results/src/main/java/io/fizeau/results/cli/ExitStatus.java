@@ -1,7 +1,16 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.compare.RegressionGate;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.table.SweepTable;
+import io.fizeau.results.validity.Validity;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The exit statuses of all commands. */
 public final class ExitStatus {
@@ -28,13 +37,55 @@ public final class ExitStatus {
 
     private ExitStatus() {}
 
-    /** Returns the status of a regression gate. */
-    public static int of(final RegressionGate gate) {
+    /**
+     * Returns the status of a run under its checks. Both {@code run} and {@code show} exit with it.
+     *
+     * @param output receives the lines of the regression gate, if it was requested, and the reason for a failure.
+     */
+    public static int of(final RunEvaluation evaluation, final Consumer<String> output) {
+        final int gateStatus = evaluation.checks().failOnRegression() ? of(evaluation.gate(), output) : OK;
+        if (gateStatus != OK) {
+            return gateStatus;
+        }
+        final Run run = evaluation.run();
+        final Optional<String> failure = run.manifest().complete() ? failure(run.manifest()) : Optional.empty();
+        if (failure.isPresent()) {
+            output.accept("Exit status " + FAILED + ": " + failure.get() + '.');
+            return FAILED;
+        }
+        return evaluation.checks().strict() && !isValid(run) ? INVALID : OK;
+    }
+
+    static int of(final RegressionGate gate, final Consumer<String> output) {
+        gate.lines().forEach(output);
         return switch (gate.outcome()) {
             case PASSED -> OK;
             case REGRESSED -> FAILED;
             case UNDECIDED -> INVALID;
         };
+    }
+
+    /** A sweep ends at failing rates by design, so its failed forks count only if they saw a delivery fault. */
+    private static Optional<String> failure(final Manifest manifest) {
+        if (manifest.forks().stream().anyMatch(fork -> fork.notes().containsKey(ForkEntry.DELIVERY_FAULT_NOTE))) {
+            return Optional.of("a transport violated its guarantees of delivery");
+        }
+        if (manifest.sweep().isPresent()) {
+            return manifest.sweep().get().brackets().stream().anyMatch(bracket -> bracket.sustainedPerSecond() == 0)
+                    ? Optional.of("a transport sustained no rate")
+                    : Optional.empty();
+        }
+        final long failedCount =
+                manifest.forks().stream().filter(fork -> !fork.ok()).count();
+        return failedCount > 0
+                ? Optional.of(NumberFormats.pluralize(failedCount, "fork") + " failed")
+                : Optional.empty();
+    }
+
+    private static boolean isValid(final Run run) {
+        return run.manifest().sweep().isPresent()
+                ? SweepTable.of(run).isValid()
+                : run.rows().stream().allMatch(row -> Validity.of(run, row).isValid());
     }
 
     /** Returns the lines that describe the statuses in the help text. */

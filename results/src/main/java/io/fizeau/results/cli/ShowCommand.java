@@ -1,11 +1,11 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunParts;
 import io.fizeau.results.slo.SloLimit;
@@ -13,11 +13,11 @@ import io.fizeau.results.table.RowDetails;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SloTable;
 import io.fizeau.results.table.SweepTable;
-import io.fizeau.results.validity.Validity;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,11 +30,12 @@ import picocli.CommandLine.Spec;
         name = "show",
         description = {
             "Shows the results of a run, or of a JMH JSON file of any project.",
+            "It applies the run's own --metric, --threshold, --fail-on-regression and --strict, unless you override them.",
             "For a run that was submitted to Slurm, it also shows the progress."
         },
         footer = {
             "",
-            "Exit status: 0 on success; 1 for a regression, or with --progress until all parts are complete; 2 for bad input or an"
+            "Exit status: 0 on success; 1 for a regression or a failed fork, or with --progress until all parts are complete; 2 for bad input or an"
                     + " incomplete report; 3 if the regression gate is undecided, or with --strict if a row is invalid.",
             "With --slo: 0 if in every scenario a transport meets the requirements; 1 if in one scenario all fail; otherwise 3."
         },
@@ -92,7 +93,7 @@ public final class ShowCommand implements Callable<Integer> {
     private List<String> needs = new ArrayList<>();
 
     @Option(names = "--strict", description = "exit with 3 if any row is invalid")
-    private boolean isStrict;
+    private @Nullable Boolean isStrict;
 
     @Option(names = "--progress", description = "print only the progress of a run that was submitted to Slurm")
     private boolean isProgressOnly;
@@ -109,7 +110,7 @@ public final class ShowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         checkOptions();
-        final ComparisonOptions options = comparisonFlags.options();
+        final RunChecks flags = comparisonFlags.override(RunChecks.DEFAULT, isStrict);
         final List<SloLimit> limits = SloLimit.parse(slo);
         final RunFiles files = RunFiles.open(runsDirectory.resolve(runArgument));
         if (isProgressOnly) {
@@ -121,9 +122,9 @@ public final class ShowCommand implements Callable<Integer> {
             if (isText
                     && parts.startedCount() == 0
                     && parts.problems().isEmpty()
-                    && !isStrict
+                    && !flags.strict()
                     && limits.isEmpty()
-                    && !comparisonFlags.isGated()) {
+                    && !flags.failOnRegression()) {
                 showProgress(files);
                 return ExitStatus.OK;
             }
@@ -138,7 +139,10 @@ public final class ShowCommand implements Callable<Integer> {
                     spec, "a sweep: 'fizeau sweep --slo' finds the highest rate within the limits", "--slo");
         }
         return ResultsException.isolate(loadedRun.location(), () -> {
-            final RunEvaluation evaluation = RunEvaluation.of(loadedRun, baseline, options);
+            final RunEvaluation evaluation = RunEvaluation.of(
+                    loadedRun,
+                    baseline,
+                    comparisonFlags.override(loadedRun.manifest().comparison().checks(), isStrict));
             if (!limits.isEmpty()) {
                 return showRequirements(new SloTable(evaluation, limits, needs));
             }
@@ -181,11 +185,11 @@ public final class ShowCommand implements Callable<Integer> {
                 throw new ResultsException("--svg draws a comparison, and " + loadedRun.location() + " has none");
             }
             reportOptions.write(chart, "summary.svg", List.of(loadedRun.location()));
-            return ExitStatus.OK;
+            return exitStatus(evaluation);
         }
         final List<String> errors = reportOptions.writeRun(evaluation);
         ConsoleMessages.printErrors(spec.commandLine().getErr(), errors);
-        return errors.isEmpty() ? ExitStatus.OK : ExitStatus.BAD_INPUT;
+        return errors.isEmpty() ? exitStatus(evaluation) : ExitStatus.BAD_INPUT;
     }
 
     private int showRequirements(final SloTable table) {
@@ -203,16 +207,11 @@ public final class ShowCommand implements Callable<Integer> {
                 ? RowDetails.of(loadedRun, explainedRow)
                 : loadedRun.manifest().sweep().isPresent() ? SweepTable.of(loadedRun) : new RunTable(evaluation);
         formatOption.print(result, !isFull);
-        final int gateStatus = comparisonFlags.applyGate(evaluation::gate);
-        return gateStatus == ExitStatus.OK && isStrict && !isValid(loadedRun) ? ExitStatus.INVALID : gateStatus;
+        return exitStatus(evaluation);
     }
 
-    /** Returns whether all rows are valid. A sweep ends at failing rates by design, so those rows do not count. */
-    private static boolean isValid(final Run loadedRun) {
-        if (loadedRun.manifest().sweep().isPresent()) {
-            return SweepTable.of(loadedRun).isValid();
-        }
-        return loadedRun.rows().stream()
-                .allMatch(row -> Validity.of(loadedRun, row).isValid());
+    private int exitStatus(final RunEvaluation evaluation) {
+        return ExitStatus.of(
+                evaluation, line -> ConsoleMessages.print(spec.commandLine().getErr(), line));
     }
 }

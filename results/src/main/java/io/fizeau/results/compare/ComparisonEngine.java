@@ -8,13 +8,16 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallRule;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.ShortNames;
+import io.fizeau.results.run.Slices;
 import io.fizeau.results.stats.HolmCorrection;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.FindingKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
  * Turns {@link RowPairing}s into verdicts. All comparisons pass through this class: variants or parameter values within
  * a run, two runs, and several sessions.
  *
- * <p>Holm's correction treats the allocation metrics as a separate family of tests, so that they do not reduce the
+ * <p>Holm's correction treats CPU time and allocation as a separate family of tests, so that they do not reduce the
  * statistical power for the primary metrics.
  */
 final class ComparisonEngine {
@@ -49,13 +52,15 @@ final class ComparisonEngine {
         final ComparisonEngine engine = new ComparisonEngine(design);
         final List<MetricComparison> comparisons = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
-            metricSelector.select(pairing).forEach(metric -> comparisons.add(engine.estimate(pairing, metric)));
+            metricSelector
+                    .select(pairing)
+                    .forEach(metric -> comparisons.add(engine.estimate(pairing, metric, metricSelector.checks())));
         }
         IntStream.range(0, comparisons.size())
                 .filter(i -> comparisons.get(i).verdict().isTested())
                 .boxed()
-                .collect(Collectors.partitioningBy(i ->
-                        ComparisonMetricSelector.isAllocation(comparisons.get(i).metric())))
+                .collect(Collectors.partitioningBy(
+                        i -> comparisons.get(i).metric().kind() == MetricKind.COST))
                 .values()
                 .forEach(family -> engine.applyTests(comparisons, family));
         return List.copyOf(comparisons);
@@ -99,7 +104,7 @@ final class ComparisonEngine {
      * Returns the comparison before the significance test. Its verdict is {@link Verdict#INCONCLUSIVE} if it qualifies
      * for the test.
      */
-    private MetricComparison estimate(final RowPairing pairing, final Metric metric) {
+    private MetricComparison estimate(final RowPairing pairing, final Metric metric, final RunChecks checks) {
         final SideValues baseline = new SideValues(usableSessions(pairing.baseline()), metric);
         final SideValues candidate = new SideValues(usableSessions(pairing.candidate()), metric);
         final ComparisonSamples samples = samples(baseline, candidate);
@@ -115,6 +120,8 @@ final class ComparisonEngine {
             verdict = baseline.value.isPresent() ? Verdict.MISSING : Verdict.NO_BASELINE;
         } else if (baseline.value.isPresent() && (metric.better() == MetricDirection.NEITHER || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
+        } else if (hasRatio && metric.kind() == MetricKind.TAIL && isSlicedUnequally(pairing, baseline, candidate)) {
+            verdict = Verdict.SLICED_TAIL;
         } else {
             verdict = hasRatio ? preTestVerdict(baseline, candidate, ratio) : Verdict.NO_RATIO;
         }
@@ -122,6 +129,7 @@ final class ComparisonEngine {
                 pairing.baselineKey(),
                 pairing.key(),
                 metric,
+                checks,
                 hasRatio ? baseline.value.withGeometricMean(geometricMean(samples.baseline())) : baseline.value,
                 hasRatio ? candidate.value.withGeometricMean(geometricMean(samples.candidate())) : candidate.value,
                 design,
@@ -131,6 +139,16 @@ final class ComparisonEngine {
                 1,
                 verdict,
                 notes(pairing, baseline, candidate));
+    }
+
+    /** Returns whether slice boundaries may delay the sides differently: one is not sliced, or their transports differ. */
+    private static boolean isSlicedUnequally(
+            final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
+        final boolean isSameTransport =
+                pairing.baselineKey().transport().equals(pairing.key().transport());
+        return isSameTransport
+                ? baseline.isSliced() != candidate.isSliced()
+                : baseline.isSliced() || candidate.isSliced();
     }
 
     private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
@@ -247,7 +265,7 @@ final class ComparisonEngine {
         SideValues(final List<SessionRow> sessions, final Metric metric) {
             rowMetric = sessions.isEmpty()
                     ? new RowMetric(metric, fork -> Double.NaN)
-                    : RowMetrics.reported(sessions.get(0).row(), metric);
+                    : RowMetrics.read(sessions.get(0).row(), metric);
             for (final SessionRow session : sessions) {
                 final List<ForkResult> sessionForks = session.row().successfulForks();
                 final double[] values = sessionForks.stream()
@@ -270,6 +288,10 @@ final class ComparisonEngine {
             return rounds.stream()
                     .map(round -> valuesByRound.getOrDefault(round, Double.NaN))
                     .toList();
+        }
+
+        boolean isSliced() {
+            return forks.stream().anyMatch(Slices::isSliced);
         }
 
         boolean isPositive() {

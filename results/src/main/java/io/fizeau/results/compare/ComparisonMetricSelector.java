@@ -2,8 +2,9 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,28 +16,29 @@ import java.util.stream.Stream;
 
 /** Selects the metrics to compare for each pairing, and records those that cannot be compared. Not thread-safe. */
 final class ComparisonMetricSelector {
+    private static final List<String> CPU_METRIC_IDS = List.of(Metrics.CLIENT_CPU.id(), Metrics.SERVER_CPU.id());
     private static final List<String> ALLOCATION_METRIC_IDS =
             List.of(Metrics.CLIENT_ALLOCATION.id(), Metrics.JVM_ALLOCATION.id());
 
     private final List<RowPairing> pairings;
-    private final ComparisonOptions options;
-    private final boolean shouldIncludeAllocation;
+    private final RunChecks options;
+    private final boolean shouldIncludeCosts;
     private final List<String> errors = new ArrayList<>();
 
     /**
      * Creates the selection.
      *
-     * @param shouldIncludeAllocation whether the client's allocation is compared in addition to the primary metrics.
+     * @param shouldIncludeCosts whether CPU time and the client's allocation are compared in addition to the primary metrics.
      */
     ComparisonMetricSelector(
-            final List<RowPairing> pairings, final ComparisonOptions options, final boolean shouldIncludeAllocation) {
+            final List<RowPairing> pairings, final RunChecks options, final boolean shouldIncludeCosts) {
         this.pairings = pairings;
         this.options = options;
-        this.shouldIncludeAllocation = shouldIncludeAllocation;
+        this.shouldIncludeCosts = shouldIncludeCosts;
     }
 
-    static boolean isAllocation(final Metric metric) {
-        return metric.unit().equals(Metrics.CLIENT_ALLOCATION.unit());
+    RunChecks checks() {
+        return options;
     }
 
     /**
@@ -59,7 +61,9 @@ final class ComparisonMetricSelector {
                 selected.add(foundMetrics
                         .get(0)
                         .withThreshold(
-                                options.threshold().orElse(foundMetrics.get(0).threshold())));
+                                options.threshold() > 0
+                                        ? options.threshold()
+                                        : foundMetrics.get(0).threshold()));
             }
         }
         if (pairing.sessions()
@@ -75,19 +79,22 @@ final class ComparisonMetricSelector {
     }
 
     private List<String> defaultMetricIds(final RowPairing pairing) {
-        final Stream<String> allocation = ALLOCATION_METRIC_IDS.stream()
-                .filter(id -> shouldIncludeAllocation
-                        && pairing.sessions()
-                                .allMatch(session -> find(session, id)
-                                        .filter(metric -> metric.better() == MetricDirection.LOWER)
-                                        .isPresent()))
-                .limit(1);
-        return Stream.concat(
-                        pairing.sessions()
-                                .flatMap(session -> RowMetrics.primaryMetrics(session.row()).stream())
-                                .map(Metric::id),
-                        allocation)
-                .toList();
+        final List<String> ids = new ArrayList<>();
+        pairing.sessions()
+                .forEach(session -> RowMetrics.primaryMetrics(session.row()).forEach(metric -> ids.add(metric.id())));
+        if (shouldIncludeCosts) {
+            costsOfAllSessions(pairing, CPU_METRIC_IDS).forEach(ids::add);
+            costsOfAllSessions(pairing, ALLOCATION_METRIC_IDS).limit(1).forEach(ids::add);
+        }
+        return ids;
+    }
+
+    private static Stream<String> costsOfAllSessions(final RowPairing pairing, final List<String> ids) {
+        return ids.stream()
+                .filter(id -> pairing.sessions()
+                        .allMatch(session -> find(session, id)
+                                .filter(metric -> metric.kind() == MetricKind.COST)
+                                .isPresent()));
     }
 
     private static Optional<Metric> find(final SessionRow session, final String id) {

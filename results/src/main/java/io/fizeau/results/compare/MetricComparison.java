@@ -4,10 +4,12 @@ import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.stats.RankComparison;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  *
  * @param baseline the baseline's row; the same key as {@code row} if two runs are compared.
  * @param metric the metric, with the threshold that was applied.
+ * @param checks the options of the user.
  * @param ratio the estimate of {@code value} divided by {@code baselineValue}.
  * @param holmPValue the p-value after Holm's correction; NaN if there was no test.
  * @param familySize the number of comparisons that were corrected together; 1 if there was no test.
@@ -26,6 +29,7 @@ public record MetricComparison(
         RowKey baseline,
         RowKey row,
         Metric metric,
+        RunChecks checks,
         MetricValue baselineValue,
         MetricValue value,
         ComparisonDesign design,
@@ -37,6 +41,12 @@ public record MetricComparison(
         List<String> notes) {
     /** The ratio from which a change is printed as a multiple, which is easier to read than a percentage. */
     private static final double MIN_FACTOR = 2;
+
+    /** More than slices raised any percentile in {@code docs/methodology/time-slices.md}. */
+    private static final double MAX_SLICE_BIAS = 2;
+
+    /** What a shared host can exclude within minutes; see {@code docs/decisions/0038-the-gate-fails-closed.md}. */
+    private static final double DEFAULT_GATE_THRESHOLD = 0.10;
 
     MetricComparison withTest(final int testFamilySize, final double adjustedP, final Verdict testVerdict) {
         final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
@@ -51,6 +61,7 @@ public record MetricComparison(
                 baseline,
                 row,
                 metric,
+                checks,
                 baselineValue,
                 value,
                 design,
@@ -120,6 +131,41 @@ public record MetricComparison(
     public double logRegression() {
         final double logRatio = reportedRatio() > 0 ? Math.log(reportedRatio()) : 0;
         return metric.better() == MetricDirection.HIGHER ? -logRatio : logRatio;
+    }
+
+    /** Returns whether the regression gate passes only if this comparison does. Any comparison can fail the gate. */
+    public boolean isRequired() {
+        return metric.kind() == MetricKind.CENTRAL || checks.metrics().contains(metric.id());
+    }
+
+    /** Returns the regression that the confidence interval must exclude for the gate to pass, as a fraction. */
+    public double gateThreshold() {
+        return checks.threshold() > 0 ? checks.threshold() : Math.max(DEFAULT_GATE_THRESHOLD, metric.threshold());
+    }
+
+    /** Returns what this comparison shows to the regression gate. */
+    public GateOutcome gateOutcome() {
+        if (verdict == Verdict.NO_BASELINE) {
+            return GateOutcome.PASSED; // a new row cannot have regressed
+        }
+        if (isWorseWithoutVerdict()) {
+            return GateOutcome.REGRESSED;
+        }
+        final GateOutcome outcome =
+                verdict.isTested() ? GateOutcome.of(ratio, verdict, metric, gateThreshold()) : GateOutcome.UNDECIDED;
+        return outcome == GateOutcome.PASSED && value.isLowerBound() ? GateOutcome.UNDECIDED : outcome;
+    }
+
+    /** Returns whether a percentile has no verdict, but is worse by more than the reason for that can explain. */
+    private boolean isWorseWithoutVerdict() {
+        final double limit = switch (verdict) {
+            // Few messages make a percentile noisy, but the interval over the forks includes that noise.
+            case UNCERTAIN -> 1 + gateThreshold();
+            case SLICED_TAIL ->
+                ratio.pairs() < Verdict.MIN_ROUNDS ? Double.POSITIVE_INFINITY : MAX_SLICE_BIAS * (1 + gateThreshold());
+            default -> Double.POSITIVE_INFINITY;
+        };
+        return metric.better() == MetricDirection.LOWER && ratio.low() > limit;
     }
 
     /** Returns the CSV columns for the ratio, the test and the verdict. */

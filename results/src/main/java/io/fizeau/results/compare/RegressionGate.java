@@ -1,80 +1,107 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
 
 /**
- * The result of the regression gate.
- *
- * @param details the counts first, then each regression and each comparison without a verdict.
- * @param testedCount the number of comparisons that were tested.
+ * The regression gate. It passes only on evidence: every required confidence interval must exclude a regression beyond the
+ * threshold. Not thread-safe.
  */
-public record RegressionGate(GateOutcome outcome, List<String> details, int testedCount) {
+public final class RegressionGate {
+    private final Set<String> regressions = new LinkedHashSet<>();
+    private final Set<String> doubts = new LinkedHashSet<>();
+    private final List<String> unresolvedOptionalMetrics = new ArrayList<>();
+    private int passedCount;
+    private double maxThreshold;
 
-    /**
-     * Evaluates comparisons.
-     *
-     * @param nameFunction returns the name of a comparison's row.
-     * @param otherUndecidedReasons other reasons why the gate cannot pass, one line each.
-     */
-    static RegressionGate of(
-            final List<MetricComparison> comparisons,
-            final Function<MetricComparison, String> nameFunction,
-            final List<String> otherUndecidedReasons) {
-        final List<String> regressionLines = comparisons.stream()
-                .filter(comparison -> comparison.verdict() == Verdict.WORSE)
-                .map(comparison -> "Worse: " + nameFunction.apply(comparison) + ": " + comparison.valuesText() + '.')
-                .toList();
-        final List<String> undecidedReasons = new ArrayList<>();
-        comparisons.stream()
-                .filter(RegressionGate::isUndecided)
-                .map(comparison -> nameFunction.apply(comparison) + ": "
-                        + comparison.metric().label() + ": "
-                        + comparison.verdict().explanation())
-                .forEach(undecidedReasons::add);
-        undecidedReasons.addAll(otherUndecidedReasons);
-        final int testedCount = (int) comparisons.stream()
-                .filter(comparison -> comparison.verdict().isTested())
-                .count();
-        if (testedCount == 0 && undecidedReasons.isEmpty()) {
-            undecidedReasons.add("no row has a baseline to be compared with");
+    RegressionGate() {}
+
+    /** Adds a comparison of the row with the given name. */
+    void add(final String name, final MetricComparison comparison) {
+        switch (comparison.gateOutcome()) {
+            case PASSED -> {
+                if (comparison.verdict().isTested() && comparison.isRequired()) {
+                    passedCount++;
+                    maxThreshold = Math.max(maxThreshold, comparison.gateThreshold());
+                }
+            }
+            case REGRESSED -> regressions.add("Worse: " + name + ": " + comparison.valuesText());
+            case UNDECIDED -> {
+                if (comparison.isRequired() || comparison.verdict() == Verdict.INVALID) {
+                    addDoubt(name + ": " + comparison.metric().label() + ": " + doubt(comparison));
+                } else {
+                    unresolvedOptionalMetrics.add(comparison.metric().id());
+                }
+            }
         }
-        final GateOutcome outcome = !regressionLines.isEmpty()
-                ? GateOutcome.REGRESSED
-                : undecidedReasons.isEmpty() ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
-        final long inconclusiveCount = comparisons.stream()
-                .filter(comparison -> comparison.verdict() == Verdict.INCONCLUSIVE)
-                .count();
-        final List<String> lines = new ArrayList<>();
-        lines.add(NumberFormats.pluralize(testedCount, "comparison") + " tested: " + regressionLines.size() + " worse, "
-                + inconclusiveCount + " inconclusive"
-                + (undecidedReasons.isEmpty() ? "." : "; " + undecidedReasons.size() + " without a verdict."));
-        lines.addAll(regressionLines);
-        undecidedReasons.forEach(line -> lines.add("No verdict: " + line + '.'));
-        return new RegressionGate(outcome, List.copyOf(lines), testedCount);
     }
 
-    /** Returns the text for the user, starting with the outcome. */
+    /** Adds a reason why the gate cannot pass. */
+    void addDoubt(final String reason) {
+        doubts.add("Undecided: " + reason);
+    }
+
+    /** Adds the failed forks of a row, if it has any. Those of a candidate are a regression. */
+    void addFailures(final String name, final Row row, final boolean isCandidate) {
+        final List<ForkEntry> failures = row.forks().stream()
+                .map(ForkResult::entry)
+                .filter(fork -> !fork.ok())
+                .toList();
+        if (failures.isEmpty()) {
+            return;
+        }
+        final String text = name + ": " + failures.size() + " of "
+                + NumberFormats.pluralize(row.forks().size(), "fork") + " failed: "
+                + failures.get(0).reason();
+        if (isCandidate) {
+            regressions.add("Worse: " + text);
+        } else {
+            addDoubt(text);
+        }
+    }
+
+    /** Returns the outcome. It is undecided if nothing was compared. */
+    public GateOutcome outcome() {
+        if (!regressions.isEmpty()) {
+            return GateOutcome.REGRESSED;
+        }
+        return doubts.isEmpty() && passedCount > 0 ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
+    }
+
+    /** Returns the text for the user: the outcome, and then one line for each reason. */
     public List<String> lines() {
-        final List<String> lines = new ArrayList<>(details);
-        lines.set(0, "Regression gate: " + outcome + ". " + details.get(0));
+        final List<String> lines = new ArrayList<>();
+        final String counts = outcome() == GateOutcome.PASSED
+                ? NumberFormats.pluralize(passedCount, "confidence interval") + " excluded a regression beyond "
+                        + NumberFormats.percent(maxThreshold)
+                : regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed";
+        lines.add("Regression gate: " + outcome() + ". " + counts + '.');
+        regressions.forEach(line -> lines.add(line + '.'));
+        doubts.forEach(line -> lines.add(line + '.'));
+        if (passedCount + regressions.size() + doubts.size() == 0) {
+            lines.add("Undecided: no row has a baseline to be compared with.");
+        }
+        if (outcome() == GateOutcome.PASSED && !unresolvedOptionalMetrics.isEmpty()) {
+            lines.add("Inconclusive, and required only if --metric names them: "
+                    + String.join(", ", new LinkedHashSet<>(unresolvedOptionalMetrics)) + '.');
+        }
         return lines;
     }
 
-    /** Returns a gate that passes if at least one comparison was tested and none is worse. */
-    public RegressionGate allowingUndecided() {
-        return outcome == GateOutcome.UNDECIDED && testedCount > 0
-                ? new RegressionGate(GateOutcome.PASSED, details, testedCount)
-                : this;
-    }
-
-    private static boolean isUndecided(final MetricComparison comparison) {
-        return switch (comparison.verdict()) {
-            // A new row cannot have regressed.
-            case WORSE, BETTER, EQUIVALENT, INCONCLUSIVE, NO_BASELINE -> false;
-            default -> true;
-        };
+    private static String doubt(final MetricComparison comparison) {
+        if (!comparison.verdict().isTested()) {
+            return comparison.verdict().explanation();
+        }
+        return comparison.value().isLowerBound()
+                ? "the value is only a lower bound"
+                : "the ratio " + comparison.ratioText() + " (" + comparison.intervalText()
+                        + ") does not exclude a regression beyond "
+                        + NumberFormats.percent(comparison.gateThreshold());
     }
 }

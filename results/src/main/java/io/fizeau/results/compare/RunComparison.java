@@ -37,7 +37,20 @@ public record RunComparison(
     /** Returns the regression gate. */
     public RegressionGate gate() {
         final RowNames names = rowNames();
-        return RegressionGate.of(comparisons, comparison -> names.shortName(comparison.row()), List.of());
+        final RegressionGate gate = new RegressionGate();
+        comparisons.forEach(comparison -> gate.add(names.shortName(comparison.row()), comparison));
+        errors.forEach(gate::addDoubt);
+        addFailures(gate, base, false);
+        addFailures(gate, candidate, true);
+        return gate;
+    }
+
+    private static void addFailures(final RegressionGate gate, final ComparisonSide side, final boolean isCandidate) {
+        for (final Run run : side.sessions()) {
+            run.rows()
+                    .forEach(row ->
+                            gate.addFailures(row.key() + " in " + run.name(), row, isCandidate && run.isIntact()));
+        }
     }
 
     RowNames rowNames() {

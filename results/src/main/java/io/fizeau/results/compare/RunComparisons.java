@@ -3,6 +3,7 @@ package io.fizeau.results.compare;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.ShortNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class RunComparisons {
     public static RunComparison of(
             final ComparisonSide base,
             final ComparisonSide candidate,
-            final ComparisonOptions options,
+            final RunChecks options,
             final boolean isForced) {
         if (base.label().equals(candidate.label())) {
             final Path basePath = base.sessions().get(0).location();
@@ -54,7 +55,7 @@ public final class RunComparisons {
     private static RunComparison compare(
             final ComparisonSide base,
             final ComparisonSide candidate,
-            final ComparisonOptions options,
+            final RunChecks options,
             final boolean isForced) {
         final List<Run> runs = Stream.concat(base.sessions().stream(), candidate.sessions().stream())
                 .toList();

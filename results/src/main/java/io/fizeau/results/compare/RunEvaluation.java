@@ -5,9 +5,12 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,8 @@ import java.util.stream.Stream;
  */
 public final class RunEvaluation {
     private final Run run;
+    private final RunChecks checks;
+    private final List<String> metricErrors;
     private final List<Scenario> scenarios;
     private final Map<RowKey, SessionRow> rows = new HashMap<>();
     private final Map<RowKey, Scenario> scenarioByRow = new HashMap<>();
@@ -29,8 +34,9 @@ public final class RunEvaluation {
     private final Map<RowKey, List<MetricComparison>> byRow;
     private final Map<RowKey, List<MetricComparison>> byBaseline;
 
-    private RunEvaluation(final Run run, final String baseline, final ComparisonOptions options) {
+    private RunEvaluation(final Run run, final String baseline, final RunChecks options) {
         this.run = run;
+        this.checks = options;
         scenarios = ScenarioGrouper.group(run, baseline);
         run.rows().forEach(row -> rows.put(row.key(), new SessionRow(row.key(), run, row, Validity.of(run, row))));
         final List<RowPairing> pairings = new ArrayList<>();
@@ -42,18 +48,23 @@ public final class RunEvaluation {
                                 new RowPairing(List.of(sessionRow(key)), List.of(sessionRow(member.key())), "")));
             }
         }
-        final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(pairings, options, hasVariants());
+        final ComparisonMetricSelector metricSelector =
+                new ComparisonMetricSelector(pairings, options, hasVariants() || options.failOnRegression());
         comparisons = ComparisonEngine.compare(pairings, design(), metricSelector);
-        if (!options.metrics().isEmpty() && !metricSelector.errors().isEmpty()) {
-            throw new ResultsException(metricSelector.errors().get(0));
+        metricErrors = options.metrics().isEmpty() ? List.of() : metricSelector.errors();
+        // A metric that the run itself selected is valid, but has no values if its forks failed.
+        if (!metricErrors.isEmpty()
+                && !options.metrics()
+                        .equals(run.manifest().comparison().checks().metrics())) {
+            throw new ResultsException(metricErrors.get(0));
         }
         byRow = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::row));
         byBaseline = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::baseline));
     }
 
-    /** Compares the primary metrics of a run with the baseline that its manifest names. */
+    /** Compares the rows of a run with the baseline and the checks that its manifest names. */
     public static RunEvaluation of(final Run run) {
-        return of(run, "", ComparisonOptions.DEFAULT);
+        return of(run, "", run.manifest().comparison().checks());
     }
 
     /**
@@ -62,13 +73,18 @@ public final class RunEvaluation {
      * @param baseline a variant, a value of a compared parameter or the name of a row; empty for the run's own baseline.
      * @throws ResultsException if the baseline or a metric is unknown. The message lists the known ones.
      */
-    public static RunEvaluation of(final Run run, final String baseline, final ComparisonOptions options) {
+    public static RunEvaluation of(final Run run, final String baseline, final RunChecks options) {
         return new RunEvaluation(run, baseline, options);
     }
 
     /** Returns the evaluated run. */
     public Run run() {
         return run;
+    }
+
+    /** Returns the options with which the run was evaluated. */
+    public RunChecks checks() {
+        return checks;
     }
 
     /** Returns whether the number of rounds was fixed or sequential. */
@@ -102,6 +118,9 @@ public final class RunEvaluation {
     public Metric leadMetric(final Scenario scenario) {
         final Stream<Metric> comparedMetrics = scenario.members().stream()
                 .flatMap(member -> comparisons(member).stream())
+                .filter(comparison ->
+                        comparison.isRequired() || comparison.metric().kind() != MetricKind.COST)
+                .sorted(Comparator.comparing(comparison -> comparison.verdict() == Verdict.SLICED_TAIL))
                 .map(MetricComparison::metric);
         final Stream<Metric> measuredMetrics = scenario.suite().primaryMetrics().stream()
                 .filter(metric -> scenario.members().stream()
@@ -138,25 +157,28 @@ public final class RunEvaluation {
         return Objects.requireNonNull(scenarioByRow.get(row));
     }
 
-    /**
-     * Returns the regression gate. It is undecided if the run is incomplete or a variant was not measured in a
-     * scenario.
-     */
+    /** Returns the regression gate. It cannot pass if the run is incomplete or a variant was not measured in a scenario. */
     public RegressionGate gate() {
-        final List<String> otherUndecidedReasons = new ArrayList<>();
+        final RegressionGate gate = new RegressionGate();
+        comparisons.forEach(comparison -> gate.add(fullName(comparison.row()), comparison));
+        metricErrors.forEach(gate::addDoubt);
         if (!run.manifest().complete()) {
-            otherUndecidedReasons.add("the run is incomplete");
+            gate.addDoubt("the run is incomplete");
         }
         for (final Scenario scenario : scenarios) {
+            for (final ScenarioMember member : scenario.members()) {
+                gate.addFailures(
+                        fullName(member.key()), member.row(), member.baseline().isPresent() && run.isIntact());
+            }
             if (hasVariants() && !scenario.comparedParameter().isEmpty()) {
                 run.manifest().comparison().variants().stream()
                         .filter(variant -> scenario.members().stream()
                                 .noneMatch(member -> member.key().variant().equals(variant.name())))
-                        .forEach(variant -> otherUndecidedReasons.add(
-                                variant.name() + " (" + scenario.fullTitle() + "): not measured"));
+                        .forEach(variant ->
+                                gate.addDoubt(variant.name() + " (" + scenario.fullTitle() + "): not measured"));
             }
         }
-        return RegressionGate.of(comparisons, comparison -> fullName(comparison.row()), otherUndecidedReasons);
+        return gate;
     }
 
     private boolean hasVariants() {

@@ -3,7 +3,9 @@ package io.fizeau.results.compare;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Set;
@@ -19,14 +21,13 @@ import java.util.stream.Stream;
  * rule uses only the variance (Y. S. Chow and H. Robbins, Annals of Mathematical Statistics 36, 1965).
  *
  * @param precision the half-width of the confidence intervals to reach, as a fraction; 0 to stop at a verdict.
- * @param options the options that select the metrics. Without a selection, each row's lead metric and its p50 decide
- *     when to stop.
- * @param isGate whether the run feeds a regression gate. All primary metrics must then be resolved, unless one of them
- *     is already worse, because an inconclusive metric would pass the gate.
+ * @param checks the selected metrics decide when to stop; by default, each row's lead metric and its p50. With a regression
+ *     gate, a row stops when it has passed or failed that gate.
  */
-public record SequentialStoppingRule(double precision, ComparisonOptions options, boolean isGate) {
+public record SequentialStoppingRule(double precision, RunChecks checks) {
     private static final List<Integer> ROUNDS_AT_LOOKS = List.of(Verdict.MIN_ROUNDS, 6, 9, 15, 30);
     private static final int MAX_ROUNDS_FOR_PRECISION = 1_000;
+    private static final double PROMISING_P_VALUE = 0.2;
 
     /** Returns the number of rounds after which the next interim analysis takes place, or 0 if there is none. */
     public int roundsAtNextLook(final int finishedRounds) {
@@ -64,26 +65,47 @@ public record SequentialStoppingRule(double precision, ComparisonOptions options
                 .toList();
     }
 
-    /**
-     * Returns the comparisons that decide when to stop. Skips those that cannot reach a verdict with any number of
-     * rounds, such as comparisons of invalid rows.
-     */
+    /** Returns the comparisons that decide when to stop. */
     private Stream<MetricComparison> decidingComparisons(final RunEvaluation evaluation) {
         return evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
                 .filter(member -> !isAbandoned(member))
-                .map(member -> evaluation.comparisons(member).stream()
-                        .filter(comparison ->
-                                comparison.verdict().isTested() || comparison.verdict() == Verdict.TOO_FEW_ROUNDS)
-                        .toList())
-                .flatMap(testable -> testable.stream()
-                        .filter(comparison -> !options.metrics().isEmpty()
-                                || (isGate
-                                        && !ComparisonMetricSelector.isAllocation(comparison.metric())
-                                        && testable.stream().noneMatch(other -> other.verdict() == Verdict.WORSE))
-                                || comparison.metric().id().equals(Metrics.P50.id())
-                                || (comparison.equals(testable.get(0))
-                                        && !ComparisonMetricSelector.isAllocation(comparison.metric()))));
+                .flatMap(member -> decidingComparisons(evaluation.comparisons(member)));
+    }
+
+    /** Skips the comparisons that cannot reach a verdict with any number of rounds, such as those of an invalid row. */
+    private Stream<MetricComparison> decidingComparisons(final List<MetricComparison> ofOneRow) {
+        final List<MetricComparison> testable = ofOneRow.stream()
+                .filter(comparison -> comparison.verdict().isTested() || comparison.verdict() == Verdict.TOO_FEW_ROUNDS)
+                .toList();
+        if (!stopsAtGate()) {
+            return testable.stream()
+                    .filter(comparison -> decidesVerdict(comparison, comparison.equals(testable.get(0))));
+        }
+        final List<MetricComparison> regressions = ofOneRow.stream()
+                .filter(comparison -> comparison.gateOutcome() == GateOutcome.REGRESSED)
+                .toList();
+
+        return regressions.isEmpty()
+                ? testable.stream().filter(comparison -> comparison.isRequired() || looksWorse(comparison))
+                : regressions.stream();
+    }
+
+    private boolean stopsAtGate() {
+        return checks.failOnRegression() && precision == 0;
+    }
+
+    private boolean decidesVerdict(final MetricComparison comparison, final boolean isLead) {
+        return !checks.metrics().isEmpty()
+                || (checks.failOnRegression() && comparison.isRequired())
+                || comparison.metric().id().equals(Metrics.P50.id())
+                || (isLead && comparison.metric().kind() != MetricKind.COST);
+    }
+
+    /** Returns whether more rounds have a fair chance to show a regression beyond the equivalence margin. */
+    private static boolean looksWorse(final MetricComparison comparison) {
+        return comparison.logRegression() > Math.log1p(comparison.metric().threshold())
+                && comparison.ratio().pValue() < PROMISING_P_VALUE;
     }
 
     /** Returns whether the row's last two forks have failed, after which the runner abandons it. */
@@ -96,6 +118,10 @@ public record SequentialStoppingRule(double precision, ComparisonOptions options
     }
 
     private boolean isResolved(final MetricComparison comparison) {
+        if (stopsAtGate()) {
+            return comparison.gateOutcome() == GateOutcome.REGRESSED
+                    || (comparison.gateOutcome() == GateOutcome.PASSED && !looksWorse(comparison));
+        }
         return comparison.verdict().isTested()
                 && isResolved(
                         comparison.ratio(),

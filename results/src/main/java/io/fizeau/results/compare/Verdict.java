@@ -27,6 +27,8 @@ public enum Verdict {
     UNCERTAIN("uncertain", "the percentile is uncertain"),
     /** The percentile is uncertain on one side because of host stalls, which can explain the other side's value too. */
     HOST_STALLS("host stalls", "host stalls can determine the percentile"),
+    /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
+    SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
     /** The sides were not interleaved, and a side has only one session. */
     SESSION_CONFOUNDED("session-confounded", "the difference may be due to the sessions"),
     /** There is no ratio, because a value is zero or neither side has one. */

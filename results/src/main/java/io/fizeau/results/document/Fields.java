@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.stats.Summary;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -13,21 +12,11 @@ import java.util.stream.Collectors;
 
 /**
  * Ordered name-value pairs that form a JSON object or a CSV record. A value is a string, number, boolean,
- * {@link Summary}, nested {@link Fields}, or a map or collection of these. Non-finite numbers are written as missing
+ * nested {@link Fields}, or a map or collection of these. Non-finite numbers are written as missing
  * values. Not thread-safe.
  */
 public final class Fields {
     private final Map<String, Object> values = new LinkedHashMap<>();
-
-    /** Returns the fork count, median and range of a summary. */
-    public static Fields of(final Summary summary) {
-        return new Fields()
-                .with("forks", summary.count())
-                .with("median", summary.median())
-                .with("min", summary.min())
-                .with("max", summary.max())
-                .with("uncertain", summary.uncertainCount());
-    }
 
     /** Adds a value, replacing any existing value with the same name. */
     public Fields with(final String name, final Object value) {
@@ -52,7 +41,7 @@ public final class Fields {
         return columns;
     }
 
-    /** Returns a value as a CSV field: the median for a summary, and an empty string if the value is missing. */
+    /** Returns a value as a CSV field: the entry {@code value} of nested fields, and an empty string if the value is missing. */
     String csvValue(final String name) {
         return toCsvValue(values.getOrDefault(name, ""));
     }
@@ -61,8 +50,8 @@ public final class Fields {
         if (value instanceof Collection<?> collection) {
             return collection.stream().map(Fields::toCsvValue).collect(Collectors.joining("; "));
         }
-        if (value instanceof Summary summary) {
-            return Csv.number(summary.median());
+        if (value instanceof Fields fields) {
+            return fields.csvValue("value");
         }
         if (value instanceof Map<?, ?>) {
             return json(value).toString();
@@ -81,9 +70,7 @@ public final class Fields {
         if (value instanceof Fields fields) {
             return fields.json();
         }
-        if (value instanceof Summary summary) {
-            return of(summary).json();
-        }
+
         if (value instanceof Map<?, ?> map) {
             final Fields fields = new Fields();
             map.forEach((name, entryValue) -> fields.with(name.toString(), entryValue));

@@ -30,16 +30,6 @@ public final class NumberFormats {
         return significant(ns / Math.pow(1e3, unitIndex)) + ' ' + TIME_UNITS.get(unitIndex);
     }
 
-    /** Formats the median duration with its unit, prefixed with {@code ~} if it is uncertain. */
-    public static String duration(final Summary ns) {
-        return uncertaintyPrefix(ns) + duration(ns.median());
-    }
-
-    /** Returns {@code ~} if the median is uncertain, otherwise an empty string. */
-    public static String uncertaintyPrefix(final Summary value) {
-        return value.isMedianUncertain() ? "~" : "";
-    }
-
     /**
      * Formats the minimum and max in the unit that {@link #duration} uses for the median. Returns an empty string for fewer
      * than two values.

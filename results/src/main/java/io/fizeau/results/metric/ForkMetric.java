@@ -2,7 +2,6 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** The value that a fork contributes to a statistic over forks; NaN if the fork has none. */
@@ -23,7 +22,7 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
 
     /**
      * Returns whether the value is only a lower bound, because missing messages are recorded with the deadline as their
-     * latency.
+     * latency, or because the fork was overloaded.
      */
     default boolean isCensored(final ForkResult fork) {
         return false;
@@ -35,31 +34,5 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
      */
     default boolean isMedianCensored(final List<ForkResult> forks) {
         return 2 * forks.stream().filter(this::isCensored).count() >= Math.max(1, forks.size());
-    }
-
-    /** Returns a view of this metric that yields NaN for forks that do not match the filter. */
-    default ForkMetric where(final Predicate<ForkResult> filter) {
-        final ForkMetric delegate = this;
-        return new ForkMetric() {
-            @Override
-            public double applyAsDouble(final ForkResult fork) {
-                return filter.test(fork) ? delegate.applyAsDouble(fork) : Double.NaN;
-            }
-
-            @Override
-            public boolean isUncertain(final ForkResult fork) {
-                return filter.test(fork) && delegate.isUncertain(fork);
-            }
-
-            @Override
-            public boolean isDeterminedByStalls(final ForkResult fork) {
-                return filter.test(fork) && delegate.isDeterminedByStalls(fork);
-            }
-
-            @Override
-            public boolean isCensored(final ForkResult fork) {
-                return filter.test(fork) && delegate.isCensored(fork);
-            }
-        };
     }
 }

@@ -1,11 +1,13 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,29 +17,39 @@ import java.util.List;
  * @param value the aggregated value in the unit of the metric; NaN if no fork has a value.
  * @param forks the number, median and range of the forks' values.
  * @param isLowerBound whether the value of any fork is censored, because missing messages were recorded with the
- *     deadline as their latency.
+ *     deadline as their latency, or because the fork was overloaded.
  */
 public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound) {
     private static final double NS_PER_MS = 1e6;
 
-    /**
-     * Aggregates the values of the forks with the metric's {@link Aggregation}. Uses the median instead of the
-     * geometric mean if a value is not positive.
-     */
+    /** Aggregates the values of the forks with the metric's {@link Aggregation}. */
     public static MetricValue of(final RowMetric rowMetric, final List<ForkResult> forks) {
-        final Summary summary = ForkMetrics.summarize(forks, rowMetric.forkMetric());
-        final double[] values = forks.stream()
-                .mapToDouble(rowMetric::valueIn)
-                .filter(Double::isFinite)
-                .toArray();
-        final double value = switch (rowMetric.metric().aggregation()) {
+        return new MetricValue(
+                rowMetric.metric(),
+                aggregate(
+                        rowMetric.metric(),
+                        forks.stream().mapToDouble(rowMetric::valueIn).toArray()),
+                ForkMetrics.summarize(forks, rowMetric.forkMetric()),
+                forks.stream().anyMatch(rowMetric.forkMetric()::isCensored));
+    }
+
+    /** Aggregates one value per fork. */
+    public static MetricValue of(final Metric metric, final double... values) {
+        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), false);
+    }
+
+    /** Skips values that are not finite. Uses the median instead of the geometric mean if a value is not positive. */
+    private static double aggregate(final Metric metric, final double[] values) {
+        final Summary summary = Summary.of(values);
+        return switch (metric.aggregation()) {
             case GEOMETRIC_MEAN -> summary.min() > 0 ? RatioEstimate.geometricMean(values) : summary.median();
             case MEDIAN -> summary.median();
             case MAX -> summary.max();
-            case SUM -> summary.isPresent() ? Arrays.stream(values).sum() : Double.NaN;
+            case SUM ->
+                summary.isPresent()
+                        ? Arrays.stream(values).filter(Double::isFinite).sum()
+                        : Double.NaN;
         };
-        return new MetricValue(
-                rowMetric.metric(), value, summary, forks.stream().anyMatch(rowMetric.forkMetric()::isCensored));
     }
 
     /** Returns a copy whose value is the given geometric mean. */
@@ -63,7 +75,12 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         if (!isPresent()) {
             return NumberFormats.NONE;
         }
-        final String prefix = isLowerBound ? ">=" : isUncertain() ? "~" : "";
+        if ((value == 0 || forks.max() == 0) && metric.id().equals(Metrics.BREAK_EVEN.id())) {
+            return "never";
+        }
+        // A comparison raises smaller values to the metric's floor.
+        final boolean isRaised = value == metric.floor() && forks.max() < value;
+        final String prefix = isRaised ? "<" : isLowerBound ? ">=" : isUncertain() ? "~" : "";
         return prefix
                 + switch (metric.unit()) {
                     case "ns", "ns/op" -> NumberFormats.duration(value);
@@ -73,10 +90,9 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
                         value == Math.rint(value) && value < 100 ? "" + Math.round(value) : NumberFormats.count(value);
                     case "fraction" -> NumberFormats.percent(value);
                     case "B" -> Math.round(value) + " B";
-                    // Comparisons round an allocation below 1 B/op up to 1, so display that value as "<1".
                     case "B/op" ->
-                        (value == 1 && forks.max() < 1
-                                        ? "<1"
+                        (isRaised
+                                        ? "1"
                                         : value < 1
                                                 ? NumberFormats.bytesPerOp(value)
                                                 : NumberFormats.significant(value))
@@ -85,6 +101,17 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
                     case "B/B", "ratio", "" -> NumberFormats.significant(value);
                     default -> NumberFormats.significant(value) + ' ' + metric.unit();
                 };
+    }
+
+    /** Returns the value, the range and the number of forks, for JSON. */
+    public Fields fields() {
+        return new Fields()
+                .with("value", value)
+                .with("min", forks.min())
+                .with("max", forks.max())
+                .with("forks", forks.count())
+                .with("uncertain", isUncertain())
+                .with("lower_bound", isLowerBound);
     }
 
     /** Returns the minimum and max over the forks, or an empty string for fewer than two forks. */

@@ -26,7 +26,7 @@ public record Percentile(String latencyName, String percentileName) implements F
      * The highest reliable percentile of a time-sliced fork. The delays at slice boundaries affect more than 0.1% of
      * the messages.
      */
-    private static final double MAX_SLICED_PERCENT = 99;
+    public static final double MAX_SLICED_PERCENT = 99;
 
     private static final String RESPONSE = "response";
     private static final String SERVICE = "service";
@@ -39,12 +39,6 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public double applyAsDouble(final ForkResult fork) {
-        if (percentileName.equals("p50")
-                && (latencyName.equals(CLOSED_LOOP) || latencyName.equals(RESPONSE))
-                && fork.slicedMedianNs() > 0
-                && OpenLoopMetrics.missingCount(fork) == 0) {
-            return fork.slicedMedianNs();
-        }
         final double valueNs = reportedNs(fork);
         return Double.isNaN(valueNs) ? fromSamplesNs(fork) : valueNs;
     }
@@ -83,12 +77,16 @@ public record Percentile(String latencyName, String percentileName) implements F
             // Missing messages have the highest ranks.
             return ForkMetrics.count(fork, sizeClass.get().missing().id())
                             > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100
-                    || Saturation.isLatencyUnbounded(fork);
+                    || isUnbounded(fork);
         }
         final boolean isFromIntendedTime =
                 latencyName.equals(RESPONSE) || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER);
-        return isFromIntendedTime
-                && (OpenLoopMetrics.isCensored(fork, percentileName) || Saturation.isLatencyUnbounded(fork));
+        return isFromIntendedTime && (OpenLoopMetrics.isCensored(fork, percentileName) || isUnbounded(fork));
+    }
+
+    /** Returns whether the fork was overloaded, so that a longer fork would have higher latencies. */
+    private static boolean isUnbounded(final ForkResult fork) {
+        return Saturation.isLatencyUnbounded(fork) || !OpenLoopMetrics.isRateSustained(fork);
     }
 
     private double percent() {

@@ -30,8 +30,8 @@ public record RowMetric(Metric metric, ForkMetric forkMetric) {
         return forkMetric.applyAsDouble(fork);
     }
 
-    /** Returns the value to use in a ratio. Allocation below one byte per message is background noise and counts as 1. */
+    /** Returns the value to use in a ratio: at least the metric's floor. */
     public double clampForRatio(final double value) {
-        return unit().equals("B/op") && value < 1 ? 1 : value;
+        return Math.max(metric.floor(), value);
     }
 }

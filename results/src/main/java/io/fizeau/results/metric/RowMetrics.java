@@ -1,11 +1,9 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.SizeClass;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,31 +59,9 @@ public final class RowMetrics {
         return new RowMetric(metric, MetricReaders.of(row, metric));
     }
 
-    /**
-     * Like {@link #read}, but excludes the latencies of open-loop forks that did not sustain the offered rate, because
-     * those latencies grow with the duration of the fork. On an impaired link, a backlog is part of the result, so no
-     * fork is excluded.
-     */
-    public static RowMetric reported(final Row row, final Metric metric) {
-        final RowMetric rowMetric = read(row, metric);
-        final boolean isLatency = Metrics.PERCENTILES.contains(metric.id())
-                || metric.equals(Metrics.SCHEDULE_LAG)
-                || (SizeClass.ofMetric(metric.id()).isPresent() && metric.unit().equals("ns"));
-        return isLatency
-                        && OpenLoopMetrics.isOpenLoop(row)
-                        && !row.key().params().containsKey("impair")
-                ? new RowMetric(metric, rowMetric.forkMetric().where(RowMetrics::hasReportableLatency))
-                : rowMetric;
-    }
-
-    /** Returns whether the load was sustained, or a slow subscriber prevented that, which is part of the result. */
-    private static boolean hasReportableLatency(final ForkResult fork) {
-        return Saturation.isHeldBack(fork) || (OpenLoopMetrics.isRateSustained(fork) && !Saturation.isSaturated(fork));
-    }
-
-    /** Returns the value that tables report for a row: the {@link #reported} metric, aggregated over its forks. */
+    /** Returns the value that tables report for a row: the metric, aggregated over all its successful forks. */
     public static MetricValue value(final Row row, final Metric metric) {
-        return MetricValue.of(reported(row, metric), row.successfulForks());
+        return MetricValue.of(read(row, metric), row.successfulForks());
     }
 
     private static Stream<RowMetric> filterWithValues(final Row row, final Stream<Metric> metrics) {

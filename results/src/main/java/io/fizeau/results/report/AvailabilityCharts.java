@@ -2,11 +2,10 @@ package io.fizeau.results.report;
 
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.ClusterMetrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +43,7 @@ final class AvailabilityCharts {
                         DisturbanceKind.FAULT.label(),
                         Palette.NEUTRAL,
                         SeriesKind.INTERVALS,
-                        List.of(
-                                new ChartPoint(0, Summary.of(), true, ""),
-                                new ChartPoint(faultNs / NS_PER_MS, Summary.of(), true, "")))));
+                        List.of(ChartPoint.at(0, Double.NaN), ChartPoint.at(faultNs / NS_PER_MS, Double.NaN)))));
         return new Chart(
                 scenario.fullTitle() + ": availability.",
                 "The commands that got a response within half an election timeout, by intended send time. The fault"
@@ -58,17 +55,14 @@ final class AvailabilityCharts {
     }
 
     private static List<ChartPoint> points(final Row row, final boolean isValid) {
-        final Map<Long, String> idsByOffsetNs = new TreeMap<>();
-        RowMetrics.of(row)
-                .forEach(metric -> ClusterMetrics.timelineOffsetNs(metric.id())
-                        .ifPresent(offsetNs -> idsByOffsetNs.put(offsetNs, metric.id())));
-        return idsByOffsetNs.entrySet().stream()
-                .map(bin -> new ChartPoint(
-                        bin.getKey() / NS_PER_MS,
-                        ForkMetrics.summarize(
-                                row, fork -> Math.rint(PERCENT * ForkMetrics.secondary(fork, bin.getValue()))),
-                        isValid,
-                        ""))
-                .toList();
+        final Map<Long, ChartPoint> pointsByOffsetNs = new TreeMap<>();
+        for (final RowMetric bin : RowMetrics.of(row)) {
+            ClusterMetrics.timelineOffsetNs(bin.id())
+                    .ifPresent(offsetNs -> pointsByOffsetNs.put(
+                            offsetNs,
+                            ChartPoint.of(offsetNs / NS_PER_MS, RowMetrics.value(row, bin.metric()), isValid, "")
+                                    .times(PERCENT)));
+        }
+        return List.copyOf(pointsByOffsetNs.values());
     }
 }

@@ -13,8 +13,6 @@ record Chart(
         String title, String description, ChartAxis x, ChartAxis y, List<String> categories, List<ChartSeries> series) {
     /** Returns whether any point has a value. */
     boolean isDrawable() {
-        return series.stream()
-                .flatMap(line -> line.points().stream())
-                .anyMatch(point -> point.y().isPresent());
+        return series.stream().flatMap(line -> line.points().stream()).anyMatch(point -> Double.isFinite(point.y()));
     }
 }

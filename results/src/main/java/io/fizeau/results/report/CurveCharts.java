@@ -5,13 +5,14 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.math.BigDecimal;
@@ -21,11 +22,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds percentile charts: the median over a row's forks at each percentile, with a min-max band. Not thread-safe. */
+/** Builds percentile charts: the geometric mean over a row's forks at each percentile, with a min-max band. Not thread-safe. */
 final class CurveCharts {
     private static final double MIN_TAIL_PERCENTILE = 90;
-    static final String DESCRIPTION = "Line: median over forks at each percentile; band: min to max over all forks."
-            + " A line ends where fewer than half of the forks have ten samples beyond the percentile.";
+    private static final Metric LATENCY = Metric.lowerIsBetter("latency", "latency", "ns");
+    static final String DESCRIPTION =
+            "Line: geometric mean over forks at each percentile; band: min to max over all forks."
+                    + " A line ends where fewer than half of the forks have ten samples beyond the percentile.";
 
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -84,11 +87,13 @@ final class CurveCharts {
             final long certainCount =
                     curvePoints.stream().filter(point -> !point.isUncertain()).count();
             if (!curvePoints.isEmpty() && 2 * certainCount >= curvePoints.size()) {
-                points.add(new ChartPoint(
+                points.add(ChartPoint.of(
                         percentile,
-                        Summary.of(curvePoints.stream()
-                                .mapToDouble(CurvePoint::valueNs)
-                                .toArray()),
+                        MetricValue.of(
+                                LATENCY,
+                                curvePoints.stream()
+                                        .mapToDouble(CurvePoint::valueNs)
+                                        .toArray()),
                         isValid,
                         percentile < MIN_TAIL_PERCENTILE
                                 ? ""

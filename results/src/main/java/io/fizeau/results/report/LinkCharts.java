@@ -4,13 +4,12 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
@@ -66,7 +65,7 @@ final class LinkCharts {
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, members) -> charts.add(new Chart(
                 "Goodput vs. loss, " + title + '.',
-                "Payload rate at the receiver. Line: median over forks; band: min to max. Dotted: predictions of the"
+                "Payload rate at the receiver. Line: geometric mean over forks; band: min to max. Dotted: predictions of the"
                         + " Mathis, PFTK and CUBIC models for TCP's parameters on that link.",
                 new ChartAxis("loss", AxisUnit.PERCENT, AxisScale.LOG),
                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
@@ -89,8 +88,8 @@ final class LinkCharts {
                 SeriesKind.MEASURED,
                 seriesRows.stream()
                         .sorted(Comparator.comparingDouble(row -> lossPercent(row.key())))
-                        .map(row -> new ChartPoint(
-                                lossPercent(row.key()), summarize(row, "goodput"), isValid(run, row), ""))
+                        .map(row -> ChartPoint.of(
+                                lossPercent(row.key()), RowMetrics.value(row, Metrics.GOODPUT), isValid(run, row), ""))
                         .toList())));
         series.addAll(modelSeries(members.stream().map(ScenarioMember::row).toList()));
         return series;
@@ -104,19 +103,20 @@ final class LinkCharts {
                 if (rowMetric.id().startsWith(MODEL_PREFIX)) {
                     models.computeIfAbsent(rowMetric.id(), name -> new TreeMap<>())
                             .computeIfAbsent(lossPercent(row.key()), loss -> new ArrayList<>())
-                            .add(ForkMetrics.summarize(row, rowMetric.forkMetric())
-                                    .median());
+                            .add(RowMetrics.value(row, rowMetric.metric()).value());
                 }
             }
         }
         final List<ChartSeries> series = new ArrayList<>();
         models.forEach((name, values) -> {
             final List<ChartPoint> points = new ArrayList<>();
-            values.forEach((loss, predictions) -> points.add(new ChartPoint(
+            values.forEach((loss, predictions) -> points.add(ChartPoint.of(
                     loss,
-                    Summary.of(predictions.stream()
-                            .mapToDouble(Double::doubleValue)
-                            .toArray()),
+                    MetricValue.of(
+                            Metrics.MODEL_GOODPUT,
+                            predictions.stream()
+                                    .mapToDouble(Double::doubleValue)
+                                    .toArray()),
                     true,
                     "")));
             series.add(new ChartSeries(
@@ -165,25 +165,18 @@ final class LinkCharts {
         final List<ChartSeries> series = new ArrayList<>();
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
             if (rowMetric.id().startsWith(DELAY_MODEL_PREFIX)) {
-                final double delayNs =
-                        ForkMetrics.summarize(row, rowMetric.forkMetric()).median() * NS_PER_MS;
+                final double delayNs = RowMetrics.value(row, rowMetric.metric()).value() * NS_PER_MS;
                 series.add(new ChartSeries(
                         "model: " + rowMetric.id().substring(DELAY_MODEL_PREFIX.length()) + " of "
                                 + row.key().transport(),
                         colour,
                         SeriesKind.MODEL,
                         List.of(
-                                new ChartPoint(points.get(0).x(), Summary.of(delayNs), true, ""),
-                                new ChartPoint(points.get(points.size() - 1).x(), Summary.of(delayNs), true, ""))));
+                                ChartPoint.at(points.get(0).x(), delayNs),
+                                ChartPoint.at(points.get(points.size() - 1).x(), delayNs))));
             }
         }
         return series;
-    }
-
-    private static Summary summarize(final Row row, final String metricId) {
-        return RowMetrics.find(row, metricId)
-                .map(rowMetric -> ForkMetrics.summarize(row, rowMetric.forkMetric()))
-                .orElse(Summary.of());
     }
 
     private static boolean isValid(final Run run, final Row row) {

@@ -4,8 +4,8 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.table.RateOutcome;
@@ -23,18 +23,18 @@ final class LoadCharts {
     static final String P99_TITLE = ": p99 vs. load.";
 
     private static final String DESCRIPTION =
-            "Latency is measured from the intended send time. Line: median over forks; band: min to"
-                    + " max. Rates that were not sustained have no latency.";
+            "Latency is measured from the intended send time. Line: geometric mean over forks; band: min to"
+                    + " max. At a rate that a fork did not sustain, the latency is a lower bound.";
 
     private LoadCharts() {}
 
     /** One transport at one rate. */
     private record LoadPoint(
             double offeredPerSecond,
-            Summary sentPerSecond,
-            Summary p50Ns,
-            Summary p99Ns,
-            Summary p999Ns,
+            MetricValue sentPerSecond,
+            MetricValue p50Ns,
+            MetricValue p99Ns,
+            MetricValue p999Ns,
             boolean isValid,
             String note) {}
 
@@ -92,10 +92,10 @@ final class LoadCharts {
                             .computeIfAbsent(member.name(), name -> new ArrayList<>())
                             .add(new LoadPoint(
                                     rate,
-                                    evaluation.value(member, Metrics.SEND_RATE).forks(),
-                                    evaluation.value(member, Metrics.P50).forks(),
-                                    evaluation.value(member, Metrics.P99).forks(),
-                                    evaluation.value(member, Metrics.P999).forks(),
+                                    evaluation.value(member, Metrics.SEND_RATE),
+                                    evaluation.value(member, Metrics.P50),
+                                    evaluation.value(member, Metrics.P99),
+                                    evaluation.value(member, Metrics.P999),
                                     evaluation.validity(member).isValid(),
                                     ""));
                 }
@@ -107,7 +107,7 @@ final class LoadCharts {
     private static Chart latencyChart(
             final String title,
             final Map<String, List<LoadPoint>> loadPoints,
-            final Function<LoadPoint, Summary> metric,
+            final Function<LoadPoint, MetricValue> metric,
             final Palette palette) {
         return new Chart(
                 title,
@@ -126,7 +126,7 @@ final class LoadCharts {
                 .map(LoadPoint::offeredPerSecond)
                 .distinct()
                 .sorted()
-                .map(rate -> new ChartPoint(rate, Summary.of(rate), true, ""))
+                .map(rate -> ChartPoint.at(rate, rate))
                 .toList();
         series.add(new ChartSeries("offered rate", Palette.NEUTRAL, SeriesKind.MODEL, idealPoints));
         return new Chart(
@@ -142,18 +142,9 @@ final class LoadCharts {
         return new ChartAxis("offered", AxisUnit.COUNT, AxisScale.LOG);
     }
 
-    private static ChartPoint chartPoint(final LoadPoint load, final Summary metric) {
-        final String uncertaintyNote = metric.isMedianUncertain() ? "uncertain (~)" : "";
-        return new ChartPoint(
-                load.offeredPerSecond(),
-                metric,
-                load.isValid(),
-                Document.joinNonEmpty("; ", load.note(), uncertaintyNote));
-    }
-
     private static List<ChartSeries> toSeries(
             final Map<String, List<LoadPoint>> loadPoints,
-            final Function<LoadPoint, Summary> metric,
+            final Function<LoadPoint, MetricValue> metric,
             final Palette palette) {
         return loadPoints.entrySet().stream()
                 .map(line -> new ChartSeries(
@@ -161,7 +152,8 @@ final class LoadCharts {
                         palette.colour(line.getKey()),
                         SeriesKind.MEASURED,
                         line.getValue().stream()
-                                .map(load -> chartPoint(load, metric.apply(load)))
+                                .map(load -> ChartPoint.of(
+                                        load.offeredPerSecond(), metric.apply(load), load.isValid(), load.note()))
                                 .toList()))
                 .toList();
     }

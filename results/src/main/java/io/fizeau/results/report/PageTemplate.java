@@ -133,14 +133,14 @@ final class PageTemplate {
 
     private static void addPoint(final ArrayNode pointsNode, final ChartPoint point) {
         final ArrayNode node = pointsNode.addArray().add(withoutExponent(BigDecimal.valueOf(point.x())));
-        if (!point.y().isPresent()) {
+        if (!Double.isFinite(point.y())) {
             return;
         }
-        node.add(rounded(point.y().median()));
-        if (point.y().min() == point.y().max() && point.valid() && point.note().isEmpty()) {
+        node.add(rounded(point.y()));
+        if (point.min() == point.max() && point.valid() && point.note().isEmpty()) {
             return;
         }
-        node.add(rounded(point.y().min())).add(rounded(point.y().max())).add(point.valid() ? 1 : 0);
+        node.add(rounded(point.min())).add(rounded(point.max())).add(point.valid() ? 1 : 0);
         if (!point.note().isEmpty()) {
             node.add(point.note());
         }

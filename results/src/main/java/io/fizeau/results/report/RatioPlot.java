@@ -7,7 +7,6 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.table.RunTable;
@@ -96,7 +95,7 @@ final class RatioPlot {
         y += LINE_HEIGHT - RADIUS;
         final LogAxis forkAxis = new LogAxis(DoubleStream.of(values), forksLeft, PANEL_WIDTH);
         drawText(forksLeft + PANEL_WIDTH / 2.0, y, MUTED, metric.label() + " of each fork" + direction(metric));
-        drawGrid(forkAxis, members.size(), tick -> new MetricValue(metric, tick, Summary.of(tick), false).text());
+        drawGrid(forkAxis, members.size(), tick -> MetricValue.of(metric, tick).text());
         final double[] ratios = members.stream()
                 .flatMap(member -> evaluation.comparison(member, metric).stream())
                 .flatMapToDouble(RatioPlot::ratioAndBounds)
@@ -195,7 +194,7 @@ final class RatioPlot {
 
     private static DoubleStream forkValues(final ScenarioMember member, final Metric metric) {
         return member.row().successfulForks().stream()
-                .mapToDouble(RowMetrics.reported(member.row(), metric).forkMetric())
+                .mapToDouble(RowMetrics.read(member.row(), metric).forkMetric())
                 .filter(RatioPlot::isPlausible);
     }
 

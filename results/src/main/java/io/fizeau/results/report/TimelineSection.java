@@ -11,7 +11,6 @@ import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.TimelineBin;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ final class TimelineSection {
     private static ForkResult medianFork(final ScenarioMember member, final Metric metric) {
         final List<ForkResult> forks = forksWithTimeline(member).stream()
                 .sorted(Comparator.comparingDouble(
-                        RowMetrics.reported(member.row(), metric).forkMetric()))
+                        RowMetrics.read(member.row(), metric).forkMetric()))
                 .toList();
         return forks.get(forks.size() / 2);
     }
@@ -141,7 +140,9 @@ final class TimelineSection {
                 if (durationNs > 0) {
                     points.addAll(
                             kind == DisturbanceKind.FAULT
-                                    ? List.of(point(timeSeconds), point(timeSeconds + durationNs / NS_PER_SECOND))
+                                    ? List.of(
+                                            point(timeSeconds, Double.NaN),
+                                            point(timeSeconds + durationNs / NS_PER_SECOND, Double.NaN))
                                     : List.of(point(timeSeconds, (double) durationNs)));
                 }
             }
@@ -170,7 +171,7 @@ final class TimelineSection {
         for (final TimelineBin bin : bins) {
             if (bin.count() > 0) {
                 if (bin.startEpochUs() - previousEndUs > bin.widthUs() / 2) {
-                    points.add(point((previousEndUs - originUs) / US_PER_SECOND));
+                    points.add(point((previousEndUs - originUs) / US_PER_SECOND, Double.NaN));
                 }
                 points.add(point((bin.startEpochUs() - originUs) / US_PER_SECOND, (double) latencyNs.applyAsLong(bin)));
                 previousEndUs = bin.startEpochUs() + bin.widthUs();
@@ -179,8 +180,8 @@ final class TimelineSection {
         return points;
     }
 
-    private static ChartPoint point(final double timeSeconds, final double... valueNs) {
-        return new ChartPoint(Math.rint(timeSeconds * 1e4) / 1e4, Summary.of(valueNs), true, "");
+    private static ChartPoint point(final double timeSeconds, final double valueNs) {
+        return ChartPoint.at(Math.rint(timeSeconds * 1e4) / 1e4, valueNs);
     }
 
     /** Merges bins by time, so that a gap stays a gap. */

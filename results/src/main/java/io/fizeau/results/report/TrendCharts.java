@@ -6,7 +6,6 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -129,13 +128,7 @@ final class TrendCharts {
     }
 
     private static ChartPoint point(final double x, final MetricValue value, final boolean isValid) {
-        final double factor = value.metric().unit().equals("ms") ? NS_PER_MS : 1;
-        final Summary forks = value.forks();
-        return new ChartPoint(
-                x,
-                new Summary(forks.count(), factor * value.value(), factor * forks.min(), factor * forks.max()),
-                isValid,
-                value.isLowerBound() ? "lower bound (>=)" : value.isUncertain() ? "uncertain (~)" : "");
+        return ChartPoint.of(x, value, isValid, "").times(value.metric().unit().equals("ms") ? NS_PER_MS : 1);
     }
 
     private static ChartAxis yAxis(final Metric metric) {

@@ -11,8 +11,10 @@ import java.util.Optional;
  *     default.
  * @param variants the compared variants; empty if the run compares only the parameters that its suites declare.
  * @param order the planned values of each compared parameter.
+ * @param checks the options that decide the verdicts and the exit status.
  */
-public record ComparisonPlan(String baseline, List<Variant> variants, Map<String, List<String>> order) {
+public record ComparisonPlan(
+        String baseline, List<Variant> variants, Map<String, List<String>> order, RunChecks checks) {
     /** Returns the variant with the given name, if there is one. */
     public Optional<Variant> variant(final String name) {
         return variants.stream().filter(variant -> variant.name().equals(name)).findFirst();

@@ -14,4 +14,7 @@ import java.util.Map;
  * @param notes additional metadata, such as the CPU affinity.
  */
 public record ForkEntry(
-        int index, int round, String file, RowKey key, boolean ok, String reason, Map<String, String> notes) {}
+        int index, int round, String file, RowKey key, boolean ok, String reason, Map<String, String> notes) {
+    /** The note of a fork in which the transport corrupted a message, or violated its guarantees of delivery. */
+    public static final String DELIVERY_FAULT_NOTE = "deliveryFault";
+}

@@ -9,22 +9,11 @@ import java.util.Optional;
  * @param result JMH's result; empty for a failed fork.
  * @param indexInResult the index of this fork in {@code result}; 0 in a run folder, where each file holds one fork.
  * @param latencies the recorded histograms; available only in a run folder.
- * @param slicedMedianNs the p50 of a time-sliced fork, adjusted for changes in host speed that affected all forks of
- *     its slice group; otherwise NaN.
  */
-public record ForkResult(
-        ForkEntry entry,
-        Optional<JmhResult> result,
-        int indexInResult,
-        RecordedLatencies latencies,
-        double slicedMedianNs) {
+public record ForkResult(ForkEntry entry, Optional<JmhResult> result, int indexInResult, RecordedLatencies latencies) {
     /** Creates a fork without histogram logs. */
     public ForkResult(final ForkEntry entry, final Optional<JmhResult> result, final int indexInResult) {
-        this(entry, result, indexInResult, RecordedLatencies.NONE, Double.NaN);
-    }
-
-    ForkResult withSlicedMedian(final double medianNs) {
-        return new ForkResult(entry, result, indexInResult, latencies, medianNs);
+        this(entry, result, indexInResult, RecordedLatencies.NONE);
     }
 
     /** Returns the data of the primary result; empty for a failed fork. */

@@ -83,7 +83,17 @@ final class ManifestReader {
         return new ComparisonPlan(
                 text(root, "baseline"),
                 root.path("variants").valueStream().map(ManifestReader::variant).toList(),
-                order);
+                order,
+                checks(root.path("checks")));
+    }
+
+    private static RunChecks checks(final JsonNode node) {
+        final double threshold = number(node, "threshold");
+        return new RunChecks(
+                texts(node.path("metrics")),
+                Double.isNaN(threshold) ? 0 : threshold,
+                flag(node, "failOnRegression", false),
+                flag(node, "strict", false));
     }
 
     private static Variant variant(final JsonNode node) {
@@ -94,6 +104,7 @@ final class ManifestReader {
                 texts(node.path("plugins")),
                 text(node, "java"),
                 texts(node.path("jvmArgs")),
+                text(node, "codeHash"),
                 textMap(node.path("build")),
                 textMap(node.path("jvm")),
                 textMap(node.path("server")),

@@ -59,4 +59,9 @@ public record Run(
                 ? location.toAbsolutePath().normalize()
                 : List.of(manifest.startedAt(), manifest.endedAt(), manifest.label());
     }
+
+    /** Returns whether the run finished and all its files are readable, so that a failed fork did fail by itself. */
+    public boolean isIntact() {
+        return manifest.complete() && problems.isEmpty();
+    }
 }

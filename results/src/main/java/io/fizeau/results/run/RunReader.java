@@ -51,6 +51,22 @@ public final class RunReader {
     }
 
     /**
+     * Reads only the latest fork of a run, as a row of one fork.
+     *
+     * @throws ResultsException if the folder cannot be read.
+     */
+    public static Optional<Row> readLastFork(final Path folder) {
+        final RunFiles files = RunFiles.open(folder);
+        final Manifest manifest = ManifestReader.read(manifestJson(files), files);
+        if (manifest.forks().isEmpty()) {
+            return Optional.empty();
+        }
+        final ForkEntry entry = manifest.forks().get(manifest.forks().size() - 1);
+        return Optional.of(rows(Map.of(entry.key(), List.of(readFork(files, entry))), manifest)
+                .get(0));
+    }
+
+    /**
      * Reads the manifest as JSON, including fields that {@link Manifest} lacks. The caller owns the tree.
      *
      * @throws ResultsException if there is no readable manifest.
@@ -82,9 +98,9 @@ public final class RunReader {
         }
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // Parsing the fork files dominates the read time, and there may be thousands.
-        final List<ForkResult> forks = Slices.withFittedMedians(manifest.forks().parallelStream()
+        final List<ForkResult> forks = manifest.forks().parallelStream()
                 .map(entry -> readFork(files, entry))
-                .toList());
+                .toList();
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
             rows.computeIfAbsent(fork.entry().key(), key -> new ArrayList<>()).add(fork);
@@ -117,8 +133,7 @@ public final class RunReader {
                     entry,
                     Optional.of(result),
                     0,
-                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result)),
-                    Double.NaN);
+                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result)));
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());
             final ForkEntry failedEntry = new ForkEntry(

@@ -1,13 +1,5 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.stats.Summary;
-import io.fizeau.results.stats.TwoWayFit;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-
 /**
  * Accessors for the data of a time-sliced fork. The forks of a slice group run interleaved, and each JMH iteration is
  * one slice. A cycle runs one slice of each fork, so slices with the same index belong to the same cycle. The secondary
@@ -16,9 +8,6 @@ import java.util.stream.Collectors;
 public final class Slices {
     /** The secondary result with the duration of a slice. */
     public static final String DURATION = "slice:duration";
-
-    /** The secondary result with the median latency of a slice. */
-    public static final String MEDIAN = "slice:median";
 
     /** The secondary result with the time from the end of the group's previous slice to the start of a slice's lead-in. */
     public static final String BOUNDARY = "slice:boundary";
@@ -58,40 +47,5 @@ public final class Slices {
         return intervals.forks().isEmpty()
                 ? 0
                 : intervals.forks().get(0).iterations().size();
-    }
-
-    private static List<Object> groupKey(final ForkResult fork) {
-        return List.of(fork.entry().round(), fork.entry().key().benchmark(), fork.note(GROUP_NOTE));
-    }
-
-    /** Returns the forks in the same order, with {@link ForkResult#slicedMedianNs()} set where a group has slice medians. */
-    static List<ForkResult> withFittedMedians(final List<ForkResult> forks) {
-        final Map<ForkEntry, Double> fittedMedians = new HashMap<>();
-        forks.stream()
-                .filter(fork -> !fork.note(GROUP_NOTE).isEmpty() && hasMedians(fork))
-                .collect(Collectors.groupingBy(fork -> List.of(groupKey(fork), values(fork, MEDIAN).length)))
-                .values()
-                .stream()
-                .filter(group -> group.size() > 1)
-                .forEach(group -> {
-                    final double[][] medians =
-                            group.stream().map(fork -> values(fork, MEDIAN)).toArray(double[][]::new);
-                    final double[] fit = TwoWayFit.rowValues(medians);
-                    for (int i = 0; i < fit.length; i++) {
-                        final Summary forkSummary = Summary.of(medians[i]);
-                        fittedMedians.put(
-                                group.get(i).entry(), Math.max(forkSummary.min(), Math.min(forkSummary.max(), fit[i])));
-                    }
-                });
-        return fittedMedians.isEmpty()
-                ? forks
-                : forks.stream()
-                        .map(fork -> fork.withSlicedMedian(fittedMedians.getOrDefault(fork.entry(), Double.NaN)))
-                        .toList();
-    }
-
-    private static boolean hasMedians(final ForkResult fork) {
-        final double[] medians = values(fork, MEDIAN);
-        return medians.length > 0 && Arrays.stream(medians).allMatch(ns -> ns > 0 && Double.isFinite(ns));
     }
 }

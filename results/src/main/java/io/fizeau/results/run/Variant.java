@@ -12,6 +12,7 @@ import java.util.Map;
  * @param plugins the plug-ins, as the user specified them.
  * @param java the JDK, as the user specified it; empty for the default.
  * @param jvmArgs the JVM options, as the user specified them.
+ * @param codeHash the content hash of its build and plug-ins; empty if it is unknown.
  * @param build the version, commit and hash of the variant's build.
  * @param jvm the metadata that the client's JVM reported.
  * @param server the metadata that the server's JVM reported.
@@ -24,6 +25,7 @@ public record Variant(
         List<String> plugins,
         String java,
         List<String> jvmArgs,
+        String codeHash,
         Map<String, String> build,
         Map<String, String> jvm,
         Map<String, String> server,
@@ -31,11 +33,11 @@ public record Variant(
     /** The key of a row's parameters that holds the name of its variant. */
     public static final String PARAMETER = "variant";
 
-    /** Returns whether both variants have the same definition, as in an A/A run. */
+    /** Returns whether both variants run the same code with the same settings, as in an A/A run. */
     public boolean isIdenticalTo(final Variant other) {
         return transport.equals(other.transport)
-                && against.equals(other.against)
-                && plugins.equals(other.plugins)
+                && ((against.equals(other.against) && plugins.equals(other.plugins))
+                        || (!codeHash.isEmpty() && codeHash.equals(other.codeHash)))
                 && java.equals(other.java)
                 && jvmArgs.equals(other.jvmArgs);
     }

@@ -92,9 +92,9 @@ public record SloCheck(SloVerdict verdict, String reason) {
                 return fails(exceeding.get() + " over " + NumberFormats.duration((double) limit.limitNs()));
             }
         }
-        final double maxNs = RowMetrics.reported(row, Metrics.MAX).forkMetric().applyAsDouble(fork);
+        final double maxNs = RowMetrics.read(row, Metrics.MAX).forkMetric().applyAsDouble(fork);
         for (final SloLimit limit : limits) {
-            final ForkMetric latency = RowMetrics.reported(row, limit.metric()).forkMetric();
+            final ForkMetric latency = RowMetrics.read(row, limit.metric()).forkMetric();
             // If every message was within the limit, neither stalls nor a small sample put that in doubt.
             final boolean isCertain = maxNs <= limit.limitNs() || !latency.isUncertain(fork);
             if (Double.isNaN(latency.applyAsDouble(fork)) || !isCertain || latency.isCensored(fork)) {
@@ -109,7 +109,7 @@ public record SloCheck(SloVerdict verdict, String reason) {
         for (int i = Metrics.PERCENTILES.indexOf(limit.name()); i >= 0; i--) {
             final String name = Metrics.PERCENTILES.get(i);
             final ForkMetric latency =
-                    RowMetrics.reported(row, Metrics.percentile(name)).forkMetric();
+                    RowMetrics.read(row, Metrics.percentile(name)).forkMetric();
             if (latency.applyAsDouble(fork) > limit.limitNs() && !latency.isUncertain(fork)) {
                 return Optional.of(name);
             }

@@ -68,6 +68,7 @@ final class PartFiles {
     /** Clusters records by the usual filter columns, so that a query for one metric can skip the others. */
     private static String orderByClause(final StoreTable table) {
         return switch (table) {
+            case METRICS -> " ORDER BY metric, run, row";
             case FORKS -> " ORDER BY metric, run, row, fork";
             case PERCENTILES -> " ORDER BY latency, run, row, fork, percentile";
             case ROWS, FINDINGS -> " ORDER BY run, row";

@@ -1,7 +1,10 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.metric.RowMetric;
@@ -30,12 +33,14 @@ import org.jspecify.annotations.Nullable;
 /** Converts a run to table records, using the same metrics and validity rules as all other commands. */
 final class RunRecords {
     private final Run run;
+    private final RunEvaluation evaluation;
     private final String runName;
     private final RecordSink sink;
     private final List<String> problems = new ArrayList<>();
 
     private RunRecords(final Run run, final String runName, final RecordSink sink) {
         this.run = run;
+        this.evaluation = RunEvaluation.of(run);
         this.runName = runName;
         this.sink = sink;
     }
@@ -108,7 +113,8 @@ final class RunRecords {
 
     private void addRow(final long rowIndex, final Row row) {
         final RowKey key = row.key();
-        final Validity validity = Validity.of(run, row);
+        final ScenarioMember member = evaluation.scenario(key).member(key);
+        final Validity validity = evaluation.validity(member);
         final long successfulForkCount = row.successfulForks().size();
         sink.add(
                 StoreTable.ROWS,
@@ -131,6 +137,7 @@ final class RunRecords {
                 textOrNull(String.join("; ", validity.warnings())));
         validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
+            addMetric(rowIndex, key, evaluation.value(member, rowMetric.metric()), validity.isValid());
             for (final ForkResult fork : row.successfulForks()) {
                 addFork(rowIndex, row, fork, rowMetric, validity.isValid());
             }
@@ -142,6 +149,23 @@ final class RunRecords {
                 addPercentile(rowIndex, row, curve, point, validity.isValid());
             }
         }
+    }
+
+    private void addMetric(final long rowIndex, final RowKey key, final MetricValue value, final boolean isValid) {
+        addRowRecord(
+                StoreTable.METRICS,
+                rowIndex,
+                key,
+                value.metric().id(),
+                textOrNull(value.metric().unit()),
+                value.metric().better().label(),
+                finiteOrNull(value.value()),
+                finiteOrNull(value.forks().min()),
+                finiteOrNull(value.forks().max()),
+                (long) value.forks().count(),
+                isValid,
+                value.isUncertain(),
+                value.isLowerBound());
     }
 
     private void addFork(

@@ -26,6 +26,10 @@ public enum StoreTable {
     /** One record per finding of a row. */
     FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),
+    /** One record per row and metric, with the value that the tables print. */
+    METRICS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
+            + " impair VARCHAR, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, min DOUBLE, max DOUBLE,"
+            + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN"),
     /** One record per fork and metric. */
     FORKS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE,"

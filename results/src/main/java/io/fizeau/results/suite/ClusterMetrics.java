@@ -11,6 +11,13 @@ public final class ClusterMetrics {
 
     /** The mean time from the submission of a command to its response. Unlike the median, it includes loss recovery. */
     public static final Metric MEAN_COMMIT_TIME = Metric.lowerIsBetter("consensus:mean", "mean commit time", "ns");
+    /** The note of a fork whose protocol has no client that can read from a deposed leader. */
+    public static final String NO_PROBE_NOTE = "staleReadsUnchecked";
+
+    /** The slowest commit of a fork, which includes log compaction. */
+    public static final Metric SLOWEST_COMMIT =
+            Metrics.tail(Metric.lowerIsBetter("service:max", "slowest commit", "ns"));
+
     /** The client's retransmissions per command. */
     public static final Metric RETRIES = Metrics.fraction("consensus:retries");
 
@@ -20,7 +27,8 @@ public final class ClusterMetrics {
     public static final Metric MAX_UNAVAILABILITY =
             Metrics.duration("failover:maxGap").withAggregation(Aggregation.MAX);
     /** The fraction of the commands scheduled during a fault that got a response within half an election timeout. */
-    public static final Metric AVAILABILITY = Metrics.fraction("failover:availability");
+    public static final Metric AVAILABILITY = Metric.higherIsBetter("failover:availability", "availability", "fraction")
+            .withFloor(0.01);
     /** The time from the end of a fault until every node has applied a command that was submitted after it. */
     public static final Metric CATCH_UP = Metric.lowerIsBetter("failover:catchUp", "catch-up time", "ns");
     /** The part of the catch-up time in which a process starts and recovers its log. */

@@ -12,9 +12,18 @@ import java.util.Objects;
  *     for a fraction.
  * @param better whether lower or higher values are better.
  * @param threshold the default equivalence margin, as a fraction greater than 0 and at most 1.
+ * @param floor the value up to which smaller values are raised in a ratio, because they do not differ in practice; 0 for
+ *     none.
  */
 public record Metric(
-        String id, String label, String unit, MetricDirection better, Aggregation aggregation, double threshold) {
+        String id,
+        String label,
+        String unit,
+        MetricKind kind,
+        MetricDirection better,
+        Aggregation aggregation,
+        double threshold,
+        double floor) {
     /** The equivalence margin of a metric that declares no other. */
     public static final double DEFAULT_THRESHOLD = 0.03;
 
@@ -23,6 +32,7 @@ public record Metric(
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(label, "label");
         Objects.requireNonNull(unit, "unit");
+        Objects.requireNonNull(kind, "kind");
         Objects.requireNonNull(better, "better");
         Objects.requireNonNull(aggregation, "aggregation");
         if (!(threshold > 0 && threshold <= 1)) {
@@ -33,26 +43,53 @@ public record Metric(
 
     /** Declares a positive metric for which lower is better. */
     public static Metric lowerIsBetter(final String id, final String label, final String unit) {
-        return new Metric(id, label, unit, MetricDirection.LOWER, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
+        return new Metric(
+                id,
+                label,
+                unit,
+                MetricKind.CENTRAL,
+                MetricDirection.LOWER,
+                Aggregation.GEOMETRIC_MEAN,
+                DEFAULT_THRESHOLD,
+                0);
     }
 
     /** Declares a positive metric for which higher is better. */
     public static Metric higherIsBetter(final String id, final String label, final String unit) {
-        return new Metric(id, label, unit, MetricDirection.HIGHER, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
+        return new Metric(
+                id,
+                label,
+                unit,
+                MetricKind.CENTRAL,
+                MetricDirection.HIGHER,
+                Aggregation.GEOMETRIC_MEAN,
+                DEFAULT_THRESHOLD,
+                0);
     }
 
     /** Declares a metric that is reported as the median over forks and never gets a verdict. */
     public static Metric descriptive(final String id, final String unit) {
-        return new Metric(id, id, unit, MetricDirection.NEITHER, Aggregation.MEDIAN, DEFAULT_THRESHOLD);
+        return new Metric(
+                id, id, unit, MetricKind.CENTRAL, MetricDirection.NEITHER, Aggregation.MEDIAN, DEFAULT_THRESHOLD, 0);
     }
 
     /** Returns a copy with another aggregation. */
     public Metric withAggregation(final Aggregation newAggregation) {
-        return new Metric(id, label, unit, better, newAggregation, threshold);
+        return new Metric(id, label, unit, kind, better, newAggregation, threshold, floor);
     }
 
     /** Returns a copy with another default threshold. */
     public Metric withThreshold(final double newThreshold) {
-        return new Metric(id, label, unit, better, aggregation, newThreshold);
+        return new Metric(id, label, unit, kind, better, aggregation, newThreshold, floor);
+    }
+
+    /** Returns a copy of another kind. */
+    public Metric withKind(final MetricKind newKind) {
+        return new Metric(id, label, unit, newKind, better, aggregation, threshold, floor);
+    }
+
+    /** Returns a copy with another floor. */
+    public Metric withFloor(final double newFloor) {
+        return new Metric(id, label, unit, kind, better, aggregation, threshold, newFloor);
     }
 }

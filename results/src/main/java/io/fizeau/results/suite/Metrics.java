@@ -72,10 +72,12 @@ public final class Metrics {
     public static final Metric MODEL_RATIO = descriptive("model:ratio", "ratio");
 
     /** The client's CPU time per message. */
-    public static final Metric CLIENT_CPU = lowerIsBetter("client:cpu.norm", "client CPU time", "ns/op");
+    public static final Metric CLIENT_CPU =
+            lowerIsBetter("client:cpu.norm", "client CPU time", "ns/op").withKind(MetricKind.COST);
 
     /** The server's CPU time per message. */
-    public static final Metric SERVER_CPU = lowerIsBetter("server:cpu.norm", "server CPU time", "ns/op");
+    public static final Metric SERVER_CPU =
+            lowerIsBetter("server:cpu.norm", "server CPU time", "ns/op").withKind(MetricKind.COST);
 
     /** The bytes that the client's threads allocate per message. */
     public static final Metric CLIENT_ALLOCATION = cost("client:alloc.norm", "client allocation", "B/op");
@@ -104,8 +106,9 @@ public final class Metrics {
     /** The mean time to encode, send, echo and decode a message. */
     public static final Metric CODEC_ROUND_TRIP = lowerIsBetter("codec:roundTrip", "total time", NS);
 
-    /** The bandwidth below which compression increases goodput. */
-    public static final Metric BREAK_EVEN = higherIsBetter("compression:breakEven", "break-even bandwidth", MBIT);
+    /** The bandwidth below which compression increases goodput; 0 if it never does. */
+    public static final Metric BREAK_EVEN = higherIsBetter("compression:breakEven", "break-even bandwidth", MBIT)
+            .withFloor(1);
 
     /** Payload bytes per byte on the link. */
     public static final Metric COMPRESSION_RATIO = higherIsBetter("compression:ratio", "compression ratio", "B/B");
@@ -124,6 +127,9 @@ public final class Metrics {
 
     /** The rows that an iteration replayed, as a fraction of the trace; above 1 if the trace repeated. */
     public static final Metric REPLAY_FRACTION = fraction("replay:fraction");
+
+    /** The resolution of a trace's timestamps. It is reported only if that turns the trace into bursts. */
+    public static final Metric REPLAY_RESOLUTION = descriptive("replay:resolution", NS);
 
     static final Metric CLIENT_HEAP = cost("client:memory.heap", "client heap", "B/connection");
     static final Metric CLIENT_OFF_HEAP = cost("client:memory.offHeap", "client off-heap memory", "B/connection");
@@ -172,9 +178,22 @@ public final class Metrics {
         final Metric metric = lowerIsBetter(id, id, NS);
         return switch (id.substring(id.lastIndexOf(':') + 1)) {
             case "p50", "p90" -> metric;
-            case "max" -> metric.withAggregation(Aggregation.MAX);
-            default -> metric.withThreshold(TAIL_THRESHOLD);
+            case "max" -> metric.withKind(MetricKind.TAIL).withAggregation(Aggregation.MAX);
+            default -> tail(metric);
         };
+    }
+
+    /** Returns the percentile that an ID selects, from 50 to 100; NaN for any other metric. */
+    public static double percentOf(final String id) {
+        final String name = id.substring(id.lastIndexOf(':') + 1);
+        if (!PERCENTILES.contains(name)) {
+            return Double.NaN;
+        }
+        return name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
+    }
+
+    static Metric tail(final Metric metric) {
+        return metric.withKind(MetricKind.TAIL).withThreshold(TAIL_THRESHOLD);
     }
 
     static Metric duration(final String id) {
@@ -189,7 +208,11 @@ public final class Metrics {
         return lowerIsBetter(id, id, "#").withAggregation(Aggregation.SUM);
     }
 
+    /** Declares a number of bytes. Less than one byte per message or connection is background noise. */
     private static Metric cost(final String id, final String label, final String unit) {
-        return lowerIsBetter(id, label, unit).withAggregation(Aggregation.MEDIAN);
+        return lowerIsBetter(id, label, unit)
+                .withKind(MetricKind.COST)
+                .withAggregation(Aggregation.MEDIAN)
+                .withFloor(1);
     }
 }

@@ -7,9 +7,8 @@ import java.util.Objects;
  * A column of a suite's table. Its metrics also appear in CSV and JSON. A column without any value is omitted.
  *
  * @param metrics at least one; a cell separates their values with slashes.
- * @param essential whether the abridged table shows it too, because the primary metrics could mislead without it.
  */
-public record SuiteColumn(String heading, List<Metric> metrics, boolean essential) {
+public record SuiteColumn(String heading, List<Metric> metrics) {
     /** The CPU time per message of client and server. */
     public static final SuiteColumn CPU = of("CPU/msg", Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
 
@@ -27,12 +26,7 @@ public record SuiteColumn(String heading, List<Metric> metrics, boolean essentia
 
     /** Creates a column. */
     public static SuiteColumn of(final String heading, final Metric... metrics) {
-        return new SuiteColumn(heading, List.of(metrics), false);
-    }
-
-    /** Returns a copy that the abridged table shows too. */
-    public SuiteColumn asEssential() {
-        return new SuiteColumn(heading, metrics, true);
+        return new SuiteColumn(heading, List.of(metrics));
     }
 
     /** Creates a column that is headed by the label of its metric. */

@@ -84,7 +84,7 @@ public final class Suites {
             .primary(P99, P50)
             .table(
                     "Open loop: latency from the intended send time, which avoids coordinated omission; lag: p99 of the"
-                            + " schedule lag; missing: lost or never sent, counted as the deadline; -: the rate was not reached.",
+                            + " schedule lag; missing: lost or never sent, counted as the deadline; >=: a lower bound, as after overload.",
                     SuiteColumn.of("sent", Metrics.SEND_RATE),
                     MEDIAN,
                     SuiteColumn.of(P99),
@@ -235,18 +235,17 @@ public final class Suites {
                     .build(),
             Suite.builder("consensus", "ConsensusBenchmark.commits", "Pipelined commits", CLUSTER)
                     .scenario(CLUSTER_SETTINGS)
-                    .primary(THROUGHPUT)
+                    .primary(THROUGHPUT, ClusterMetrics.SLOWEST_COMMIT)
                     .table(
-                            "Pipelined commits: 128 writes in flight, or 32 over an emulated link; max: the slowest commit, which"
-                                    + " includes log compaction.",
+                            "Pipelined commits: 128 writes in flight, or 32 over an emulated link; slowest commit: per fork, including"
+                                    + " log compaction.",
                             SuiteColumn.of("p50", Metrics.percentile("service:p50")),
-                            SuiteColumn.of("max", Metrics.percentile("service:max"))
-                                    .asEssential(),
+                            SuiteColumn.of(ClusterMetrics.SLOWEST_COMMIT),
                             SuiteColumn.of("retries", ClusterMetrics.RETRIES))
                     .build(),
             Suite.builder("failover", "FailoverBenchmark", "Failover", CLUSTER)
                     .scenario("fault", "nodes", "electionTimeout", "fsync")
-                    .primary(ClusterMetrics.UNAVAILABILITY, ClusterMetrics.CATCH_UP)
+                    .primary(ClusterMetrics.UNAVAILABILITY, ClusterMetrics.AVAILABILITY, ClusterMetrics.CATCH_UP)
                     .table(
                             "Failover: unavailability: the longest interval without a response during a fault and its recovery; max: of"
                                     + " all faults; availability: the fraction of the commands scheduled during the fault that took at most"
@@ -255,9 +254,8 @@ public final class Suites {
                                     + " of it in which a JVM starts; linearizable: the commands whose history passed the check.",
                             SuiteColumn.of(ClusterMetrics.UNAVAILABILITY),
                             SuiteColumn.of("max", ClusterMetrics.MAX_UNAVAILABILITY),
-                            SuiteColumn.of("availability", ClusterMetrics.AVAILABILITY)
-                                    .asEssential(),
-                            SuiteColumn.of("timeouts", ClusterMetrics.TIMEOUTS).asEssential(),
+                            SuiteColumn.of("availability", ClusterMetrics.AVAILABILITY),
+                            SuiteColumn.of("timeouts", ClusterMetrics.TIMEOUTS),
                             SuiteColumn.of("catch-up", ClusterMetrics.CATCH_UP),
                             SuiteColumn.of("restart", ClusterMetrics.RESTART),
                             SuiteColumn.of("faults", ClusterMetrics.FAULTS),

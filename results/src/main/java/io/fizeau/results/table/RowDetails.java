@@ -10,6 +10,7 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
@@ -103,12 +104,10 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 suite.primaryMetrics(), List.of(Metrics.P50, Metrics.P99, Metrics.TIME, Metrics.THROUGHPUT));
     }
 
-    /** Returns each fork's values of the suite's primary and essential metrics. */
+    /** Returns each fork's values of the suite's primary metrics. */
     private static Grid suiteGrid(final Row row, final Suite suite) {
-        final List<SuiteColumn> columns = Stream.concat(
-                        suite.primaryMetrics().stream().map(SuiteColumn::of),
-                        suite.columns().stream().filter(SuiteColumn::essential))
-                .toList();
+        final List<SuiteColumn> columns =
+                suite.primaryMetrics().stream().map(SuiteColumn::of).toList();
         final List<GridColumn> headings = new ArrayList<>(List.of(GridColumn.right("round")));
         columns.forEach(column -> headings.add(GridColumn.right(column.heading())));
         headings.add(GridColumn.left(""));
@@ -142,7 +141,8 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
                         NumberFormats.duration(latencyNs(row, fork, "p50")),
-                        NumberFormats.duration(ForkMetrics.summarize(List.of(fork), Percentile.of(row, "p99"))),
+                        MetricValue.of(RowMetrics.read(row, Metrics.P99), List.of(fork))
+                                .text(),
                         NumberFormats.percent(StallMetrics.fraction(fork)),
                         NumberFormats.duration(StallMetrics.maxStallNs(fork)),
                         NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),

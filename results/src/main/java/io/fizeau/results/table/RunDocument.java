@@ -147,11 +147,20 @@ final class RunDocument {
         final double commandCount = forks.stream()
                 .mapToDouble(fork -> ForkMetrics.count(fork, ClusterMetrics.CHECKED_COMMANDS.id()))
                 .sum();
+        final String unprobedTransports = forks.stream()
+                .filter(fork -> !fork.note(ClusterMetrics.NO_PROBE_NOTE).isEmpty())
+                .map(fork -> fork.entry().key().transport())
+                .distinct()
+                .collect(Collectors.joining(", "));
         return commandCount > 0
                         && forks.stream()
                                 .allMatch(fork ->
                                         fork.note(ClusterMetrics.VIOLATION_NOTE).isEmpty())
-                ? List.of("Linearizable: " + NumberFormats.count(commandCount) + " commands checked.")
+                ? List.of(
+                        "Linearizable: " + NumberFormats.count(commandCount) + " commands checked.",
+                        unprobedTransports.isEmpty()
+                                ? ""
+                                : "No client read from a deposed leader of " + unprobedTransports + '.')
                 : List.of();
     }
 

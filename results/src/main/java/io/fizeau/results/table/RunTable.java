@@ -170,12 +170,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with("unit", metric.unit())
                 .with("better", metric.better().label())
                 .with("aggregation", value.metric().aggregation().name().toLowerCase(Locale.ROOT))
-                .with("value", value.value())
-                .with("min", value.forks().min())
-                .with("max", value.forks().max())
-                .with("forks", value.forks().count())
-                .with("uncertain", value.isUncertain())
-                .with("lower_bound", value.isLowerBound())
+                .with(value.fields())
                 .with(
                         "baseline",
                         comparison

@@ -137,11 +137,9 @@ final class SuiteTable {
                 ? suite.columns()
                 : Stream.concat(
                                 suite.columns().stream()
-                                        .filter(column -> column.essential()
-                                                || (column.metrics().size() == 1
-                                                        && keyMetricIds.contains(column.metrics()
-                                                                .get(0)
-                                                                .id()))),
+                                        .filter(column -> column.metrics().size() == 1
+                                                && keyMetricIds.contains(
+                                                        column.metrics().get(0).id())),
                                 Stream.of(SuiteColumn.CPU))
                         .toList();
         final Set<String> presentMetricIds = declaredColumns.stream()

@@ -109,11 +109,11 @@ final class SweepDocument {
         for (final SweepPoint point : curve.points()) {
             grid.add(List.of(
                     formatRate(point.ratePerSecond()),
-                    NumberFormats.count(point.achievedPerSecond().median()),
-                    NumberFormats.duration(point.p50Ns()),
-                    NumberFormats.duration(point.p99Ns()),
-                    NumberFormats.duration(point.p999Ns()),
-                    NumberFormats.duration(point.scheduleLagP99Ns()),
+                    NumberFormats.count(point.achievedPerSecond().value()),
+                    point.p50Ns().text(),
+                    point.p99Ns().text(),
+                    point.p999Ns().text(),
+                    point.scheduleLagP99Ns().text(),
                     Integer.toString(point.forkCount()),
                     verdict(point)));
         }
@@ -184,8 +184,8 @@ final class SweepDocument {
     }
 
     private String legend() {
-        return "Latency from the intended send time, median over forks. lag: schedule lag of the load generator."
-                + " -: rate not reached. ~: host stalls, too few samples, or schedule lag. A rate is sustained if 99.5 % of the scheduled"
+        return "Latency from the intended send time, geometric mean over forks. lag: schedule lag of the load generator."
+                + " >=: the rate was not reached, so this is a lower bound. ~: host stalls, too few samples, or schedule lag. A rate is sustained if 99.5 % of the scheduled"
                 + " messages were accepted, the send rate was within 0.5 % and no guarantee was violated"
                 + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }
@@ -196,7 +196,8 @@ final class SweepDocument {
                 + (point.outcome() == RateOutcome.INCONSISTENT
                         ? " (sustained in " + point.sustainedCount() + " of " + point.forkCount() + ')'
                         : "")
-                + (point.reasons().isEmpty() ? "" : ": " + point.reasons().get(0));
+                + (point.reasons().isEmpty() ? "" : ": " + point.reasons().get(0))
+                + (point.reasons().size() > 1 ? " (first fork)" : "");
     }
 
     private static String bracketWidth(final SweepBracket bracket) {

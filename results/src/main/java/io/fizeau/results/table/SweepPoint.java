@@ -1,12 +1,12 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.stats.Summary;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.validity.Validity;
 import java.util.List;
 
 /**
- * The results at one offered rate of a sweep, summarized over the forks. A fork that did not reach the rate has no
- * latency.
+ * The results at one offered rate of a sweep, aggregated over all forks. The latencies are lower bounds if a
+ * fork did not reach the rate.
  *
  * @param sustainedCount the number of forks that sustained the rate.
  * @param failedCount the number of forks that did not sustain the rate.
@@ -15,11 +15,11 @@ import java.util.List;
  */
 public record SweepPoint(
         double ratePerSecond,
-        Summary achievedPerSecond,
-        Summary p50Ns,
-        Summary p99Ns,
-        Summary p999Ns,
-        Summary scheduleLagP99Ns,
+        MetricValue achievedPerSecond,
+        MetricValue p50Ns,
+        MetricValue p99Ns,
+        MetricValue p999Ns,
+        MetricValue scheduleLagP99Ns,
         int sustainedCount,
         int failedCount,
         int inconclusiveCount,

@@ -5,8 +5,7 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
@@ -15,7 +14,7 @@ import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
-import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.FindingCategory;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
@@ -126,11 +125,11 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     private static Fields fields(final SweepPoint point) {
         return new Fields()
                 .with("offeredPerSecond", point.ratePerSecond())
-                .with("sentPerSecond", point.achievedPerSecond())
-                .with("p50Ns", point.p50Ns())
-                .with("p99Ns", point.p99Ns())
-                .with("p999Ns", point.p999Ns())
-                .with("scheduleLagP99Ns", point.scheduleLagP99Ns())
+                .with("sentPerSecond", point.achievedPerSecond().fields())
+                .with("p50Ns", point.p50Ns().fields())
+                .with("p99Ns", point.p99Ns().fields())
+                .with("p999Ns", point.p999Ns().fields())
+                .with("scheduleLagP99Ns", point.scheduleLagP99Ns().fields())
                 .with("sustained", point.sustainedCount())
                 .with("failed", point.failedCount())
                 .with("inconclusive", point.inconclusiveCount())
@@ -190,11 +189,11 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         final int inconclusiveCount = count(row, RateOutcome.INCONCLUSIVE);
         return new SweepPoint(
                 row.key().number(SweepCurve.RATE),
-                ForkMetrics.summarize(row, ForkMetrics::throughputPerSecond),
-                latency(row, "response", "p50"),
-                latency(row, "response", "p99"),
-                latency(row, "response", "p99.9"),
-                latency(row, "scheduleLag", "p99"),
+                RowMetrics.value(row, Metrics.SEND_RATE),
+                RowMetrics.value(row, Metrics.P50),
+                RowMetrics.value(row, Metrics.P99),
+                RowMetrics.value(row, Metrics.P999),
+                RowMetrics.value(row, Metrics.SCHEDULE_LAG),
                 sustainedCount,
                 count(row, RateOutcome.FAIL),
                 inconclusiveCount,
@@ -216,13 +215,6 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
             case SETUP -> false;
             default -> !hasFailed;
         };
-    }
-
-    private static Summary latency(final Row row, final String latency, final String percentileName) {
-        return ForkMetrics.summarize(
-                row,
-                new Percentile(latency, percentileName)
-                        .where(fork -> !fork.note("sweepRateAchieved").equals("false")));
     }
 
     private static int count(final Row row, final RateOutcome outcome) {

@@ -35,7 +35,7 @@ final class VariantSummary {
     /** Returns one line per variant with the properties that differ between the variants, or one line for an A/A run. */
     static List<String> differences(final Manifest manifest) {
         if (manifest.comparison().isAaRun()) {
-            return List.of("identical: this is an A/A test, so every difference is a false positive");
+            return List.of("identical code and settings: this is an A/A test, so every difference is a false positive");
         }
         final List<Variant> variants = manifest.comparison().variants();
         final List<Function<Variant, String>> differingProperties = PROPERTIES.stream()
@@ -49,8 +49,18 @@ final class VariantSummary {
                                         ", ",
                                         differingProperties.stream()
                                                 .map(property -> property.apply(variant))
-                                                .toArray(String[]::new)))
+                                                .toArray(String[]::new))
+                                + twin(variant, variants))
                         .toList();
+    }
+
+    /** Names an earlier variant that is identical, so that the comparison of the two is an A/A test. */
+    private static String twin(final Variant variant, final List<Variant> variants) {
+        return variants.subList(0, variants.indexOf(variant)).stream()
+                .filter(variant::isIdenticalTo)
+                .findFirst()
+                .map(other -> "; identical to " + other.name())
+                .orElse("");
     }
 
     /** Returns a warning for each variant, or for the run, whose client and server reported different JVMs. */

@@ -6,7 +6,7 @@ public enum FindingCategory {
     SETUP,
     /** Forks that failed, are missing or have no samples. */
     FORKS,
-    /** Impossible values, which indicate a fault in the harness or a damaged file. */
+    /** Results that no load can excuse: a safety violation, or impossible values from the harness or a damaged file. */
     INVARIANT,
     /** Messages that were not accepted or not delivered correctly. Overload causes these. */
     DELIVERY,

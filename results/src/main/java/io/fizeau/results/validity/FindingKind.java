@@ -22,6 +22,8 @@ public enum FindingKind {
     JVM_MISMATCH(
             FindingCategory.SETUP, "JVMs differ", "client and server ran on different JVMs: {client} and {server}"),
 
+    /** A process ran without something that the transport uses by default, such as a native library. */
+    FALLBACK(FindingCategory.SETUP, "fallback", "fallback: {fallback}"),
     /** Forks failed or their files are unreadable. */
     FORKS_FAILED(FindingCategory.FORKS, "forks failed", "{failed} of {forks:fork} failed: {reason}"),
     /** The run ended before its last planned round. */
@@ -33,13 +35,15 @@ public enum FindingKind {
     FORKS_MISSING(FindingCategory.FORKS, "forks missing", "{missing:fork} missing: no fork in round {rounds}"),
 
     /** Forks succeeded without a sample. */
-    NO_SAMPLES(FindingCategory.FORKS, "no samples", "nothing was measured in {affected} of {forks:fork}"),
+    NO_SAMPLES(FindingCategory.FORKS, "no samples", "no samples in {affected} of {forks:fork}"),
     /** Iterations have no finite score. */
     EMPTY_ITERATIONS(
             FindingCategory.FORKS,
             "empty iterations",
             "{affected} of {iterations} iterations have no score and are excluded"),
 
+    /** A fork saw corruption, or a violation of the transport's guarantees of delivery. */
+    DELIVERY_FAULT(FindingCategory.INVARIANT, "delivery fault", "{fault}"),
     /** A cluster lost or duplicated a write, or returned a stale value. */
     NOT_LINEARIZABLE(FindingCategory.INVARIANT, "not linearizable", "not linearizable: {violation}"),
     /** A cluster served nothing until the fault ended, although it still had a quorum. */
@@ -84,7 +88,7 @@ public enum FindingKind {
             FindingCategory.DELIVERY,
             "rate not reached",
             "rate not reached: {affected} of {forks:fork} accepted less than {requiredPercent:#} % of the scheduled messages"
-                    + " in time (min {minPercent:#} %); these forks have no latency"),
+                    + " in time (min {minPercent:#} %); their latencies are lower bounds"),
     /** The subscribers of a fan-out fell behind the publisher, although none of them is slow. */
     SATURATED(
             FindingCategory.DELIVERY,
@@ -122,6 +126,11 @@ public enum FindingKind {
             "only the first {fraction:%} of the trace's rows were replayed: use a longer fork ('-- -r TIME'), a higher"
                     + " speed or a shorter trace"),
 
+    /** Many rows of the trace have equal timestamps, and were sent as bursts. */
+    COARSE_TIMESTAMPS(
+            FindingCategory.WORKLOAD,
+            "coarse timestamps",
+            "the trace's timestamps have a resolution of {resolutionNs:ns}, so its rows were sent in bursts: --spread distributes them"),
     /** The emulated link failed, was bypassed or dropped packets that it should have delivered. */
     LINK_FAULT(FindingCategory.LINK, "link fault", "emulated link: {detail}"),
     /** The mean delay of the emulated link differs from the configured delay. */

@@ -19,32 +19,20 @@ final class HostRules {
     /** The tolerated stalled fraction of a throughput benchmark. One busy process per CPU causes about 0.75. */
     private static final double MAX_STALLED_FRACTION = 0.4;
 
-    /** Changes of core-to-core latency alone have caused a factor of 1.7. */
-    private static final double MAX_SLICED_MEDIAN_FACTOR = 2.5;
-
     private static final Pattern CPU_LIST = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
     private static final String SPIN = "spin";
 
     private HostRules() {}
 
     /**
-     * Warns if host stalls distort the throughput or the p50. Flow control lets a stream advance only while both client
-     * and server are running, so its throughput depends on how much their CPU time overlaps. A p50 that is fitted to
-     * time slices is far above the histogram's, which weights each message equally, if most slices were stalled.
+     * Warns if host stalls distort the throughput. Flow control lets a stream advance only while both client and server are
+     * running, so its throughput depends on how much their CPU time overlaps.
      */
     static Stream<Finding> noise(final Run run, final Row row) {
-        final boolean isOpenLoop = OpenLoopMetrics.isOpenLoop(row);
-        if (row.mode().equals("thrpt")
-                && !isOpenLoop
-                && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION) {
-            return Stream.of(Finding.warning(FindingKind.HOST_NOISE, "throughput"));
-        }
-        final String histogramMedian = isOpenLoop ? "response:p50" : "service:p50";
-        final double factor = ForkMetrics.summarize(
-                        row, fork -> fork.slicedMedianNs() / ForkMetrics.secondary(fork, histogramMedian))
-                .median();
-        return factor > MAX_SLICED_MEDIAN_FACTOR
-                ? Stream.of(Finding.warning(FindingKind.HOST_NOISE, "p50"))
+        return row.mode().equals("thrpt")
+                        && !OpenLoopMetrics.isOpenLoop(row)
+                        && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION
+                ? Stream.of(Finding.warning(FindingKind.HOST_NOISE, "throughput"))
                 : Stream.empty();
     }
 

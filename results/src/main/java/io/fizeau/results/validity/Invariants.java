@@ -2,7 +2,7 @@ package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
-import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -11,7 +11,6 @@ import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,19 +21,10 @@ final class Invariants {
     /** Covers the precision of histograms. */
     private static final double HISTOGRAM_TOLERANCE = 1.002;
 
-    /** Covers the messages in flight at either end of a measured interval. */
-    private static final double IN_FLIGHT_TOLERANCE = 1.01;
-
     /** Covers the initial burst that a token bucket allows. */
     private static final double BURST_TOLERANCE = 1.05;
 
     private static final String MAX = ":max";
-
-    /**
-     * The faults that interrupt responses. With the other faults, the leader keeps responding while a node starts an
-     * election.
-     */
-    private static final Set<String> LEADER_FAULTS = Set.of("leader-stops", "leader-partitioned");
 
     private static final Pattern RATE_SETTING = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
     private static final Map<String, Double> MBIT_PER_UNIT = Map.of("", 1e-6, "k", 1e-3, "m", 1.0, "g", 1e3);
@@ -46,7 +36,7 @@ final class Invariants {
         final List<ForkResult> forks = row.successfulForks();
         return Stream.of(
                         Stream.concat(forks.stream().flatMap(Invariants::percentiles), displayedPercentiles(row)),
-                        forks.stream().flatMap(fork -> Stream.concat(durations(row, fork), counters(fork))),
+                        forks.stream().flatMap(fork -> Stream.concat(durations(fork), counters(fork))),
                         forks.stream().flatMap(fork -> linkRate(run, row, fork)),
                         rounds(run, row))
                 .flatMap(violations -> violations.findFirst().stream());
@@ -78,19 +68,19 @@ final class Invariants {
     }
 
     /**
-     * Checks the displayed percentiles (medians over forks), which can combine values from the JMH file and the
+     * Checks the displayed percentiles, which can combine values from the JMH file and the
      * histogram logs.
      */
     private static Stream<Finding> displayedPercentiles(final Row row) {
         return checkAscending(
                 FindingKind.PERCENTILES_OUT_OF_ORDER,
-                percentileName -> ForkMetrics.summarize(row, Percentile.of(row, percentileName))
-                        .median(),
+                percentileName -> RowMetrics.value(row, Metrics.percentile(percentileName))
+                        .value(),
                 HISTOGRAM_TOLERANCE,
                 List.of("p50", "p99", "max"));
     }
 
-    private static Stream<Finding> durations(final Row row, final ForkResult fork) {
+    private static Stream<Finding> durations(final ForkResult fork) {
         final List<List<String>> chains = new ArrayList<>(
                 List.of(List.of("copy:max", "service:max"), List.of("failover:gap", "failover:maxGap")));
         // Missing messages have no service time, so they shift the ranks of the response times.
@@ -98,17 +88,8 @@ final class Invariants {
                 OpenLoopMetrics.missingCount(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {
             chains.add(List.of("flight:" + percentileName, "service:" + percentileName, "response:" + percentileName));
         }
-        return Stream.concat(
-                chains.stream()
-                        .flatMap(chain ->
-                                checkAscending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain)),
-                LEADER_FAULTS.contains(row.key().param("fault"))
-                        ? checkAscending(
-                                FindingKind.PART_EXCEEDS_WHOLE,
-                                fork,
-                                IN_FLIGHT_TOLERANCE,
-                                List.of("failover:detection", "failover:gap"))
-                        : Stream.empty());
+        return chains.stream()
+                .flatMap(chain -> checkAscending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain));
     }
 
     private static Stream<Finding> counters(final ForkResult fork) {
@@ -143,7 +124,9 @@ final class Invariants {
     private static boolean isThroughputOverLink(final Run run, final Row row, final ForkResult fork) {
         // A layer may compress the user's samples, which then arrive faster than the link's rate.
         final boolean isCompressible = row.key().params().containsKey(WorkloadLabel.PAYLOAD)
-                && row.key().transport().contains("+");
+                && run.transport(row.key())
+                        .filter(transport -> !transport.baseSpec().isEmpty())
+                        .isPresent();
         return isThroughputRow(row)
                 && !isCompressible
                 && fork.note("server").equals("process")

@@ -22,7 +22,7 @@ final class OpenLoopRules {
 
     static Stream<Finding> findings(final Run run, final Row row) {
         return OpenLoopMetrics.isOpenLoop(row)
-                ? Stream.of(rate(row), scheduleLag(row), replayCoverage(row), counters(run, row))
+                ? Stream.of(rate(row), scheduleLag(row), replayCoverage(row), traceResolution(row), counters(run, row))
                         .flatMap(findings -> findings)
                 : Stream.empty();
     }
@@ -95,6 +95,14 @@ final class OpenLoopRules {
         final double fraction = RowMetrics.value(row, Metrics.REPLAY_FRACTION).value();
         return fraction < MIN_REPLAY_FRACTION
                 ? Stream.of(Finding.warning(FindingKind.TRACE_PARTLY_REPLAYED, fraction))
+                : Stream.empty();
+    }
+
+    private static Stream<Finding> traceResolution(final Row row) {
+        final double resolutionNs =
+                RowMetrics.value(row, Metrics.REPLAY_RESOLUTION).value();
+        return resolutionNs > 0
+                ? Stream.of(Finding.warning(FindingKind.COARSE_TIMESTAMPS, resolutionNs))
                 : Stream.empty();
     }
 }

@@ -13,6 +13,7 @@ import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TckOutcome;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ final class ValidityRules {
             ValidityRules::checkConformance,
             ValidityRules::checkSameJvm,
             ClusterRules::findings,
+            ValidityRules::checkDelivery,
             ValidityRules::checkFailedForks,
             ValidityRules::checkMissingForks,
             ValidityRules::checkEmptyForks,
@@ -40,13 +42,34 @@ final class ValidityRules {
             HostRules::spinningThreads,
             HostRules::noise,
             ValidityRules::checkTimeSlicing,
-            ValidityRules::checkWarmUp);
+            ValidityRules::checkWarmUp,
+            ValidityRules::checkFallbacks);
 
     private ValidityRules() {}
 
-    /** Returns the findings, the most fundamental first. */
+    /** Returns the findings, the most fundamental first. A skipped TCK comes last, because it is the cause of nothing. */
     static List<Finding> findings(final Run run, final Row row) {
-        return RULES.stream().flatMap(rule -> rule.apply(run, row)).toList();
+        return RULES.stream()
+                .flatMap(rule -> rule.apply(run, row))
+                .sorted(Comparator.comparing(finding -> finding.kind() == FindingKind.TCK_NOT_RUN))
+                .toList();
+    }
+
+    /** Invalidates a row with corruption or loss in any fork. Unlike other failures, a rare one is not the host's fault. */
+    private static Stream<Finding> checkDelivery(final Run run, final Row row) {
+        return notes(row, ForkEntry.DELIVERY_FAULT_NOTE)
+                .limit(1)
+                .map(fault -> Finding.invalid(FindingKind.DELIVERY_FAULT, fault));
+    }
+
+    private static Stream<Finding> checkFallbacks(final Run run, final Row row) {
+        return Stream.concat(notes(row, "clientFallback"), notes(row, "serverFallback"))
+                .distinct()
+                .map(fallback -> Finding.warning(FindingKind.FALLBACK, fallback));
+    }
+
+    private static Stream<String> notes(final Row row, final String name) {
+        return row.forks().stream().map(fork -> fork.note(name)).filter(note -> !note.isEmpty());
     }
 
     private static Stream<Finding> checkAvailability(final Run run, final Row row) {

@@ -47,8 +47,7 @@ class CompareCommandTest {
     void shouldNotGateOnTheSearchStepsOfASweep() {
         List<Path> runs = List.of(Path.of("src/test/runs/sweep.zip"), Path.of("src/test/runs/quick.zip"));
 
-        assertThat(execute("compare", runs, "--fail-on-regression", "--allow-undecided"))
-                .isEqualTo(2);
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(2);
         assertThat(err.toString()).contains("does not apply to a sweep");
     }
 
@@ -145,7 +144,7 @@ class CompareCommandTest {
         assertThat(execute("compare", sessions)).isZero();
         assertThat(out.toString()).contains("session-confounded", "allows no verdict");
         assertThat(execute("compare", sessions, "--fail-on-regression")).isEqualTo(3);
-        assertThat(err.toString()).startsWith("Regression gate: UNDECIDED. 0 comparisons tested");
+        assertThat(err.toString()).startsWith("Regression gate: UNDECIDED. 0 worse, 1 undecided, 0 passed");
     }
 
     @Test
@@ -157,7 +156,7 @@ class CompareCommandTest {
         assertThat(out.toString()).contains("one side  only in the baseline: aeron-udp");
         assertThat(execute("compare", lost, "--fail-on-regression", "--metric", "p50"))
                 .isEqualTo(3);
-        assertThat(err.toString()).contains("No verdict: aeron-udp: p50: only the baseline has a value.");
+        assertThat(err.toString()).contains("Undecided: aeron-udp: p50: only the baseline has a value.");
     }
 
     @Test
@@ -174,7 +173,7 @@ class CompareCommandTest {
         assertThat(execute("compare", runs, "--metric", "client:alloc.norm", "--fail-on-regression"))
                 .isEqualTo(3);
         assertThat(err.toString())
-                .contains("No verdict: aeron-udp: client allocation: a verdict needs 4 rounds.")
+                .contains("Undecided: aeron-udp: client allocation: a verdict needs 4 rounds.")
                 .hasLineCount(2);
     }
 
@@ -198,7 +197,7 @@ class CompareCommandTest {
     void shouldFailAGateWhereHalfOfTheForksAreSlowAndHaveFewMessages() {
         final String fast = "[[20000, 1950], [59000, 50]]";
         final List<Path> runs = sessions(fast, fast, "[[20000, 120], [1e8, 3]]");
-        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
         assertThat(out.toString())
                 .containsPattern("p50 .*equivalent")
                 .containsPattern("p99 +59.0 us +~2.43 ms .*uncertain")
@@ -208,12 +207,12 @@ class CompareCommandTest {
     @Test
     void shouldFailAGateWhereTheCandidateHasTooFewMessagesForAPercentileOfTheBase() {
         final List<Path> runs = sessions("[[20000, 1950], [59000, 50]]", "[[20000, 120], [59000, 3]]");
-        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
+        assertThat(execute("compare", runs, "--fail-on-regression", "--metric=p50,p99"))
+                .isEqualTo(3);
         assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us +1.00 .*uncertain");
         assertThat(err.toString()).contains("p99: the percentile is uncertain").hasLineCount(2);
-        assertThat(execute("compare", runs, "--fail-on-regression", "--allow-undecided"))
-                .isZero();
-        assertThat(err.toString()).contains("PASSED", "1 without a verdict", "p99: the percentile is uncertain");
+        assertThat(execute("compare", runs, "--fail-on-regression")).isZero();
+        assertThat(err.toString()).contains("PASSED", "required only with --metric: p99");
     }
 
     /** Writes a six-fork result file in the format of JMH before 1.36. */
@@ -282,7 +281,7 @@ class CompareCommandTest {
             }
         }
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
-        assertThat(err.toString()).contains("No verdict: aeron-udp: p50: the row is invalid.");
+        assertThat(err.toString()).contains("Undecided: aeron-udp: p50: the row is invalid.");
     }
 
     @Test

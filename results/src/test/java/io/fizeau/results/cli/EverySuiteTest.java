@@ -8,19 +8,19 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.RunResults;
 import io.fizeau.results.StoredRuns;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
-import io.fizeau.results.compare.GateOutcome;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuitePlan;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.results.table.RunTable;
@@ -80,7 +80,7 @@ class EverySuiteTest {
                         + " compared with old [^:]*: new is worse \\([^,]*, |Worse: new in "
                         + Pattern.quote(metric.label()) + " \\()(9\\.\\d+|10\\.\\d) times");
         assertThat(outcome.out()).containsPattern("(?m)^new .*worse$");
-        assertThat(RunResults.read(run).gate().outcome()).isEqualTo(GateOutcome.REGRESSED);
+
         assertThat(execute("show", run, "--fail-on-regression", "--baseline=new")
                         .status())
                 .isZero();
@@ -123,6 +123,62 @@ class EverySuiteTest {
         assertThat(summary(outcome))
                 .contains("compared with a ", metric.label())
                 .containsIgnoringCase("worse");
+    }
+
+    @ParameterizedTest
+    @MethodSource("primaryMetrics")
+    void shouldNotPassTheGateOnNoiseThatCanHideARegression(Suite suite, Metric noisy) {
+        int[] round = {0};
+        Path run = variants(suite, metric -> metric.equals(noisy) ? Math.pow(4, round[0]++ % 3 - 1) : 1);
+
+        assertThat(execute("show", run, "--fail-on-regression").status())
+                .isEqualTo(noisy.kind() == MetricKind.TAIL ? ExitStatus.OK : ExitStatus.INVALID);
+        CliOutcome selected = execute("show", run, "--fail-on-regression", "--metric=" + noisy.id());
+        assertThat(selected.status()).isEqualTo(ExitStatus.INVALID);
+        assertThat(selected.errors()).anyMatch(line -> line.contains("does not exclude a regression beyond 10 %"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldGateEveryColumnOfTheAbridgedTable(Suite suite) {
+        SuiteRunBuilder builder = run("run", suite);
+        builder.variant("old");
+        builder.variant("new");
+        Path run = builder.row(suite, Map.of("variant", "old"), 1)
+                .cpu(metric -> 10)
+                .row(suite, Map.of("variant", "new"), 1)
+                .write();
+
+        List<String> headings =
+                RunTable.of(RunReader.read(run)).document(true).tables().get(0).grid().columns().stream()
+                        .map(GridColumn::heading)
+                        .toList();
+        assertThat(headings.subList(1, headings.indexOf(SuiteColumn.CPU.heading())))
+                .hasSameSizeAs(suite.primaryMetrics());
+        assertThat(execute("show", run, "--fail-on-regression").errors())
+                .filteredOn(line -> line.startsWith("Worse: new") && line.contains("CPU time"))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldFailTheGateIfOneForkOfTheCandidateFailed(Suite suite) {
+        SuiteRunBuilder builder = run("run", suite);
+        builder.variant("old");
+        builder.variant("new");
+        builder.row(suite, Map.of("variant", "old"), 1).row(suite, Map.of("variant", "new"), 1);
+        ((ObjectNode) builder.folder().manifest().withArray("forks").get(11))
+                .put("status", "FAILED")
+                .put("reason", "crashed");
+        Path run = builder.write();
+
+        CliOutcome outcome = execute("show", run, "--fail-on-regression");
+        assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(outcome.errors()).anyMatch(line -> line.endsWith("1 of 6 forks failed: crashed."));
+        assertThat(execute("show", run, "--fail-on-regression", "--baseline=new")
+                        .status())
+                .isEqualTo(ExitStatus.INVALID);
+        assertThat(execute("show", run).status()).isEqualTo(ExitStatus.FAILED);
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunComparisons;
@@ -12,6 +11,7 @@ import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
 import java.io.PrintWriter;
@@ -78,8 +78,7 @@ class OpenLoopResultsTest {
         }
         final ComparisonSide base = new ComparisonSide("base", runs.subList(0, 2));
         final ComparisonSide candidate = new ComparisonSide("candidate", runs.subList(2, 4));
-        assertThat(RunComparisons.of(base, candidate, ComparisonOptions.DEFAULT, false)
-                        .comparisons())
+        assertThat(RunComparisons.of(base, candidate, RunChecks.DEFAULT, false).comparisons())
                 .filteredOn(line -> line.metric().id().equals("p99"))
                 .extracting(line -> line.verdict().name())
                 .containsOnly(expected.name());

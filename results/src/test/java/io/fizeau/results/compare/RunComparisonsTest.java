@@ -8,6 +8,7 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.generate.RunGenerator;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,10 +47,10 @@ class RunComparisonsTest {
                 .orElseThrow();
     }
 
-    private record CompareOptions(ComparisonOptions comparison, boolean isForced) {}
+    private record CompareOptions(RunChecks comparison, boolean isForced) {}
 
     private static CompareOptions options(final boolean forced, final String... metrics) {
-        return new CompareOptions(new ComparisonOptions(List.of(metrics), OptionalDouble.empty()), forced);
+        return new CompareOptions(new RunChecks(List.of(metrics), 0, false, false), forced);
     }
 
     private static RunComparison compare(

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.within;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,7 +102,7 @@ class RunEvaluationTest {
         }
 
         assertThat(evaluate("").comparisons())
-                .hasSize(4)
+                .hasSize(8) // p50, p99 and two CPU times
                 .allMatch(comparison -> comparison
                         .row()
                         .transport()
@@ -179,7 +179,7 @@ class RunEvaluationTest {
         assertThat(evaluation.comparisons().get(0).reportedRatio()).isNaN();
         assertThat(evaluation.comparisons().get(2).familySize()).isEqualTo(2);
         assertThat(evaluation.gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
-        assertThat(evaluation.gate().lines()).contains("No verdict: b (Round trip, 32 B): p50: the row is invalid.");
+        assertThat(evaluation.gate().lines()).contains("Undecided: b (Round trip, 32 B): p50: the row is invalid.");
         assertThat(evaluate("b").comparisons())
                 .extracting(MetricComparison::verdict)
                 .containsOnly(Verdict.INVALID_BASELINE);
@@ -210,8 +210,8 @@ class RunEvaluationTest {
         assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
         assertThat(evaluate("").gate().lines())
                 .contains(
-                        "No verdict: new (Throughput, 32 B, tcp-nio): not measured.",
-                        "No verdict: the run is incomplete.");
+                        "Undecided: new (Throughput, 32 B, tcp-nio): not measured.",
+                        "Undecided: the run is incomplete.");
     }
 
     @Test
@@ -224,7 +224,7 @@ class RunEvaluationTest {
         assertThat(RunEvaluation.of(
                                 RunReader.read(run.write()),
                                 "",
-                                new ComparisonOptions(List.of("p50", "max"), OptionalDouble.of(0.2)))
+                                new RunChecks(List.of("p50", "max"), 0.2, false, false))
                         .comparisons())
                 .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED);
@@ -241,7 +241,7 @@ class RunEvaluationTest {
     }
 
     private RunEvaluation evaluate(String baseline) {
-        return RunEvaluation.of(RunReader.read(run.write()), baseline, ComparisonOptions.DEFAULT);
+        return RunEvaluation.of(RunReader.read(run.write()), baseline, RunChecks.DEFAULT);
     }
 
     /** Returns "row/baseline" for each row that has a baseline. */

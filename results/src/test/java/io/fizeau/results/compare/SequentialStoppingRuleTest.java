@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.MetricDirection;
 import java.util.Arrays;
@@ -23,7 +24,7 @@ class SequentialStoppingRuleTest {
     };
 
     private final SplittableRandom random = new SplittableRandom(35);
-    private final SequentialStoppingRule rule = new SequentialStoppingRule(0, ComparisonOptions.DEFAULT, false);
+    private final SequentialStoppingRule rule = new SequentialStoppingRule(0, RunChecks.DEFAULT);
 
     @Test
     void shouldKeepFalseVerdictsBelowFivePercentWithRecordedNoise() {

@@ -7,6 +7,7 @@ import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -104,9 +105,12 @@ class StallRuleTest {
         openLoop("udp", 0.02, 5_000, 2_000);
         final RunEvaluation evaluation = evaluate();
 
-        assertThat(evaluation.gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
-        assertThat(evaluation.gate().details()).anyMatch(line -> line.contains("p99: host stalls can determine"));
-        assertThat(new SequentialStoppingRule(0, ComparisonOptions.DEFAULT, true).unresolvedRows(evaluation))
+        assertThat(evaluation.gate().outcome()).isEqualTo(GateOutcome.PASSED);
+        assertThat(RunEvaluation.of(evaluation.run(), "", new RunChecks(List.of("p99"), 0, true, false))
+                        .gate()
+                        .lines())
+                .anyMatch(line -> line.contains("p99: host stalls can determine"));
+        assertThat(new SequentialStoppingRule(0, new RunChecks(List.of(), 0, true, false)).unresolvedRows(evaluation))
                 .isEmpty();
     }
 

@@ -6,27 +6,27 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.validity.FindingKind;
-import io.fizeau.results.validity.Validity;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Evaluates time-sliced runs on a host that changes between two states every ten cycles. */
+/** Evaluates time-sliced runs on a host that changes between two states from round to round. */
 class TimeSlicesTest {
     private static final int CYCLES = 40;
 
     private final SplittableRandom random = new SplittableRandom(1);
+    private double p99Ns = 1e5;
 
     @TempDir
     Path folder;
@@ -53,23 +53,54 @@ class TimeSlicesTest {
                 .halfWidth();
         run.rounds(8, 6).incomplete("running").manifest().putObject("stopping").put("precision", 0);
 
-        RunEvaluation interim = RunResults.evaluateInterim(run.write(), ComparisonOptions.DEFAULT);
+        RunEvaluation interim = RunResults.evaluateInterim(run.write());
 
         // t(0.995, 5) / t(0.975, 5)
         assertThat(interim.comparisons().get(0).ratio().halfWidth() / fixed).isCloseTo(1.569, withinPercentage(1));
-        assertThat(new SequentialStoppingRule(0, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
+        assertThat(new SequentialStoppingRule(0, RunChecks.DEFAULT).unresolvedRows(interim))
                 .isEmpty();
-        assertThat(new SequentialStoppingRule(fixed, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
+        assertThat(new SequentialStoppingRule(fixed, RunChecks.DEFAULT).unresolvedRows(interim))
                 .hasSize(2);
     }
 
     @Test
-    void shouldGiveNoVerdictOnAPercentileBeyondP99() {
-        ComparisonOptions options = new ComparisonOptions(List.of("p99", "p99.9"), OptionalDouble.empty());
+    void shouldGiveNoVerdictOnATailBetweenDifferentTransports() {
+        assertThat(verdicts(roundTrips(1)))
+                .containsExactly(Verdict.EQUIVALENT, Verdict.SLICED_TAIL, Verdict.SLICED_TAIL);
+    }
 
-        assertThat(RunResults.evaluateInterim(roundTrips(1).write(), options).comparisons())
-                .extracting(MetricComparison::verdict)
-                .containsExactly(Verdict.EQUIVALENT, Verdict.UNCERTAIN);
+    @ParameterizedTest
+    @CsvSource({"150000, PASSED", "1000000, REGRESSED"})
+    void shouldFailTheGateOnlyIfSlicesCannotExplainTheTail(int tailNs, GateOutcome outcome) {
+        RunFolderBuilder run =
+                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("udp", "spinning");
+        for (int round = 0; round < 6; round++) {
+            p99Ns = 1e5;
+            fork(run, round, "tcp-nio", 10_000, 16_000);
+            p99Ns = tailNs;
+            fork(run, round, "udp", 10_000, 16_000);
+        }
+
+        assertThat(RunEvaluation.of(RunReader.read(run.write())).gate().outcome())
+                .isEqualTo(outcome);
+    }
+
+    @Test
+    void shouldGiveNoVerdictOnAPercentileBeyondP99() {
+        RunFolderBuilder run = new RunFolderBuilder(folder).transport("tcp-nio", "spinning");
+        for (int round = 0; round < 6; round++) {
+            fork(run.useVariant("old"), round, "tcp-nio", 10_000, 16_000);
+            fork(run.useVariant("new"), round, "tcp-nio", 10_000, 16_000);
+        }
+
+        assertThat(verdicts(run)).containsExactly(Verdict.EQUIVALENT, Verdict.EQUIVALENT, Verdict.UNCERTAIN);
+    }
+
+    private static List<Verdict> verdicts(RunFolderBuilder run) {
+        RunChecks checks = new RunChecks(List.of("p50", "p99", "p99.9"), 0, false, false);
+        return RunEvaluation.of(RunReader.read(run.write()), "", checks).comparisons().stream()
+                .map(MetricComparison::verdict)
+                .toList();
     }
 
     @Test
@@ -90,29 +121,6 @@ class TimeSlicesTest {
         assertThat(rate).isCloseTo(800 / 1.58, withinPercentage(0.01));
     }
 
-    @Test
-    void shouldWarnIfMostSlicesWereFarSlowerThanMostMessages() {
-        RunFolderBuilder run =
-                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
-        Map.of("tcp-nio", 15_000, "aeron-udp", 100_000)
-                .forEach((transport, sliceMedianNs) -> run.fork(
-                                0,
-                                RunFolderBuilder.CLOSED,
-                                Map.of("transport", transport, "messageBytes", "32"),
-                                "sample",
-                                result("ns/op", cycle -> 10_000),
-                                "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6) + ", \"" + Slices.MEDIAN
-                                        + "\": " + result("ns", cycle -> sliceMedianNs) + ", \"service:p50\": "
-                                        + scalar(10_000) + '}')
-                        .note(Slices.GROUP_NOTE, "0"));
-        Run stored = RunReader.read(run.write());
-
-        assertThat(stored.rows())
-                .filteredOn(row -> Validity.of(stored, row).has(FindingKind.HOST_NOISE))
-                .map(row -> row.key().transport())
-                .containsExactly("aeron-udp");
-    }
-
     private RunFolderBuilder roundTrips(double ratio) {
         RunFolderBuilder run =
                 new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
@@ -124,18 +132,12 @@ class TimeSlicesTest {
     }
 
     private void fork(RunFolderBuilder run, int round, String transport, double lowLatencyNs, double highLatencyNs) {
-        IntToDoubleFunction isHighLatency = cycle -> (cycle + round) / 10 % 2;
+        double medianNs = (round % 2 == 0 ? lowLatencyNs : highLatencyNs) * (1 + 0.002 * random.nextGaussian());
         String secondary = "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6)
-                + ", \"" + Slices.MEDIAN + "\": "
-                + result(
-                        "ns",
-                        cycle -> (isHighLatency.applyAsDouble(cycle) > 0 ? highLatencyNs : lowLatencyNs)
-                                * (1 + 0.005 * random.nextGaussian()))
-                // The median of the whole histogram jumps between the two states.
-                + ", \"service:p50\": " + scalar(random.nextBoolean() ? lowLatencyNs : highLatencyNs)
-                + ", \"service:p99\": " + scalar(1e5)
-                + ", \"service:p99.9\": " + scalar(2e5)
-                + ", \"service:max\": " + scalar(1e6) + '}';
+                + ", \"service:p50\": " + scalar(medianNs)
+                + ", \"service:p99\": " + scalar(p99Ns)
+                + ", \"service:p99.9\": " + scalar(2 * p99Ns)
+                + ", \"service:max\": " + scalar(10 * p99Ns) + '}';
         run.fork(
                         round,
                         RunFolderBuilder.CLOSED,

@@ -2,7 +2,6 @@ package io.fizeau.results.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.results.stats.Summary;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,14 +21,6 @@ class FieldsTest {
         assertThat(fields)
                 .hasToString("{\"text\":\"a \\\"b\\\"\",\"count\":3,\"share\":0.25,\"unknown\":null,\"flag\":true,"
                         + "\"list\":[\"x\",2],\"map\":{\"inner\":1.5},\"fields\":{\"deep\":\"y\"}}");
-    }
-
-    @Test
-    void shouldWriteASummaryWithNullForMissingNumbers() {
-        assertThat(new Fields().with("time", Summary.of(1, 3)))
-                .hasToString("{\"time\":{\"forks\":2,\"median\":2.0,\"min\":1.0,\"max\":3.0,\"uncertain\":0}}");
-        assertThat(new Fields().with("time", Summary.of()))
-                .hasToString("{\"time\":{\"forks\":0,\"median\":null,\"min\":null,\"max\":null,\"uncertain\":0}}");
     }
 
     @Test

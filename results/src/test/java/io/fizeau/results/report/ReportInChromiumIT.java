@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,10 +58,7 @@ class ReportInChromiumIT {
                 temp.resolve("comparison.html"),
                 ComparisonReport.of(
                                 RunComparisons.of(
-                                        ComparisonSide.of(run),
-                                        ComparisonSide.of(other),
-                                        ComparisonOptions.DEFAULT,
-                                        false),
+                                        ComparisonSide.of(run), ComparisonSide.of(other), RunChecks.DEFAULT, false),
                                 "test")
                         .html());
         browser = List.of(Chromium.start(Chromium.findExecutable().orElseThrow(), temp.resolve("profile")));

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,9 +38,9 @@ class RunReportTest {
         final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", true);
 
         assertThat(marks).extracting(ChartPoint::x).contains(99.0, 99.9);
-        assertThat(marks).extracting(mark -> mark.y().count()).containsOnly(2);
-        assertThat(marks).extracting(mark -> mark.y().min()).isSorted();
-        assertThat(marks).extracting(mark -> mark.y().max()).isSorted().endsWith(9e7);
+
+        assertThat(marks).extracting(ChartPoint::min).isSorted();
+        assertThat(marks).extracting(ChartPoint::max).isSorted().endsWith(9e7);
         assertThat(marks.get(marks.size() - 1).note()).isEqualTo("0 beyond, uncertain in 1 of 2 forks");
     }
 
@@ -155,10 +155,7 @@ class RunReportTest {
 
         final String html = ComparisonReport.of(
                         RunComparisons.of(
-                                ComparisonSide.of(base),
-                                ComparisonSide.of(candidate),
-                                ComparisonOptions.DEFAULT,
-                                false),
+                                ComparisonSide.of(base), ComparisonSide.of(candidate), RunChecks.DEFAULT, false),
                         "test")
                 .html();
 

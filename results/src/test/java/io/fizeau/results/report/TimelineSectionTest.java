@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.TimelineBin;
-import io.fizeau.results.stats.Summary;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -24,10 +23,8 @@ class TimelineSectionTest {
                 TimelineSection.chart("", "", bins, "#000000").series();
 
         assertThat(series).extracting(ChartSeries::name).containsExactly("max", "mean", "server GC pause");
-        assertThat(series.get(0).points())
-                .hasSizeLessThanOrEqualTo(301)
-                .contains(new ChartPoint(3.505, Summary.of(7e6), true, ""));
-        assertThat(series.get(2).points()).containsExactly(new ChartPoint(3.505, Summary.of(6e6), true, ""));
+        assertThat(series.get(0).points()).hasSizeLessThanOrEqualTo(301).contains(ChartPoint.at(3.505, 7e6));
+        assertThat(series.get(2).points()).containsExactly(ChartPoint.at(3.505, 6e6));
     }
 
     @Test
@@ -41,7 +38,9 @@ class TimelineSectionTest {
                         "#000000")
                 .series();
 
-        assertThat(series.get(0).points()).map(point -> point.y().isPresent()).containsExactly(true, false, true);
+        assertThat(series.get(0).points())
+                .map(point -> Double.isFinite(point.y()))
+                .containsExactly(true, false, true);
         assertThat(series.get(2).points()).map(ChartPoint::x).containsExactly(0.0, 0.25);
     }
 }

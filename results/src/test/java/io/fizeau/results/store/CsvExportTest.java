@@ -3,6 +3,8 @@ package io.fizeau.results.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.RunResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +48,10 @@ class CsvExportTest {
                 .isEqualTo(
                         "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"
                                 + "forks_ok,forks_failed,valid,reasons,warnings");
+        assertThat(header(out, "metrics"))
+                .isEqualTo(
+                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,metric,unit,better,value,min,max,forks,"
+                                + "valid,uncertain,lower_bound");
         assertThat(header(out, "forks"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"
@@ -104,6 +110,21 @@ class CsvExportTest {
 
         assertThat(none.problems()).containsExactly(runs.resolve("none") + ": no such run folder or file");
         assertThat(out.resolve("runs.csv")).content().contains("Z-b,");
+    }
+
+    @Test
+    void shouldExportTheValueOfTheTable() throws IOException {
+        final Path run = new RunFolderBuilder(temp.resolve("run"))
+                .closed(0, "tcp-nio", 100)
+                .closed(1, "tcp-nio", 100)
+                .closed(2, "tcp-nio", 800)
+                .write();
+        CsvExport.write(List.of(run), temp.resolve("out"), SILENT);
+
+        assertThat(RunResults.read(run).summaryText()).containsPattern("tcp-nio +200 ns");
+        assertThat(temp.resolve("out/metrics.csv"))
+                .content()
+                .containsPattern(",p50,ns,lower,(200|199.9)[.\\d]*,100,800,3,");
     }
 
     private static String header(final Path out, final String table) throws IOException {

@@ -189,14 +189,14 @@ class RunTableTest {
     }
 
     @Test
-    void shouldOmitLatencyIfRateWasNotReached() {
+    void shouldShowLowerBoundsIfRateWasNotReached() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("tcp-nio", "spinning", "reliable")
                         .openLoop(0, "tcp-nio", "10k", 2_000, 1_000, 0, 9_000, 30_000),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +1000/s +1000 +invalid: .*NO \\[1\\]");
-        assertThat(text).contains("tcp-nio is invalid.", "rate not reached", "these forks have no latency");
+        assertThat(text).containsPattern("tcp-nio +1000/s +>=9.00 us +>=30.0 us .* 1000 +invalid: .*NO \\[1\\]");
+        assertThat(text).contains("tcp-nio is invalid.", "rate not reached", "their latencies are lower bounds");
     }
 
     @Test

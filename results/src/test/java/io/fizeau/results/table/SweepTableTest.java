@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.RunResults;
 import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +36,11 @@ class SweepTableTest {
 
     @Test
     void shouldShowLatencyVersusLoadAndMaxRateWithBracket() {
-        fork(0, "8000", 20_000, 60_000, "pass", "", true);
-        fork(1, "16000", 40_000, 400_000, "fail", "p99 400.0 us, limit p99=100us", true);
-        fork(2, "11310", 21_000, 80_000, "pass", "", true);
-        fork(3, "11310", 23_000, 120_000, "fail", "p99 120.0 us, limit p99=100us", true);
-        fork(4, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate", false);
+        fork(0, "8000", 20_000, 60_000, "pass", "");
+        fork(1, "16000", 40_000, 400_000, "fail", "p99 400.0 us, limit p99=100us");
+        fork(2, "11310", 21_000, 80_000, "pass", "");
+        fork(3, "11310", 23_000, 120_000, "fail", "p99 120.0 us, limit p99=100us");
+        fork(4, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate");
         sweep("INCONSISTENT", 8_000, 16_000.0, "p99 400.0 us, limit p99=100us");
 
         final String text = OutputFormat.TEXT.render(table(), true);
@@ -52,9 +54,7 @@ class SweepTableTest {
                         line -> assertThat(line)
                                 .contains("22.0 us", "inconsistent (sustained in 1 of 2): p99 120.0 us"),
                         line -> assertThat(line).contains("fail: p99 400.0 us, limit p99=100us"),
-                        line -> assertThat(line)
-                                .contains("  -  ", "fail: sent 61.0 %")
-                                .doesNotContain("900 us"));
+                        line -> assertThat(line).contains("900 us", "fail: sent 61.0 %"));
         assertThat(text.replaceAll("\\s+", " "))
                 .contains(
                         "max rate 8000/s: 8000/s was sustained by all forks, 16k/s failed in all (last fork: p99 400.0 us, limit p99=100us)")
@@ -63,7 +63,7 @@ class SweepTableTest {
 
     @Test
     void shouldReportLoadGeneratorAsBottleneck() {
-        fork(0, "8000", 20_000, 60_000, "pass", "", true);
+        fork(0, "8000", 20_000, 60_000, "pass", "");
         sweep("FOUND", 8_000, 8_400.0, "any wording").put("generatorLimited", true);
 
         assertThat(table().isValid()).isTrue();
@@ -72,7 +72,7 @@ class SweepTableTest {
 
     @Test
     void shouldReportNoSustainedRateAndInterruptedSweep() {
-        fork(0, "1000", 20_000, 60_000, "fail", "p99 60.0 us, limit p99=10us", true);
+        fork(0, "1000", 20_000, 60_000, "fail", "p99 60.0 us, limit p99=10us");
         sweep("NONE_SUSTAINED", 0, 1_000.0, "p99 60.0 us, limit p99=10us");
         assertThat(OutputFormat.TEXT.render(table(), true).replaceAll("\\s+", " "))
                 .contains(
@@ -87,10 +87,10 @@ class SweepTableTest {
 
     @Test
     void shouldNotReportInvalidRateAsMax() throws Exception {
-        fork(0, "8000", 20_000, 60_000, "pass", "", true);
-        fork(1, "16000", 21_000, 70_000, "pass", "", true);
+        fork(0, "8000", 20_000, 60_000, "pass", "");
+        fork(1, "16000", 21_000, 70_000, "pass", "");
         builder.note("allowedCpus", "0").note("clientWaits", "spin").note("serverWaits", "spin");
-        fork(2, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate", false);
+        fork(2, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate");
         sweep("FOUND", 16_000, 32_000.0, "sent 61.0 % of the rate");
 
         assertThat(table().isValid()).isTrue();
@@ -124,7 +124,7 @@ class SweepTableTest {
 
     @Test
     void shouldFindNoRateIfAllSustainedRatesAreInvalid() {
-        fork(0, "8000", 20_000, 60_000, "pass", "", true);
+        fork(0, "8000", 20_000, 60_000, "pass", "");
         builder.note("clientWaits", "spin").note("serverWaits", "spin").note("allowedCpus", "0");
         sweep("NO_LIMIT", 8_000, null, "");
 
@@ -136,11 +136,9 @@ class SweepTableTest {
 
     @Test
     void shouldNotInvalidateFailedRateForItsOverload() {
-        fork(0, "8000", 20_000, 60_000, "pass", "", true);
+        fork(0, "8000", 20_000, 60_000, "pass", "");
         builder.openLoop(1, "tcp-nio", "16000", 10_000, 6_000, 0, 20_000, 60_000);
-        builder.note("sweep", "fail")
-                .note("sweepReason", "sent 61.0 % of the rate")
-                .note("sweepRateAchieved", "false");
+        builder.note("sweep", "fail").note("sweepReason", "sent 61.0 % of the rate");
         sweep("FOUND", 8_000, 16_000.0, "sent 61.0 % of the rate");
         assertThat(table().isValid()).isTrue();
         assertThat(OutputFormat.TEXT.render(table(), true))
@@ -151,7 +149,7 @@ class SweepTableTest {
     @Test
     void shouldReportTransportThatFailedTck() {
         builder.tck(0, "FAILED", "loses messages");
-        fork(0, "1000", 20_000, 60_000, "pass", "", true);
+        fork(0, "1000", 20_000, 60_000, "pass", "");
         sweep("NO_LIMIT", 1_000, null, "");
 
         assertThat(table().isValid()).isFalse();
@@ -161,9 +159,20 @@ class SweepTableTest {
     }
 
     @Test
+    void shouldFailIfAFailedRateCorruptedMessages() {
+        fork(0, "8k", 20_000, 60_000, "pass", "");
+        fork(1, "16k", 40_000, 400_000, "fail", "1 message corrupt");
+        sweep("FOUND", 8_000, 16_000.0, "1 message corrupt");
+        assertThat(RunResults.read(builder.write()).exitStatus(line -> {})).isZero();
+
+        builder.note(ForkEntry.DELIVERY_FAULT_NOTE, "the transport corrupts messages");
+        assertThat(RunResults.read(builder.write()).exitStatus(line -> {})).isOne();
+    }
+
+    @Test
     void shouldWriteCsvAndJson() throws Exception {
-        fork(0, "8k", 20_000, 60_000, "pass", "", true);
-        fork(1, "16k", 40_000, 400_000, "fail", "sent 61.0 % of the rate", false);
+        fork(0, "8k", 20_000, 60_000, "pass", "");
+        fork(1, "16k", 40_000, 400_000, "fail", "sent 61.0 % of the rate");
         sweep("FOUND", 8_000, 8_300.0, "sent 61.0 % of the rate");
 
         assertThat(OutputFormat.CSV.render(table(), true).lines())
@@ -180,10 +189,10 @@ class SweepTableTest {
                 .path(0);
         assertThat(curve.path("maxSustainedPerSecond").asDouble()).isEqualTo(8_000);
         assertThat(curve.path("points")).hasSize(2);
-        assertThat(curve.path("points").path(0).path("p99Ns").path("median").asDouble())
+        assertThat(curve.path("points").path(0).path("p99Ns").path("value").asDouble())
                 .isEqualTo(60_000);
-        assertThat(curve.path("points").path(1).path("p99Ns").path("median").isNull())
-                .isTrue();
+        assertThat(curve.path("points").path(1).path("p99Ns").path("value").asDouble())
+                .isEqualTo(400_000);
     }
 
     @ParameterizedTest
@@ -207,7 +216,7 @@ class SweepTableTest {
 
     private void writePart(final int part, final double sustained, final double failed) {
         builder = new RunFolderBuilder(directory.resolve("parts/" + part + "/run")).transport("tcp-nio", "spinning");
-        fork(0, Long.toString((long) sustained), 20_000, 60_000, "pass", "", true);
+        fork(0, Long.toString((long) sustained), 20_000, 60_000, "pass", "");
         sweep("FOUND", sustained, failed, "");
         builder.write();
     }
@@ -218,7 +227,7 @@ class SweepTableTest {
         for (final String variant : List.of("g1", "zgc")) {
             for (final String impair : List.of("delay=1ms", "delay=9ms")) {
                 builder.useVariant(variant);
-                fork(0, "1000", 20_000, 60_000, "pass", "", true);
+                fork(0, "1000", 20_000, 60_000, "pass", "");
                 final ObjectNode params = ((ObjectNode) builder.manifest().at("/forks/" + brackets.size() + "/params"))
                         .put("impair", impair);
                 brackets.addObject()
@@ -248,15 +257,13 @@ class SweepTableTest {
             final double p50Ns,
             final double p99Ns,
             final String verdict,
-            final String reason,
-            final boolean isRateReached) {
+            final String reason) {
         builder.openLoop(round, "tcp-nio", rate, 10_000, 10_000, 0, p50Ns, p99Ns);
         final ArrayNode forks = (ArrayNode) builder.manifest().get("forks");
         ((ObjectNode) forks.get(forks.size() - 1))
                 .putObject("notes")
                 .put("sweep", verdict)
-                .put("sweepReason", reason)
-                .put("sweepRateAchieved", Boolean.toString(isRateReached));
+                .put("sweepReason", reason);
     }
 
     /** Adds the sweep to the manifest, and returns its only bracket. */

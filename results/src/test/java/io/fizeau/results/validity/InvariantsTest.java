@@ -28,7 +28,6 @@ class InvariantsTest {
     @CsvSource({
         "PERCENTILES_OUT_OF_ORDER, response:p99, response:max",
         "PART_EXCEEDS_WHOLE, service:p50, response:p50",
-        "PART_EXCEEDS_WHOLE, failover:detection, failover:gap",
         "COUNTERS_INCONSISTENT, messages:accepted, messages:scheduled",
         "LINK_RATE_EXCEEDED, goodput, unrelated"
     })

@@ -171,11 +171,10 @@ class ValidityRulesTest {
     @Test
     void shouldInvalidateForkWithoutSamples() {
         builder.closed(0, "tcp-nio", "32", "[]", "[]");
-        assertThat(firstRowValidity().reasons()).containsExactly("nothing was measured in 1 of 1 fork");
+        assertThat(firstRowValidity().reasons()).containsExactly("no samples in 1 of 1 fork");
         builder.oneWay(0, "tcp-nio", "each", 0, 0).oneWay(1, "tcp-nio", "each", 1, 2);
         final Run run = read();
-        assertThat(Validity.of(run, run.rows().get(1)).reasons())
-                .containsExactly("nothing was measured in 1 of 2 forks");
+        assertThat(Validity.of(run, run.rows().get(1)).reasons()).containsExactly("no samples in 1 of 2 forks");
     }
 
     @Test

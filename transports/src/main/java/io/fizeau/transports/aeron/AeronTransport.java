@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.loop.BaseTransport;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,11 @@ abstract class AeronTransport extends BaseTransport {
     }
 
     @Override
+    public final WireProtocol wireProtocol() {
+        return WireProtocol.AERON;
+    }
+
+    @Override
     public Guarantees guarantees(final Settings settings) {
         final AeronNodeConfig config = config(resolve(settings));
         final Guarantees guarantees = reliableGuarantees(
@@ -119,13 +125,14 @@ abstract class AeronTransport extends BaseTransport {
     public final EffectiveSettings effectiveSettings(final Settings settings) {
         final Settings resolvedSettings = resolve(settings);
         final AeronNodeConfig config = config(resolvedSettings);
-        final boolean isBatching = sendsDatagrams() && config.sendMode() == SendMode.BATCHED;
+        final boolean isBatching = !medium.sharesServerDriver() && config.sendMode() == SendMode.BATCHED;
         return new EffectiveSettings(
                 resolvedSettings,
                 isBatching ? config.driver().mtuBytes() : 0,
                 config.externalDirectory() == null
                         ? toOptionValue(config.driver().threadingMode())
-                        : EffectiveSettings.EXTERNAL_DRIVER);
+                        : EffectiveSettings.EXTERNAL_DRIVER,
+                config.externalDirectory() == null ? DriverDirectories.fallback() : "");
     }
 
     @Override

@@ -90,11 +90,6 @@ public final class AeronUdp extends AeronTransport {
     }
 
     @Override
-    public boolean sendsDatagrams() {
-        return true;
-    }
-
-    @Override
     Settings resolve(final Settings requestedSettings) {
         final Settings settings = ChannelParameters.resolve(
                 requestedSettings,

@@ -44,6 +44,13 @@ public final class DriverDirectories {
         return Files.isDirectory(SHARED_MEMORY_DIRECTORY) ? SHARED_MEMORY_DIRECTORY : Path.of(IoUtil.tmpDirName());
     }
 
+    /** Describes a parent other than {@code /dev/shm}; otherwise returns an empty string. */
+    static String fallback() {
+        return parent().equals(SHARED_MEMORY_DIRECTORY)
+                ? ""
+                : "Aeron's buffers are not in /dev/shm, so writeback can delay messages";
+    }
+
     /** Checks whether a driver directory can be created. */
     public static Availability availability() {
         final Path parent = parent();

@@ -14,6 +14,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Node;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 
@@ -30,6 +31,7 @@ final class RedirectingChannel implements LeaderChannel {
     private static final int MAX_SILENT_TIMEOUTS = 2;
 
     private final long clientId;
+    private final IntSupplier pinnedNodeId;
     private final long electionTimeoutNs;
     private final boolean isReliable;
     private final ResponseHandler responseHandler;
@@ -47,7 +49,17 @@ final class RedirectingChannel implements LeaderChannel {
     private long awaitingSinceNs;
     private boolean isSessionExpired;
 
-    RedirectingChannel(final ClusterContext context, final long clientId, final ResponseHandler responseHandler) {
+    /**
+     * Starts connecting.
+     *
+     * @param pinnedNodeId returns the node that gets the commands instead of the leader, or {@link #NO_LEADER}.
+     */
+    RedirectingChannel(
+            final ClusterContext context,
+            final long clientId,
+            final IntSupplier pinnedNodeId,
+            final ResponseHandler responseHandler) {
+        this.pinnedNodeId = pinnedNodeId;
         this.clientId = clientId;
         this.electionTimeoutNs = context.config().electionTimeoutNs();
         this.isReliable = context.transport().guarantees().has(Guarantee.RELIABLE);
@@ -61,14 +73,16 @@ final class RedirectingChannel implements LeaderChannel {
 
     @Override
     public boolean send(final long sequence, final DirectBuffer command, final int offset, final int length) {
-        if (!isAwaitingResponse) {
+        final int pinnedId = pinnedNodeId.getAsInt();
+        if (!isAwaitingResponse && pinnedId == NO_LEADER) {
             isAwaitingResponse = true;
             awaitingSinceNs = nowNs;
         }
-        return leaderId != NO_LEADER
+        final int targetId = pinnedId == NO_LEADER ? leaderId : pinnedId;
+        return targetId != NO_LEADER
                 && frame.begin(ClusterFrame.COMMAND, clientId, sequence)
                         .withBody(command, offset, length)
-                        .sendTo(connections.get(leaderId));
+                        .sendTo(connections.get(targetId));
     }
 
     @Override
@@ -143,6 +157,7 @@ final class RedirectingChannel implements LeaderChannel {
         void ping() {
             final Connection connection = connections.get(nodeId);
             if (connection != null
+                    && nodeId != pinnedNodeId.getAsInt()
                     && connection.state() == ConnectionState.OPEN
                     && nowNs - lastHeardNs > MAX_SILENT_TIMEOUTS * electionTimeoutNs) {
                 connection.close();

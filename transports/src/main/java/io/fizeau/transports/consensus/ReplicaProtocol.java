@@ -18,7 +18,9 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * The base class of the protocols that are a {@link Replica}. They run over any non-blocking transport, and share the node's
@@ -101,6 +103,16 @@ public abstract class ReplicaProtocol implements ClusterProtocol {
     @Override
     public final LeaderChannel connect(
             final Settings settings, final ClusterContext context, final long clientId, final ResponseHandler handler) {
-        return new RedirectingChannel(context, clientId, handler);
+        return new RedirectingChannel(context, clientId, () -> LeaderChannel.NO_LEADER, handler);
+    }
+
+    @Override
+    public final Optional<LeaderChannel> connectPinned(
+            final Settings settings,
+            final ClusterContext context,
+            final long clientId,
+            final IntSupplier nodeId,
+            final ResponseHandler handler) {
+        return Optional.of(new RedirectingChannel(context, clientId, nodeId, handler));
     }
 }

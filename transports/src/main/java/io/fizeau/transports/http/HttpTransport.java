@@ -16,6 +16,7 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.loop.BaseTransport;
 import io.fizeau.transports.nio.ChannelFactory;
 import io.fizeau.transports.nio.InetFamily;
@@ -106,6 +107,11 @@ abstract class HttpTransport extends BaseTransport {
                 options.connectTimeoutNs(),
                 options.requestTimeoutNs());
         return new HttpNode(options, tls, context, () -> stack.open(settings, context));
+    }
+
+    @Override
+    public final WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.loop.BaseTransport;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,11 @@ public final class InprocTransport extends BaseTransport {
     /** For the service loader. */
     public InprocTransport() {
         super("inproc", "ring buffers in one JVM: measures the overhead of the harness", List.of(MAX_MESSAGE));
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.OTHER;
     }
 
     @Override

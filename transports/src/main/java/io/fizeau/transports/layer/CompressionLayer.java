@@ -12,6 +12,7 @@ import io.fizeau.core.layer.TransformSource;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.io.IOException;
@@ -274,6 +275,17 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         /** For the service loader. */
         public Lz4Layer() {
             super("lz4", "compresses each message with LZ4, the fastest codec");
+        }
+
+        @Override
+        public EffectiveSettings effectiveSettings(
+                final Settings settings, final Guarantees guarantees, final EffectiveSettings underlying) {
+            final String implementation = LZ4Factory.fastestInstance().toString();
+            return super.effectiveSettings(settings, guarantees, underlying)
+                    .withFallback(
+                            implementation.endsWith("JNI")
+                                    ? ""
+                                    : "lz4 uses its Java port instead of the native library");
         }
 
         @Override

@@ -24,6 +24,12 @@ public interface Link extends AutoCloseable {
     void apply(Impairment impairment);
 
     /**
+     * Undoes whatever also affects traffic that bypasses the link, until the next {@link #apply}. The default does
+     * nothing, for a link with its own device or sockets.
+     */
+    default void release() {}
+
+    /**
      * Sets the TCP parameters of future connections over this link.
      *
      * @param route the parameters; {@link TcpRoute#SYSTEM} for the system defaults.

@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.loop.BaseTransport;
 import java.io.IOException;
 import java.util.List;
@@ -42,6 +43,11 @@ public final class ShmTransport extends BaseTransport {
                 "shm",
                 "shared memory IPC with two ring buffers per connection",
                 List.of(MAX_MESSAGE, StandardOptions.CONNECT_TIMEOUT));
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.OTHER;
     }
 
     @Override

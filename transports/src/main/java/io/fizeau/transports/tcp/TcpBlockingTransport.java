@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.blocking.BlockingNodeConfig;
 import io.fizeau.transports.blocking.SocketDecorator;
 import io.fizeau.transports.blocking.ThreadKind;
@@ -31,6 +32,11 @@ public final class TcpBlockingTransport extends BaseTransport {
                 "tcp-blocking",
                 "TCP over java.net.Socket streams, a thread per connection",
                 concatOptions(List.of(BlockingNodeConfig.READ_TIMEOUT, ThreadKind.THREADS), SocketOptions.all()));
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

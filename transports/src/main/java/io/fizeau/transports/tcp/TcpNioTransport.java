@@ -8,6 +8,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.framing.LengthPrefixFraming;
 import io.fizeau.transports.framing.StreamFraming;
 import io.fizeau.transports.framing.Unframed;
@@ -40,6 +41,11 @@ public final class TcpNioTransport extends BaseTransport {
                 "tcp-nio",
                 "TCP over SocketChannel and Selector, one thread for many connections",
                 concatOptions(List.of(NioWaitStrategy.OPTION, FRAMING), SocketOptions.all()));
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

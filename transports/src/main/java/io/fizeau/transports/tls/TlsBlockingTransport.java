@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.blocking.BlockingNodeConfig;
 import io.fizeau.transports.blocking.BlockingStream;
 import io.fizeau.transports.blocking.SocketDecorator;
@@ -43,6 +44,11 @@ public final class TlsBlockingTransport extends BaseTransport {
     public Availability availability(final Settings settings) {
         final Availability threadAvailability = settings.get(ThreadKind.THREADS).availability();
         return threadAvailability.isAvailable() ? TlsContexts.availability(settings) : threadAvailability;
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.framing.LengthPrefixFraming;
 import io.fizeau.transports.loop.BaseTransport;
 import io.fizeau.transports.nio.NioStack;
@@ -42,6 +43,11 @@ public final class TlsNioTransport extends BaseTransport {
     @Override
     public Availability availability(final Settings settings) {
         return TlsContexts.availability(settings);
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.blocking.BlockingNodeConfig;
 import io.fizeau.transports.blocking.BlockingThreadConfig;
 import io.fizeau.transports.blocking.ThreadKind;
@@ -63,6 +64,11 @@ public final class UdsTransport extends BaseTransport {
                         SocketOptions.MESSAGE_TIMEOUT,
                         SocketOptions.SEND_BUFFER,
                         BACKLOG));
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.OTHER;
     }
 
     @Override

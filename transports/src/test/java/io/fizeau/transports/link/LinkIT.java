@@ -75,6 +75,15 @@ class LinkIT {
     }
 
     @Test
+    void shouldRestoreLoopbackForTheRowsWithoutALink() throws Exception {
+        HostAssumptions.assumeLink("nft");
+        final Map<String, String> results = LinkTestProcess.run("release", "nft", "loss=1%:rate=10mbit", "0");
+
+        assertThat(results.get("applied")).contains("mtu 1500 ", "gso_max_segs 1 ");
+        assertThat(results.get("released")).contains("mtu 65536 qdisc noqueue", "gso_max_segs 65535");
+    }
+
+    @Test
     void shouldCauseTcpChecksumErrorsOnCorruption() throws Exception {
         HostAssumptions.assumeLink("tun");
         final Map<String, String> results =

@@ -8,6 +8,7 @@ import io.fizeau.transports.EchoServer;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.PathCounts;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
+import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FileDescriptor;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -82,6 +84,19 @@ public final class LinkTestChild {
                 case "bulk" -> bulk(link, amount);
                 case "tcp-nio", "aeron-udp" -> transport(link, args[0], amount);
                 case "blackout" -> blackout(link, amount);
+                case "release" -> {
+                    print(
+                            "applied",
+                            SystemCommand.run(List.of("ip", "-d", "-o", "link", "show", "lo"), "")
+                                    .output()
+                                    .strip());
+                    link.release();
+                    print(
+                            "released",
+                            SystemCommand.run(List.of("ip", "-d", "-o", "link", "show", "lo"), "")
+                                    .output()
+                                    .strip());
+                }
                 case "speed" -> speed(link, amount);
                 case "wait" -> {
                     print("ready", "true");

@@ -37,6 +37,9 @@ public final class TransportNotes {
         if (!effectiveSettings.driverMode().isEmpty()) {
             notes.put(side + "Driver", effectiveSettings.driverMode());
         }
+        if (!effectiveSettings.fallback().isEmpty()) {
+            notes.put(side + "Fallback", effectiveSettings.fallback());
+        }
         final long spinningCount = nodeThreads.stream()
                 .map(NodeThread::role)
                 .filter(role -> role.spins() && role.kind() != ThreadRoleKind.WORKER)

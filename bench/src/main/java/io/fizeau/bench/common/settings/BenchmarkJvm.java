@@ -60,8 +60,8 @@ public final class BenchmarkJvm {
     }
 
     /**
-     * Merges the shared JVM options with a variant's options. The variant's collector, minimum heap size and maximum
-     * heap size each replace the corresponding shared option.
+     * Merges the shared JVM options with a variant's options. Each of them replaces a shared option for the same
+     * setting, such as the collector.
      */
     public static List<String> inherit(final List<String> sharedOptions, final List<String> variantOptions) {
         return merge(sharedOptions, variantOptions, List.of(COLLECTOR_REGEX, MIN_HEAP_REGEX, MAX_HEAP_REGEX));
@@ -77,6 +77,9 @@ public final class BenchmarkJvm {
                 options.removeIf(option -> option.matches(groupRegex));
             }
         }
+        final List<String> overridden =
+                overridingOptions.stream().map(JvmOptions::setting).toList();
+        options.removeIf(option -> overridden.contains(JvmOptions.setting(option)));
         options.addAll(overridingOptions);
         return List.copyOf(options);
     }

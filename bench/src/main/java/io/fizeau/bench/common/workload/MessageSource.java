@@ -14,4 +14,7 @@ public interface MessageSource {
 
     /** Consumes the payload of a message that the transport has accepted. */
     void onSent(int messageBytes);
+
+    /** Returns to the first payload, so that a phase carries the same data in every row. The default does nothing. */
+    default void restart() {}
 }

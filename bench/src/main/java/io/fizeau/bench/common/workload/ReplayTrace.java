@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * not allocate. After its last row, the trace repeats. Immutable.
  *
  * <p>Times are scaled to a mean rate, so a speed and an offered rate are the same setting. One pass takes
- * {@code rows / rate} seconds, with half a mean interval before the first row and after the last one.
+ * {@code rows / rate} seconds, and the first row follows its start by half a mean interval.
  */
 public final class ReplayTrace implements MessageSizes {
     /** The prefix of the parameter value {@code trace:HASH:ROWS}. */
@@ -75,7 +75,7 @@ public final class ReplayTrace implements MessageSizes {
         final long passes = sequence / rowCount;
         final double meanIntervals = passes * rowCount
                 + 0.5
-                + (double) records.getLong(position(sequence)) / statistics.spanNs() * (rowCount - 1);
+                + (double) records.getLong(position(sequence)) / statistics.durationNs() * rowCount;
         return (long) (meanIntervals * NS_PER_SECOND / ratePerSecond);
     }
 
@@ -92,6 +92,22 @@ public final class ReplayTrace implements MessageSizes {
             }
         }
         return low;
+    }
+
+    /**
+     * Returns how many messages would still be waiting if they were served at exactly the mean rate. A backlog up to this
+     * size is a burst of the trace, not overload. Takes time in proportion to the number of messages.
+     *
+     * @param count the number of scheduled messages.
+     * @param endNs the time since the start.
+     */
+    public long backlogAtMeanRate(final long count, final long endNs, final double ratePerSecond) {
+        double busyUntilNs = 0;
+        for (long sequence = 0; sequence < count; sequence++) {
+            busyUntilNs =
+                    Math.max(busyUntilNs, (double) offsetNs(sequence, ratePerSecond)) + NS_PER_SECOND / ratePerSecond;
+        }
+        return (long) Math.max(0, (busyUntilNs - endNs) / NS_PER_SECOND * ratePerSecond);
     }
 
     /** Returns the speed at a mean rate, where 1 is the recorded speed. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.regex.Pattern;
+import org.agrona.collections.IntArrayList;
 
 /**
  * Validates a CSV trace and converts it to the records that {@link ReplayTrace} maps. It streams, so its memory does not
@@ -38,7 +39,11 @@ public final class TraceParser {
             Pattern.compile("(?i)^[^,]*((?<!\\p{L})[mun]s(?!\\p{L})|milli|micro|nano)|^[^,]*,[^,]*(resp|reply)");
 
     private final Path path;
+    private final long spreadNs;
     private final OutputStream records;
+    /** The request and response sizes of the rows at the latest time, which are not written yet. */
+    private final IntArrayList pendingSizes = new IntArrayList();
+
     private final TraceStatistics statistics = new TraceStatistics();
     private final MessageDigest digest = ContentId.newDigest();
     private final ByteBuffer recordBuffer = ByteBuffer.allocate(ReplayTrace.RECORD_BYTES);
@@ -46,12 +51,15 @@ public final class TraceParser {
     // Written by the parsing thread.
     private long lineNumber = 1;
     private boolean hasHeader;
+    private long rowCount;
     private long firstTimeNs;
+    private long latestOffsetNs;
     private int largestMessageBytes;
     private long largestMessageLine;
     private long paddedRowCount;
 
-    private TraceParser(final Path path, final OutputStream records) {
+    private TraceParser(final Path path, final long spreadNs, final OutputStream records) {
+        this.spreadNs = spreadNs;
         this.path = path;
         this.records = records;
     }
@@ -59,16 +67,17 @@ public final class TraceParser {
     /**
      * Reads a trace. Blocks for a few seconds per ten million rows.
      *
+     * @param spreadNs the interval over which rows with equal times are spread evenly: the resolution of the trace, or 0.
      * @param records receives the converted rows; the caller closes it.
      * @throws TransportException if the file is unreadable or malformed. The message starts with {@code FILE:LINE:} for
      *     a malformed row.
      */
-    public static TraceFile parse(final Path path, final OutputStream records) {
+    public static TraceFile parse(final Path path, final long spreadNs, final OutputStream records) {
         if (!Files.isRegularFile(path)) {
             throw TransportException.badRequest("--replay " + path + " is not a file");
         }
         try (InputStream input = Files.newInputStream(path)) {
-            return new TraceParser(path, records).parse(input);
+            return new TraceParser(path, spreadNs, records).parse(input);
         } catch (final IOException e) {
             throw TransportException.badRequest("cannot convert the trace " + path + ": " + e, e);
         }
@@ -92,10 +101,11 @@ public final class TraceParser {
             }
         }
         onLine(new String(line, 0, lineBytes, StandardCharsets.UTF_8));
-        if (statistics.spanNs() == 0) {
+        writePendingRows(spreadNs);
+        if (latestOffsetNs == 0) {
             throw TransportException.badRequest(path + ": a trace needs at least two rows with different times");
         }
-        return new TraceFile(path, ContentId.of(digest), statistics, largestMessageLine, paddedRowCount);
+        return new TraceFile(path, spreadNs, ContentId.of(digest), statistics, largestMessageLine, paddedRowCount);
     }
 
     private void onLine(final String text) throws IOException {
@@ -103,7 +113,7 @@ public final class TraceParser {
         if (line.isEmpty() || line.startsWith("#")) {
             return;
         }
-        if (statistics.rowCount() == 0 && !hasHeader && HEADER.matcher(line).matches()) {
+        if (rowCount == 0 && !hasHeader && HEADER.matcher(line).matches()) {
             if (CONTRADICTING_HEADER.matcher(line).find()) {
                 throw error("the columns must be time in seconds, request size and response size, in this order");
             }
@@ -119,14 +129,14 @@ public final class TraceParser {
 
     private void onRow(final long timeNs, final int recordedRequestBytes, final int recordedResponseBytes)
             throws IOException {
-        if (statistics.rowCount() == 0) {
+        if (rowCount == 0) {
             firstTimeNs = timeNs;
         }
         final long offsetNs = timeNs - firstTimeNs;
-        if (offsetNs < statistics.spanNs()) {
+        if (offsetNs < latestOffsetNs) {
             throw error("the time is earlier than that of the previous row; sort the rows with 'sort -g'");
         }
-        if (statistics.rowCount() == ReplayTrace.MAX_ROWS) {
+        if (rowCount == ReplayTrace.MAX_ROWS) {
             throw error("a trace may have at most " + ReplayTrace.MAX_ROWS + " rows; shorten it with 'head'");
         }
         if (Math.min(recordedRequestBytes, recordedResponseBytes) < BenchmarkFrame.HEADER_BYTES) {
@@ -138,10 +148,27 @@ public final class TraceParser {
             largestMessageBytes = Math.max(requestBytes, responseBytes);
             largestMessageLine = lineNumber;
         }
-        statistics.add(offsetNs, requestBytes, responseBytes);
-        recordBuffer.clear().putLong(offsetNs).putInt(requestBytes).putInt(responseBytes);
-        digest.update(recordBuffer.array());
-        records.write(recordBuffer.array());
+        if (offsetNs > latestOffsetNs || spreadNs == 0) {
+            writePendingRows(Math.min(spreadNs, offsetNs - latestOffsetNs));
+        }
+        latestOffsetNs = offsetNs;
+        pendingSizes.addInt(requestBytes);
+        pendingSizes.addInt(responseBytes);
+        rowCount++;
+    }
+
+    private void writePendingRows(final long intervalNs) throws IOException {
+        final int count = pendingSizes.size() / 2;
+        for (int i = 0; i < count; i++) {
+            final long offsetNs = latestOffsetNs + (long) ((double) intervalNs * i / count);
+            final int requestBytes = pendingSizes.getInt(2 * i);
+            final int responseBytes = pendingSizes.getInt(2 * i + 1);
+            statistics.add(offsetNs, requestBytes, responseBytes);
+            recordBuffer.clear().putLong(offsetNs).putInt(requestBytes).putInt(responseBytes);
+            digest.update(recordBuffer.array());
+            records.write(recordBuffer.array());
+        }
+        pendingSizes.clear();
     }
 
     private long parseTimeNs(final String field) {
@@ -152,7 +179,8 @@ public final class TraceParser {
             throw error("the time " + quote(field) + " is not a number of seconds");
         }
         if (seconds.abs().compareTo(MAX_SECONDS) > 0 || Math.abs(seconds.scale()) > MAX_TIME_DECIMALS) {
-            throw error("the time " + quote(field) + " is out of range; times are in seconds");
+            throw error("the time " + quote(field)
+                    + " is out of range; times are in seconds, so divide milliseconds by 1000");
         }
         return seconds.movePointRight(NS_DIGITS).longValue();
     }

@@ -8,10 +8,22 @@ import java.util.Set;
 /** The statistics of a trace, accumulated row by row in constant memory. Not thread-safe. */
 public final class TraceStatistics {
     private static final double NS_PER_SECOND = 1e9;
+    private static final long MAX_FINE_RESOLUTION_NS = 1_000;
+    private static final double MIN_COARSE_FRACTION = 0.1;
+
+    private static final long[] DECIMAL_RESOLUTIONS_NS = {1_000_000_000, 100_000_000, 10_000_000, 1_000_000};
+
+    /** The fraction of the gaps that must fit a resolution. */
+    private static final double MIN_FITTING_FRACTION = 0.8;
 
     // All fields are written by add.
     private final Set<SizeClass> classes = EnumSet.noneOf(SizeClass.class);
     private long rowCount;
+    private long distinctTimeCount;
+    private long gapDivisorNs;
+    /** The number of gaps that are a multiple of each of the decimal resolutions. */
+    private final long[] multipleCounts = new long[DECIMAL_RESOLUTIONS_NS.length];
+
     private long lastOffsetNs;
     private long maxGapNs;
     private int maxRequestBytes;
@@ -25,6 +37,10 @@ public final class TraceStatistics {
     void add(final long offsetNs, final int requestBytes, final int responseBytes) {
         isEcho &= requestBytes == responseBytes;
         isConstant &= rowCount == 0 || (requestBytes == maxRequestBytes && responseBytes == maxResponseBytes);
+        if (rowCount == 0 || offsetNs > lastOffsetNs) {
+            distinctTimeCount++;
+            addGap(offsetNs - lastOffsetNs);
+        }
         rowCount++;
         maxGapNs = Math.max(maxGapNs, offsetNs - lastOffsetNs);
         lastOffsetNs = offsetNs;
@@ -38,19 +54,54 @@ public final class TraceStatistics {
         return rowCount;
     }
 
-    /** Returns the time from the first to the last row. */
-    long spanNs() {
-        return lastOffsetNs;
-    }
-
     /** Returns the longest time between two consecutive rows. */
     public long maxGapNs() {
         return maxGapNs;
     }
 
+    /** Returns the duration of one pass: the span, plus the mean gap between distinct times. Needs two such times. */
+    public double durationNs() {
+        return (double) lastOffsetNs * distinctTimeCount / (distinctTimeCount - 1);
+    }
+
     /** Returns the mean rate at the recorded speed, in messages per second. Needs two rows with different times. */
     public double ratePerSecond() {
-        return (rowCount - 1) * NS_PER_SECOND / lastOffsetNs;
+        return rowCount * NS_PER_SECOND / durationNs();
+    }
+
+    /** Returns the greatest common divisor of the gaps between rows, or a larger power of ten that most gaps fit. */
+    public long resolutionNs() {
+        for (int i = 0; i < multipleCounts.length; i++) {
+            if (multipleCounts[i] >= MIN_FITTING_FRACTION * (distinctTimeCount - 1)) {
+                return Math.max(gapDivisorNs, DECIMAL_RESOLUTIONS_NS[i]);
+            }
+        }
+        return gapDivisorNs;
+    }
+
+    /** Returns the fraction of the rows that have the time of their predecessor. */
+    public double simultaneousFraction() {
+        return 1 - (double) distinctTimeCount / rowCount;
+    }
+
+    /** Returns whether the resolution of the timestamps turns the trace into bursts. */
+    public boolean isCoarse() {
+        return resolutionNs() > MAX_FINE_RESOLUTION_NS && simultaneousFraction() >= MIN_COARSE_FRACTION;
+    }
+
+    /** Tolerates the rounding error of a time since 1970 that was printed from a double. */
+    private void addGap(final long gapNs) {
+        gapDivisorNs = gcd(gapNs, gapDivisorNs);
+        for (int i = 0; i < multipleCounts.length; i++) {
+            if (gapNs > MAX_FINE_RESOLUTION_NS
+                    && (gapNs + MAX_FINE_RESOLUTION_NS) % DECIMAL_RESOLUTIONS_NS[i] <= 2 * MAX_FINE_RESOLUTION_NS) {
+                multipleCounts[i]++;
+            }
+        }
+    }
+
+    private static long gcd(final long a, final long b) {
+        return b == 0 ? a : gcd(b, a % b);
     }
 
     /** Returns the bounds of the message lengths. */

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,9 +53,6 @@ final class ExperimentFile {
     static final String VARIANTS = "variants";
     static final String JMH = "jmh";
     static final String PROFILE = "profile";
-
-    /** Splits a string of JVM options, but not a value that contains a space. */
-    static final String JVM_OPTION_SEPARATOR = "\\s+(?=-)";
 
     /** The options that apply to a single invocation and are not part of the experiment. */
     private static final Set<String> INVOCATION_OPTIONS = Set.of("out", "wait", "dryRun", "debug", "help", "version");
@@ -179,9 +179,24 @@ final class ExperimentFile {
                 .filter(node -> node instanceof MappingNode && !isOverridden(PROFILE));
     }
 
-    /** Returns the value of the entry {@code jmh}, or an empty list. */
+    /** Returns the value of the entry {@code jmh}, or an empty list. A plain value is split as in a shell. */
     List<String> jmhArguments(final Map<String, Node> entries) {
-        return texts(entries, JMH, entries.get(JMH) instanceof ScalarNode ? "\\s+" : "");
+        final List<String> texts = texts(entries, JMH, "");
+        return validated(
+                entries,
+                JMH,
+                () -> JmhArguments.requireNoRepetition(
+                        entries.get(JMH) instanceof ScalarNode ? JvmOptions.split(texts.get(0)) : texts));
+    }
+
+    /** Adds the line of an entry to the {@link TransportException} of its parser. */
+    private List<String> validated(
+            final Map<String, Node> entries, final String key, final Supplier<List<String>> parser) {
+        try {
+            return parser.get();
+        } catch (final TransportException e) {
+            throw error(entries, key, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Converts a plain value, and adds the line to the parser's {@link TransportException}. */
@@ -268,13 +283,14 @@ final class ExperimentFile {
         final Function<String, String> scalarField = key -> Optional.ofNullable(entries.get(key))
                 .map(value -> resolveIfPath(key, text(key, value)))
                 .orElse("");
+        final List<String> jvmArgs = texts(entries, "jvmArgs", "");
         variants.add(new PlannedVariant(
                 name,
                 scalarField.apply("transport"),
                 scalarField.apply("build"),
                 texts(entries, "plugin", ""),
                 scalarField.apply("java"),
-                texts(entries, "jvmArgs", JVM_OPTION_SEPARATOR)));
+                validated(entries, "jvmArgs", () -> JvmOptions.parse(jvmArgs))));
     }
 
     private Object value(final String key, final Node node, final OptionSpec option) {

@@ -48,8 +48,9 @@ final class ExperimentOptions {
     @Option(
             names = "--against",
             paramLabel = "BASELINE",
-            description = "compare with a baseline: a benchmarks.jar, a git revision, another version of the plug-in"
-                    + " (repeatable), or 'self' for an A/A test")
+            description =
+                    "compare with a baseline: a benchmarks.jar, a git revision of Fizeau, another version of the plug-in"
+                            + " (repeatable), or 'self' for an A/A test")
     List<String> baselines = new ArrayList<>();
 
     @Option(
@@ -68,11 +69,11 @@ final class ExperimentOptions {
 
     @Option(
             names = "--jvm-args",
-            split = ExperimentFile.JVM_OPTION_SEPARATOR,
             hideParamSyntax = true,
             paramLabel = "OPTIONS",
-            description = "JVM options of client and server; a collector or heap size replaces the default ("
-                    + BenchmarkJvm.COLLECTOR + ' ' + BenchmarkJvm.HEAP_MIN + ' ' + BenchmarkJvm.HEAP_MAX + ')')
+            description =
+                    "JVM options of client and server, quoted as in a shell; a collector or heap size replaces the default ("
+                            + BenchmarkJvm.COLLECTOR + ' ' + BenchmarkJvm.HEAP_MIN + ' ' + BenchmarkJvm.HEAP_MAX + ')')
     List<String> jvmArgs = new ArrayList<>();
 
     @Option(

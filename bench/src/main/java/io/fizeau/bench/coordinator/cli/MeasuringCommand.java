@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
@@ -128,7 +129,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 files.stream().findFirst().map(name -> ExperimentFile.read(Path.of(name), spec));
         final List<String> commandLineJmh = positionalArguments.subList(files.size(), positionalArguments.size());
         file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhArguments(experimentFile.fields())));
-        jmh.addAll(commandLineJmh);
+        jmh.addAll(JmhArguments.requireNoRepetition(commandLineJmh));
         try {
             final List<PlannedVariant> variants =
                     file.map(ExperimentFile::variants).orElse(List.of());
@@ -205,14 +206,21 @@ abstract class MeasuringCommand implements Callable<Integer> {
             throw new ExperimentException(
                     "against", "--against cannot be combined with variants: set 'build' or 'plugin' in a variant");
         }
-        final PlannedVariant jmhVariant = ExperimentException.attributeTo(
-                        ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
-                .jvm();
-        if (!jmhVariant.java().isEmpty() && !options.java.isEmpty()) {
+        final String jmhJava = ExperimentException.attributeTo(ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
+                .jvm()
+                .java();
+        if (!jmhJava.isEmpty() && !options.java.isEmpty()) {
             throw new ExperimentException("java", "--java cannot be combined with JMH's -jvm: both select the JDK");
         }
-        final PlannedVariant sharedSettings =
-                jmhVariant.withDefaults(new PlannedVariant("", "", "", options.plugins, options.java, options.jvmArgs));
+        final List<String> jvmArgs = new ArrayList<>(options.jvmArgs);
+        jvmArgs.addAll(JmhArguments.jvmArgs(jmh));
+        final PlannedVariant sharedSettings = new PlannedVariant(
+                "",
+                "",
+                "",
+                options.plugins,
+                jmhJava.isEmpty() ? options.java : jmhJava,
+                ExperimentException.attributeTo("jvmArgs", () -> JvmOptions.parse(jvmArgs)));
         final List<String> remainingArguments = JmhArguments.withoutJvmOptions(jmh);
         jmh.clear();
         jmh.addAll(remainingArguments);

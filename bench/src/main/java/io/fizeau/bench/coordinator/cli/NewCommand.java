@@ -18,16 +18,18 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -59,6 +61,8 @@ final class NewCommand implements Callable<Integer> {
     private static final String TEMPLATES = "io/fizeau/bench/project";
     private static final String CORE = "io/fizeau/core";
     private static final Pattern VERSION = Pattern.compile("@([a-z]+)@");
+
+    private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     private final LaunchSettings settings;
 
@@ -113,13 +117,10 @@ final class NewCommand implements Callable<Integer> {
     }
 
     private void writeProject(final Path project, final String launcher, final String version) throws IOException {
-        final String className = Stream.of(name.split("-"))
-                .filter(word -> !word.isEmpty())
-                .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
-                .collect(Collectors.joining());
         final String templateClassName = kind == ProjectKind.LAYER ? "PlainSum" : "PlainUdp";
         try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path root = templates.root().resolve(TEMPLATES);
+            final String className = className(root.resolve(kind.name().toLowerCase(Locale.ROOT)), templateClassName);
             for (final String templateName : List.of("common", kind.name().toLowerCase(Locale.ROOT))) {
                 for (final Path file : files(root.resolve(templateName), any -> true)) {
                     final String relativePath = root.resolve(templateName)
@@ -136,13 +137,32 @@ final class NewCommand implements Callable<Integer> {
                     write(project.resolve(relativePath), text);
                 }
             }
+            write(
+                    project.resolve("src/main/resources/META-INF/services/" + kind.service.getName()),
+                    "example." + className + '\n');
         }
-        write(
-                project.resolve("src/main/resources/META-INF/services/" + kind.service.getName()),
-                "example." + className + '\n');
         if (!project.resolve("mvnw").toFile().setExecutable(true)) {
             throw new IOException("mvnw cannot be made executable");
         }
+    }
+
+    /** Returns the name in camel case, with a suffix if the template declares or uses a type of that name. */
+    private String className(final Path template, final String templateClassName) throws IOException {
+        // Some file systems ignore case.
+        final Set<String> usedNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (final Path file : files(template, any -> true)) {
+            TYPE_NAME.matcher(Files.readString(file)).results().forEach(match -> usedNames.add(match.group()));
+        }
+        usedNames.remove(templateClassName);
+        final StringBuilder className = new StringBuilder();
+        Stream.of(name.split("-"))
+                .filter(word -> !word.isEmpty())
+                .forEach(word ->
+                        className.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1)));
+        while (usedNames.contains(className.toString())) {
+            className.append(kind.service.getSimpleName());
+        }
+        return className.toString();
     }
 
     /**
@@ -211,7 +231,7 @@ final class NewCommand implements Callable<Integer> {
 
     private static void write(final Path file, final String text) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.writeString(file, text, StandardCharsets.UTF_8);
+        Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
     }
 
     /** The jar or directory that a class was loaded from, opened for reading. */

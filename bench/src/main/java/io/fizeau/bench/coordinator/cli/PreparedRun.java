@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.UserIdentity;
@@ -46,11 +47,11 @@ import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
-import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.transports.link.Link;
@@ -73,7 +74,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An experiment that is validated and planned, and has not started. Not thread-safe. */
@@ -259,10 +260,8 @@ final class PreparedRun {
                 out.println(name + ": " + describe(variant));
             }
         }
-        final long distinctCount =
-                plan.variants().stream().map(PreparedRun::describe).distinct().count();
-        if (distinctCount < plan.variants().size()) {
-            out.println("Note: identical variants make an A/A test, in which every difference is noise.");
+        if (experiment.hasVariants()) {
+            printIdenticalVariants(out);
         }
         if (!experiment.hasVariants() && !baseline.isEmpty()) {
             out.println("Baseline: " + baseline);
@@ -275,6 +274,24 @@ final class PreparedRun {
                 .forEach(deployment -> deployment.warnings().forEach(line -> out.println("Warning: " + line)));
     }
 
+    private void printIdenticalVariants(final PrintStream out) {
+        final Map<List<Object>, String> namesByContent = new HashMap<>();
+        for (final PlannedVariant variant : plan.variants()) {
+            // A revision that is not built yet, or a variant on another host, has no deployment.
+            final Deployment deployment = deployments.get(variant.name());
+            final Object code = deployment == null
+                    ? List.of(variant.build(), variant.plugins())
+                    : deployment.launch().codeHash();
+            final String twin = namesByContent.putIfAbsent(
+                    List.of(code, variant.transport(), variant.java(), variant.jvmArgs()), variant.name());
+            if (twin != null) {
+                out.println(
+                        "Note: " + twin + " and " + variant.name()
+                                + " have identical code and settings. This is an A/A test, in which every difference is noise.");
+            }
+        }
+    }
+
     private static String describe(final PlannedVariant variant) {
         return Document.joinNonEmpty(
                 ", ",
@@ -282,7 +299,7 @@ final class PreparedRun {
                 variant.build().isEmpty() ? "this build" : "build " + variant.build(),
                 variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
                 variant.java(),
-                String.join(" ", variant.jvmArgs()));
+                variant.jvmArgs().stream().map(JvmOptions::quote).collect(Collectors.joining(" ")));
     }
 
     /** Prints the rest of the plan for {@code --dry-run}. */
@@ -303,7 +320,9 @@ final class PreparedRun {
         deployments.forEach((name, deployment) -> {
             final String benchmark = plan.rows(deployment.variant()).get(0).benchmark();
             final List<String> displayedOptions = deployment.launch().jvmArgs(benchmark).stream()
-                    .filter(option -> !option.startsWith("--") && !option.startsWith("-XX:CompileCommand="))
+                    .filter(option -> deployment.launch().jvmArgs().contains(option)
+                            || !(option.startsWith("--") || option.startsWith("-XX:CompileCommand=")))
+                    .map(JvmOptions::quote)
                     .toList();
             out.println(Document.joinNonEmpty(" ", "JVM", name) + ": "
                     + deployment.launch().java(benchmark) + ' ' + String.join(" ", displayedOptions));
@@ -342,7 +361,11 @@ final class PreparedRun {
      *
      * @param profile the manifest's name for the kind of run.
      */
-    RunMetadata metadata(final String profile, final ProgressListener progress, final GracefulShutdown shutdown) {
+    RunMetadata metadata(
+            final String profile,
+            final RunChecks checks,
+            final ProgressListener progress,
+            final GracefulShutdown shutdown) {
         final Instant startedAt = Instant.now();
         final List<VariantEntry> entries = new ArrayList<>();
         final Map<String, MeasuredTransportEntry> transports = new LinkedHashMap<>();
@@ -360,6 +383,7 @@ final class PreparedRun {
                     variant.plugins(),
                     variant.java(),
                     variant.jvmArgs(),
+                    experiment.hasVariants() ? deployment.launch().codeHash() : "",
                     deployment.build(),
                     Map.of(),
                     Map.of(),
@@ -378,7 +402,8 @@ final class PreparedRun {
                 HostManifest.read(),
                 List.copyOf(transports.values()),
                 experiment.server().hosts(),
-                experiment.hasVariants() ? entries : List.of());
+                experiment.hasVariants() ? entries : List.of(),
+                checks);
     }
 
     private List<String> storedCommandLine() {
@@ -454,20 +479,12 @@ final class PreparedRun {
         return Redaction.of(names.stream().filter(HostFiles::isAvailable).toList(), users.toArray(UserIdentity[]::new));
     }
 
-    /**
-     * Prints the results, writes the report, and returns the exit status.
-     *
-     * @param exitStatusFunction returns the exit status for the results of a complete run without failed forks.
-     */
-    int reportResults(
-            final Path folder,
-            final RunOutcome outcome,
-            final ComparisonOptions comparison,
-            final ToIntFunction<RunResults> exitStatusFunction) {
+    /** Prints the results, writes the report, and returns the exit status. */
+    int reportResults(final Path folder, final RunOutcome outcome) {
         final PrintStream out = settings.terminal().out();
         Optional<RunResults> results = Optional.empty();
         try {
-            final RunResults runResults = RunResults.read(folder, comparison);
+            final RunResults runResults = RunResults.read(folder);
             out.println(runResults.summaryText());
             results = Optional.of(runResults);
         } catch (final ResultsException e) {
@@ -478,8 +495,7 @@ final class PreparedRun {
             return exitStatus(outcome);
         }
         results.ifPresent(runResults -> RunReports.write(runResults, out));
-        final int exitStatus = results.map(exitStatusFunction::applyAsInt).orElse(ExitStatus.FAILED);
-        return exitStatus == ExitStatus.OK ? exitStatus(outcome) : exitStatus;
+        return results.map(runResults -> runResults.exitStatus(out::println)).orElse(ExitStatus.FAILED);
     }
 
     /** Returns the exit status of a run, regardless of its results. */

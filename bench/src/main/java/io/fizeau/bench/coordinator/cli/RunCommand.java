@@ -4,6 +4,7 @@ import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
@@ -15,15 +16,13 @@ import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.SequentialStop;
-import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
-import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.GateOutcome;
-import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
@@ -36,7 +35,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -113,20 +111,14 @@ final class RunCommand extends MeasuringCommand {
     @Option(
             names = "--no-slices",
             description = "run one fork at a time instead of alternating in time slices; less precise, but needed to"
-                    + " confirm p99.9 and beyond")
+                    + " compare the tail latency of different transports, and p99.9 or beyond")
     private boolean isUnsliced;
 
     @Option(
             names = "--fail-on-regression",
             description =
-                    "exit with 1 if a primary metric is worse than its baseline, and with 3 if a comparison is undecided")
+                    "exit with 1 on a significant regression or a failed fork, and with 3 unless a regression beyond --threshold is excluded")
     private boolean failOnRegression;
-
-    @Option(
-            names = "--allow-undecided",
-            description =
-                    "with --fail-on-regression: ignore undecided comparisons, and use only those that have a verdict")
-    private boolean allowUndecided;
 
     @Option(
             names = "--metric",
@@ -138,7 +130,8 @@ final class RunCommand extends MeasuringCommand {
     @Option(
             names = "--threshold",
             paramLabel = "PERCENT",
-            description = "the equivalence margin, such as 2%%; default: the margin defined for each metric")
+            description =
+                    "the equivalence and non-inferiority margin, such as 2%%; default: 3%% for a verdict, 10%% for tails and for the gate to pass")
     private String threshold = "";
 
     @Option(names = "--strict", description = "exit with 3 if a row is invalid")
@@ -150,7 +143,9 @@ final class RunCommand extends MeasuringCommand {
                     "profile client and server in extra forks, name the frames that grew, and add flame graphs to the report")
     private boolean isProfiling;
 
-    private boolean usesSequentialStopping; // set by experiment()
+    // Set by experiment().
+    private boolean usesSequentialStopping;
+    private boolean needsUnslicedTail;
 
     RunCommand(final LaunchSettings settings) {
         super(settings);
@@ -188,6 +183,7 @@ final class RunCommand extends MeasuringCommand {
                     "--time-limit needs --against, variants or --precision, and cannot be combined with --rounds or"
                             + " --slurm");
         }
+        needsUnslicedTail = needsUnslicedTail(variants.all());
         if (suites.isEmpty()) {
             suites = variants.pluginSuites();
         }
@@ -202,13 +198,19 @@ final class RunCommand extends MeasuringCommand {
                 rates,
                 usesSequentialStopping ? Verdict.MIN_ROUNDS : Objects.requireNonNullElse(rounds, 0),
                 baseline,
-                !isUnsliced && !comparesDeepTail(),
+                !isUnsliced && !needsUnslicedTail,
                 jmhArguments);
     }
 
-    /** Returns whether a metric beyond p99 is compared. Slice boundaries delay more than 0.1% of the messages. */
-    private boolean comparesDeepTail() {
-        return metrics.stream().anyMatch(id -> id.matches("(.*:)?(p99\\.9+|max)"));
+    /** Returns whether a selected percentile would get no verdict in time slices. */
+    private boolean needsUnslicedTail(final List<PlannedVariant> variants) {
+        final boolean isOneTransport = variants.get(0).isNamed()
+                && variants.stream().map(PlannedVariant::transport).distinct().count() == 1;
+        return metrics.stream()
+                .mapToDouble(Metrics::percentOf)
+                .anyMatch(percent -> isOneTransport
+                        ? percent > Percentile.MAX_SLICED_PERCENT
+                        : percent >= Percentile.MAX_SLICED_PERCENT);
     }
 
     @Override
@@ -217,7 +219,7 @@ final class RunCommand extends MeasuringCommand {
         requireComparison(!precision.isEmpty(), "precision", "--precision", plan);
         requireComparison(failOnRegression, "failOnRegression", "--fail-on-regression", plan);
         requireComparison(!baseline.isEmpty(), "baseline", "--baseline", plan);
-        final ComparisonOptions comparison = comparisonOptions(run.experiment(), plan);
+        final RunChecks checks = checks(run.experiment(), plan);
         if (failOnRegression && plan.rows().stream().anyMatch(row -> row.rounds() < Verdict.MIN_ROUNDS)) {
             throw new ExperimentException(
                     "rounds",
@@ -235,8 +237,7 @@ final class RunCommand extends MeasuringCommand {
                         ? 0
                         : ExperimentException.attributeTo(
                                 "precision", () -> OptionValues.parseFraction("--precision", precision, 0.1, 100)),
-                comparison,
-                failOnRegression);
+                checks);
         final Duration limit = timeLimit.isEmpty()
                 ? run.experiment().profile().timeLimit()
                 : ExperimentException.attributeTo("timeLimit", () -> OptionValues.parseTimeLimit(timeLimit));
@@ -263,7 +264,7 @@ final class RunCommand extends MeasuringCommand {
                 return RunCommand.this.measure(
                         run,
                         usesSequentialStopping ? Optional.of(new SequentialStop(rule, limit)) : Optional.empty(),
-                        comparison,
+                        checks,
                         link,
                         shutdown);
             }
@@ -276,13 +277,9 @@ final class RunCommand extends MeasuringCommand {
                 : Optional.empty();
     }
 
-    private ComparisonOptions comparisonOptions(final Experiment experiment, final RunPlan plan) {
+    private RunChecks checks(final Experiment experiment, final RunPlan plan) {
         requireComparison(!metrics.isEmpty(), "metric", "--metric", plan);
         requireComparison(!threshold.isEmpty(), "threshold", "--threshold", plan);
-        if (allowUndecided && !failOnRegression) {
-            throw new ExperimentException(
-                    "allowUndecided", "--allow-undecided has no effect without --fail-on-regression");
-        }
         if ((!metrics.isEmpty() || !threshold.isEmpty()) && options.slurmParts != null) {
             throw new ExperimentException(
                     "slurm", "--metric and --threshold cannot be combined with --slurm: pass them to 'fizeau show'");
@@ -312,12 +309,14 @@ final class RunCommand extends MeasuringCommand {
                         "metric", "--metric " + id + " is not one of " + String.join(", ", knownMetrics));
             }
         }
-        return new ComparisonOptions(
+        return new RunChecks(
                 metrics,
                 threshold.isEmpty()
-                        ? OptionalDouble.empty()
-                        : OptionalDouble.of(ExperimentException.attributeTo(
-                                "threshold", () -> OptionValues.parseFraction("--threshold", threshold, 0.1, 100))));
+                        ? 0
+                        : ExperimentException.attributeTo(
+                                "threshold", () -> OptionValues.parseFraction("--threshold", threshold, 0.1, 100)),
+                failOnRegression,
+                isStrict);
     }
 
     private static void requireComparison(
@@ -348,7 +347,7 @@ final class RunCommand extends MeasuringCommand {
                         .orElse(""),
                 metrics.isEmpty() ? "" : "metrics " + String.join(", ", metrics),
                 threshold.isEmpty() ? "" : "threshold " + threshold,
-                failOnRegression ? "regression gate" + (allowUndecided ? " (undecided allowed)" : "") : "",
+                failOnRegression ? "regression gate" : "",
                 isStrict ? "invalid rows fail the run" : "");
         final String sizeLine = "Profile " + run.experiment().profile().name() + ": "
                 + NumberFormats.pluralize(plan.rows().size(), "row") + ", "
@@ -363,7 +362,8 @@ final class RunCommand extends MeasuringCommand {
                                 : ", for at most " + PreparedRun.formatRounded(limit))
                 : "";
         final String methodLine = "Method: " + plan.slices().description()
-                + (isUnsliced ? " (--no-slices)" : comparesDeepTail() ? " (--metric beyond p99)" : "") + stoppingText;
+                + (isUnsliced ? " (--no-slices)" : needsUnslicedTail ? " (for the tail percentile of --metric)" : "")
+                + stoppingText;
         final List<String> lines = new ArrayList<>(List.of(sizeLine, methodLine));
         if (!enabledOptions.isEmpty()) {
             lines.add("Options: " + enabledOptions);
@@ -376,14 +376,14 @@ final class RunCommand extends MeasuringCommand {
     private int measure(
             final PreparedRun run,
             final Optional<SequentialStop> sequentialStop,
-            final ComparisonOptions comparison,
+            final RunChecks checks,
             final RunLink link,
             final GracefulShutdown shutdown) {
         final Experiment experiment = run.experiment();
         final RunFolder folder;
         final RunOutcome outcome;
         try (ProgressListener progress = ProgressListeners.create(settings.terminal(), run.plan())) {
-            final RunMetadata metadata = run.metadata(experiment.profile().name(), progress, shutdown);
+            final RunMetadata metadata = run.metadata(experiment.profile().name(), checks, progress, shutdown);
             if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
@@ -396,18 +396,7 @@ final class RunCommand extends MeasuringCommand {
                     .map(runner -> runner.run(measuredRows, measured, folder, link, progress, shutdown))
                     .orElse(measured);
         }
-        return run.reportResults(folder.path(), outcome, comparison, this::exitStatus);
-    }
-
-    private int exitStatus(final RunResults results) {
-        if (failOnRegression) {
-            final RegressionGate gate = allowUndecided ? results.gate().allowingUndecided() : results.gate();
-            gate.lines().forEach(settings.terminal().out()::println);
-            if (gate.outcome() != GateOutcome.PASSED) {
-                return ExitStatus.of(gate);
-            }
-        }
-        return isStrict && !results.isValid() ? ExitStatus.INVALID : ExitStatus.OK;
+        return run.reportResults(folder.path(), outcome);
     }
 
     /** The labels of the installed suites, for help and completion. */

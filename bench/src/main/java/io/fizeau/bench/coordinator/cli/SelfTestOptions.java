@@ -19,6 +19,7 @@ import io.fizeau.bench.coordinator.selftest.SelfTestRunner;
 import io.fizeau.bench.coordinator.selftest.SelfTests;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.results.run.RunChecks;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -142,7 +143,8 @@ final class SelfTestOptions {
                 host,
                 TransportEntries.of(transports, transport -> TckEntry.notRun("the self-test checks only the harness")),
                 List.of(),
-                List.of());
+                List.of(),
+                RunChecks.DEFAULT);
     }
 
     private static String loadAverage() {

@@ -15,8 +15,8 @@ import io.fizeau.bench.coordinator.sweep.SweepRunner;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
-import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Suite;
@@ -153,7 +153,7 @@ final class SweepCommand extends MeasuringCommand {
         final RunFolder folder;
         final RunOutcome outcome;
         try (SweepProgress progress = new SweepProgress(settings.terminal())) {
-            final RunMetadata metadata = run.metadata("sweep", progress, shutdown);
+            final RunMetadata metadata = run.metadata("sweep", RunChecks.DEFAULT, progress, shutdown);
             if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
@@ -161,7 +161,7 @@ final class SweepCommand extends MeasuringCommand {
             outcome = new SweepRunner(plan, metadata, link, run.launches(), progress, shutdown).run(folder);
         }
         settings.terminal().out().println();
-        return run.reportResults(folder.path(), outcome, ComparisonOptions.DEFAULT, results -> ExitStatus.OK);
+        return run.reportResults(folder.path(), outcome);
     }
 
     /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */

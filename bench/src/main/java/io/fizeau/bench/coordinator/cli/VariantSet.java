@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.hosts.ClientFiles;
 import io.fizeau.bench.coordinator.hosts.RequestedJvm;
@@ -65,6 +66,7 @@ final class VariantSet {
             final List<PlannedVariant> declaredVariants,
             final List<String> transports) {
         this.settings = settings;
+        declaredVariants.forEach(variant -> rejectRevisionWithPlugin(variant.withDefaults(sharedSettings)));
         final PlannedVariant shared = locate(sharedSettings);
         final List<PlannedVariant> declared =
                 declaredVariants.stream().map(this::locate).toList();
@@ -117,6 +119,21 @@ final class VariantSet {
                 new PlannedVariant("base", "", build, plugins, "", List.of()), PlannedVariant.named("candidate"));
     }
 
+    private static boolean isJar(final String build) {
+        return build.endsWith(".jar") || Files.isRegularFile(Path.of(build));
+    }
+
+    /** The user means a revision of the plug-in. That of Fizeau would compare the plug-in with itself. */
+    private static void rejectRevisionWithPlugin(final PlannedVariant variant) {
+        if (!variant.plugins().isEmpty() && !variant.build().isEmpty() && !isJar(variant.build())) {
+            throw new ExperimentException(
+                    variant.key("build"),
+                    "'" + variant.build()
+                            + "' is no file, and Fizeau cannot build a revision of a plug-in: build it in a"
+                            + " 'git worktree', and give that directory to --against");
+        }
+    }
+
     private PlannedVariant locate(final PlannedVariant variant) {
         final List<String> paths = new ArrayList<>();
         for (final String name : variant.plugins()) {
@@ -124,7 +141,7 @@ final class VariantSet {
             plugins.put(plugin.path(), plugin);
             paths.add(plugin.path());
         }
-        final boolean isJar = variant.build().endsWith(".jar") || Files.isRegularFile(Path.of(variant.build()));
+        final boolean isJar = isJar(variant.build());
         final String build =
                 isJar ? Path.of(variant.build()).toAbsolutePath().normalize().toString() : variant.build();
         ExperimentException.check(variant.key("build"), () -> {
@@ -381,7 +398,8 @@ final class VariantSet {
             keys.put("build", build.apply(variant.build()));
             keys.put("plugin", variant.plugins().stream().flatMap(plugin).toList());
             keys.put("java", variant.java());
-            keys.put("jvmArgs", variant.jvmArgs());
+            keys.put(
+                    "jvmArgs", variant.jvmArgs().stream().map(JvmOptions::quote).toList());
             return keys;
         };
         final Map<String, Object> keys = fields.apply(sharedSettings);

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.common.workload.TraceParser;
+import io.fizeau.bench.common.workload.TraceStatistics;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedSizes;
@@ -35,10 +36,13 @@ import picocli.CommandLine.Option;
 final class WorkloadOptions {
     private static final String REPLAY = "replay";
     private static final String SPEED = "speed";
+    private static final String SPREAD = "spread";
     private static final String PAYLOAD = "payload";
     private static final String REDACTED = "<file>";
 
     private static final long SLOW_TRACE_BYTES = 32 << 20;
+    private static final long SECOND_NS = 1_000_000_000;
+    private static final long LONG_TRACE_NS = 600 * SECOND_NS;
     private static final MathContext RATE_PRECISION = new MathContext(6);
 
     @Option(
@@ -64,6 +68,13 @@ final class WorkloadOptions {
     private List<String> speeds = new ArrayList<>();
 
     @Option(
+            names = "--spread",
+            order = 1,
+            description =
+                    "spread the rows of --replay that have equal times evenly over the resolution of its timestamps")
+    private boolean isSpread;
+
+    @Option(
             names = "--payload",
             split = ",",
             paramLabel = "PATH",
@@ -80,16 +91,16 @@ final class WorkloadOptions {
      * @param progress receives a line before a long trace is read.
      */
     void load(final PrintStream progress) {
-        if (replay.isEmpty() && !speeds.isEmpty()) {
-            throw new ExperimentException(SPEED, "--speed has no effect without --replay");
+        if (replay.isEmpty() && (!speeds.isEmpty() || isSpread)) {
+            final String key = isSpread ? SPREAD : SPEED;
+            throw new ExperimentException(key, "--" + key + " has no effect without --replay");
         }
         final List<PlannedSizes> plannedSizes = new ArrayList<>();
         if (!replay.isEmpty()) {
             if (Path.of(replay).toFile().length() > SLOW_TRACE_BYTES) {
                 progress.println("Reading the trace " + replay);
             }
-            trace = Optional.of(ExperimentException.attributeTo(
-                    REPLAY, () -> TraceParser.parse(Path.of(replay), OutputStream.nullOutputStream())));
+            trace = Optional.of(isSpread ? spread(readTrace(0).statistics()) : readTrace(0));
             plannedSizes.add(PlannedSizes.of(trace.get()));
         }
         workload = new PlannedWorkload(
@@ -100,6 +111,36 @@ final class WorkloadOptions {
                                 PAYLOAD,
                                 () -> SamplePayload.read(
                                         payload.stream().map(Path::of).toList()))));
+    }
+
+    private TraceFile readTrace(final long spreadNs) {
+        return ExperimentException.attributeTo(
+                REPLAY, () -> TraceParser.parse(Path.of(replay), spreadNs, OutputStream.nullOutputStream()));
+    }
+
+    private TraceFile spread(final TraceStatistics recorded) {
+        if (recorded.simultaneousFraction() == 0) {
+            throw new ExperimentException(
+                    SPREAD, "--spread has no effect: all rows of " + replay + " have different times");
+        }
+        return readTrace(recorded.resolutionNs());
+    }
+
+    /** Returns the lines of the plan that question the resolution or the unit of a trace's times. */
+    private List<String> timestampNotes(final TraceStatistics statistics) {
+        final List<String> notes = new ArrayList<>();
+        if (statistics.isCoarse()) {
+            notes.add("Warning: the timestamps have a resolution of "
+                    + NumberFormats.duration((double) statistics.resolutionNs()) + ", so "
+                    + NumberFormats.percent(statistics.simultaneousFraction())
+                    + " of the rows are sent in bursts; --spread distributes them");
+        }
+        if (speeds.isEmpty()
+                && statistics.durationNs() >= LONG_TRACE_NS
+                && (statistics.resolutionNs() % SECOND_NS == 0 || statistics.ratePerSecond() < 1)) {
+            notes.add("Note: times are read as seconds; if they are milliseconds, add --speed 1000");
+        }
+        return notes;
     }
 
     boolean selectsAnything() {
@@ -155,10 +196,11 @@ final class WorkloadOptions {
         trace.ifPresent(file -> {
             final double ratePerSecond = file.statistics().ratePerSecond();
             lines.add("Trace " + file.id() + ": " + file.statistics().rowCount() + " rows in "
-                    + NumberFormats.duration(1e9 * file.statistics().rowCount() / ratePerSecond) + " ("
+                    + NumberFormats.duration(file.statistics().durationNs()) + " ("
                     + NumberFormats.count(ratePerSecond) + " msg/s), max gap "
                     + NumberFormats.duration((double) file.statistics().maxGapNs()) + ", max message "
                     + file.statistics().bounds().maxBytes() + " B");
+            lines.addAll(timestampNotes(file.statistics()));
             if (file.paddedRowCount() > 0) {
                 lines.add("Note: sizes below the header's " + BenchmarkFrame.HEADER_BYTES + " B are padded in "
                         + NumberFormats.pluralize(file.paddedRowCount(), "row"));

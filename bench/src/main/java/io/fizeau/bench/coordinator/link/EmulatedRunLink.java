@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.runner.RunLink;
-import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
@@ -60,6 +59,7 @@ public final class EmulatedRunLink implements RunLink {
                 kind,
                 link,
                 requirements.rows().stream().filter(requirements::usesLink).toList());
+        link.release();
         this.controlServer = LinkControlServer.serve(link, errorHandler);
     }
 
@@ -86,13 +86,12 @@ public final class EmulatedRunLink implements RunLink {
     public void beforeFork(final PlannedRow row, final int round) {
         final TrialImpairment trialImpairment = requirements.trialImpairment(row);
         final Impairment impairment = trialImpairment.impairment();
-        isConfigured = false;
-        if (!requirements.usesLink(row)) {
+        isConfigured = requirements.usesLink(row);
+        if (!isConfigured) {
             return;
         }
         link.configureTcp(route(trialImpairment));
         link.apply(impairment.isNone() ? impairment : impairment.withSeed(roundSeed(impairment.seed(), round)));
-        isConfigured = true;
     }
 
     @Override
@@ -110,12 +109,13 @@ public final class EmulatedRunLink implements RunLink {
             notes.put("link", linkName);
             notes.put("link.verdict", String.valueOf(e.getMessage()));
         }
+        link.release();
         return notes;
     }
 
     private static TcpRoute route(final TrialImpairment trialImpairment) {
         return TcpRoute.of(
-                trialImpairment.congestion().equals(WireProtocol.HOST_DEFAULT) ? "" : trialImpairment.congestion(),
+                trialImpairment.congestion().equals(TrialImpairment.HOST_DEFAULT) ? "" : trialImpairment.congestion(),
                 trialImpairment.minRto().orElse(Duration.ZERO),
                 false);
     }

@@ -1,17 +1,18 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteTrait;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
@@ -24,8 +25,9 @@ import org.openjdk.jmh.runner.options.TimeValue;
  *
  * @param options the parsed JMH options.
  * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
+ * @param jvmArgs the options of all {@code -jvmArgs*}, which are not among the parsed JMH options.
  */
-public record JmhArguments(Options options, Duration warmup) {
+public record JmhArguments(Options options, Duration warmup, List<String> jvmArgs) {
     /**
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
@@ -44,6 +46,8 @@ public record JmhArguments(Options options, Duration warmup) {
             "-jvmArgs",
             "-jvmArgsAppend",
             "-jvmArgsPrepend");
+
+    private static final String JVM_ARGS = "-jvmArgs";
 
     /** Maps some unsupported options to a hint about what to use instead. */
     private static final Map<String, String> HINTS_BY_OPTION = Map.of(
@@ -74,16 +78,19 @@ public record JmhArguments(Options options, Duration warmup) {
     }
 
     /**
-     * Parses JMH's options. A repeated option or parameter replaces its earlier value.
+     * Parses JMH's options. Profilers and JVM options accumulate. Any other option or parameter replaces its
+     * earlier value, so that the command line overrides a file, and a file a profile.
      *
      * @param warmup the fixed part of the warm-up; zero if no profile sets it.
      * @throws TransportException if an option is not supported, or JMH rejects its value.
      */
     static JmhArguments parse(final List<String> arguments, final Duration warmup) {
-        final List<String> normalized = normalize(arguments);
+        final List<String> normalized = filter(arguments, key -> !key.startsWith(JVM_ARGS));
         try {
             return new JmhArguments(
-                    new CommandLineOptions(normalized.toArray(new String[0])), warmup.isZero() ? DEFAULT_TIME : warmup);
+                    new CommandLineOptions(normalized.toArray(new String[0])),
+                    warmup.isZero() ? DEFAULT_TIME : warmup,
+                    JvmOptions.parse(jvmArgs(arguments)));
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
                     "JMH cannot parse '" + String.join(" ", normalized) + "': " + firstLine(e.getMessage()), e);
@@ -93,6 +100,33 @@ public record JmhArguments(Options options, Duration warmup) {
     /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
     static List<String> normalize(final List<String> arguments) {
         return filter(arguments, key -> true);
+    }
+
+    /**
+     * Checks the arguments of one source, such as the command line, and returns them.
+     *
+     * @throws TransportException if an option would replace an earlier one, or is not supported.
+     */
+    public static List<String> requireNoRepetition(final List<String> arguments) {
+        byKey(arguments);
+        final Set<String> keys = new HashSet<>();
+        for (int i = 0; i < arguments.size(); i += 2) {
+            final String key =
+                    byKey(arguments.subList(i, i + 2)).keySet().iterator().next();
+            if (!keys.add(key)) {
+                throw TransportException.badRequest("JMH's " + key + " is given twice: "
+                        + (arguments.get(i).equals("-p") ? "separate its values with commas" : "remove one"));
+            }
+        }
+        return arguments;
+    }
+
+    /** Returns the values of the {@code -jvmArgs*} options, for {@link JvmOptions#parse}. */
+    public static List<String> jvmArgs(final List<String> arguments) {
+        return byKey(arguments).values().stream()
+                .filter(pair -> pair.get(0).startsWith(JVM_ARGS))
+                .map(pair -> pair.get(1))
+                .toList();
     }
 
     /** Returns the arguments without the {@code -jvm} and {@code -jvmArgs*} options. */
@@ -141,7 +175,7 @@ public record JmhArguments(Options options, Duration warmup) {
 
     /**
      * Validates the arguments, and returns each option with its last value. The key is the option, followed by the name
-     * of a parameter or profiler. Only an option's exact name followed by a separate value is accepted, so that no
+     * of a parameter, or by a value that accumulates. Only an option's exact name followed by a separate value is accepted, so that no
      * other spelling bypasses validation.
      */
     private static Map<String, List<String>> byKey(final List<String> arguments) {
@@ -164,7 +198,7 @@ public record JmhArguments(Options options, Duration warmup) {
             final String value = arguments.get(i + 1);
             final String key = switch (option) {
                 case "-p" -> option + ' ' + paramName(value);
-                case "-prof" -> option + ' ' + value;
+                case "-prof", JVM_ARGS, "-jvmArgsAppend", "-jvmArgsPrepend" -> option + ' ' + value;
                 default -> option;
             };
             pairs.put(key, List.of(option, value));
@@ -183,10 +217,6 @@ public record JmhArguments(Options options, Duration warmup) {
 
     /** Returns the JDK and JVM options that JMH's {@code -jvm} and {@code -jvmArgs*} options select. */
     public PlannedVariant jvm() {
-        final List<String> jvmArgs = Stream.of(
-                        options.getJvmArgsPrepend(), options.getJvmArgs(), options.getJvmArgsAppend())
-                .flatMap(arguments -> arguments.orElse(List.of()).stream())
-                .toList();
         return new PlannedVariant("", "", "", List.of(), options.getJvm().orElse(""), jvmArgs);
     }
 

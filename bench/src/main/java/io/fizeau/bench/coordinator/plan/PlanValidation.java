@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.transports.aeron.AeronProperties;
 import java.util.ArrayList;
@@ -210,7 +210,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
         final boolean usesAeron = transports.stream()
                 .map(ConfiguredTransport::transport)
                 .anyMatch(transport ->
-                        WireProtocol.of(transport) == WireProtocol.AERON && !PluginLoader.isPlugin(transport));
+                        transport.wireProtocol() == WireProtocol.AERON && !PluginLoader.isPlugin(transport));
         for (final String option : usesAeron ? variant.jvmArgs() : List.<String>of()) {
             AeronProperties.reasonIgnored(option.replaceFirst("^-D([^=]*).*", "$1"))
                     .ifPresent(reason -> {

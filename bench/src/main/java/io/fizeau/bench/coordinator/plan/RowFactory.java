@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.common.host.OpenFiles;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
-import io.fizeau.bench.fork.counters.WireProtocol;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
@@ -12,6 +12,7 @@ import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteTrait;
@@ -149,7 +150,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         if (!isMeasurable(benchmark, transport)) {
             return rows;
         }
-        final boolean isTcp = WireProtocol.of(transport.transport()) == WireProtocol.TCP;
+        final boolean isTcp = transport.transport().wireProtocol() == WireProtocol.TCP;
         for (final Map<String, String> sizeParams : sizeParams(benchmark, transport)) {
             final List<Map<String, String>> fixedParams = linkParams(benchmark, isTcp).stream()
                     .map(link -> merged(link, sizeParams))
@@ -221,9 +222,8 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             return skip(
                     transport, benchmark.suiteName() + " (" + benchmark.methodName() + ") needs guaranteed delivery");
         }
-        final WireProtocol protocol = WireProtocol.of(transport.transport());
         if (benchmark.has(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
-                && (protocol == WireProtocol.DATAGRAMS || protocol == WireProtocol.AERON)) {
+                && transport.transport().wireProtocol() != WireProtocol.TCP) {
             return skip(
                     transport,
                     benchmark.suiteName() + " needs a TCP-based transport that can fill a link of several Gbit/s");
@@ -334,7 +334,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
 
     private static List<String> tcpValues(
             final SelectedBenchmark benchmark, final String param, final boolean hasTcpSettings) {
-        return hasTcpSettings && benchmark.has(param) ? benchmark.values(param) : List.of(WireProtocol.HOST_DEFAULT);
+        return hasTcpSettings && benchmark.has(param) ? benchmark.values(param) : List.of(TrialImpairment.HOST_DEFAULT);
     }
 
     private PlannedRow row(final SelectedBenchmark benchmark, final Map<String, String> values) {
@@ -365,7 +365,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
      */
     private String label(final SelectedBenchmark benchmark, final String name, final String value) {
         if (Params.LINK_PARAMS.contains(name)) {
-            final boolean isDefault = List.of(WireProtocol.HOST_DEFAULT, Impairment.NONE.text(), LINUX_RTO_MIN)
+            final boolean isDefault = List.of(TrialImpairment.HOST_DEFAULT, Impairment.NONE.text(), LINUX_RTO_MIN)
                     .contains(value);
             return isDefault ? "" : ' ' + value;
         }

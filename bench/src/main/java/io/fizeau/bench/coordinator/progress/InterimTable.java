@@ -1,15 +1,12 @@
 package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.stats.RatioEstimate;
-import io.fizeau.results.stats.Summary;
+import io.fizeau.results.metric.MetricValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,8 +20,8 @@ final class InterimTable {
     private static final int MAX_LINE_WIDTH = 120;
 
     private final Set<String> scenarios = new LinkedHashSet<>();
-    private final Map<PlannedRow, List<Double>> valuesByRow = new LinkedHashMap<>();
-    private final Map<PlannedRow, String> units = new LinkedHashMap<>();
+    private final Map<PlannedRow, List<MetricValue>> valuesByRow = new LinkedHashMap<>();
+
     private final Map<PlannedRow, Integer> failureCounts = new LinkedHashMap<>();
     private final Map<String, Map<String, PlannedRow>> rowsByTransport = new LinkedHashMap<>();
 
@@ -37,9 +34,8 @@ final class InterimTable {
         }
     }
 
-    void add(final PlannedRow row, final double value, final String unit) {
+    void add(final PlannedRow row, final MetricValue value) {
         valuesByRow.computeIfAbsent(row, any -> new ArrayList<>()).add(value);
-        units.put(row, unit);
     }
 
     void addFailure(final PlannedRow row) {
@@ -83,33 +79,16 @@ final class InterimTable {
                 .toList();
     }
 
-    static String format(final double value, final String unit) {
-        return switch (unit) {
-            case "ns/op", "ns" -> NumberFormats.duration(value);
-            case "ops/s" -> NumberFormats.count(value) + "/s";
-            default -> round(value) + ' ' + unit;
-        };
-    }
-
     private String cell(final PlannedRow row) {
-        final List<Double> forkValues = valuesByRow.getOrDefault(row, List.of());
+        final List<MetricValue> forkValues = valuesByRow.getOrDefault(row, List.of());
         final int failureCount = failureCounts.getOrDefault(row, 0);
         final String failureSuffix = failureCount == 0 ? "" : " !" + failureCount;
         if (forkValues.isEmpty()) {
             return failureCount == 0 ? "..." : "FAILED" + failureSuffix;
         }
-        final double[] samples =
-                forkValues.stream().mapToDouble(Double::doubleValue).toArray();
-        // Uses the median if any value is not positive, as the final table does, because the geometric mean is then
-        // undefined.
-        final double mean = Summary.of(samples).min() > 0
-                ? RatioEstimate.geometricMean(samples)
-                : Summary.of(samples).median();
-        return format(mean, units.getOrDefault(row, "")) + " (" + samples.length + failureSuffix + ')';
-    }
-
-    private static String round(final double value) {
-        return String.format(Locale.ROOT, Math.abs(value) < 100 ? "%.2f" : "%.0f", value);
+        final double[] values =
+                forkValues.stream().mapToDouble(MetricValue::value).toArray();
+        return MetricValue.of(forkValues.get(0).metric(), values).text() + " (" + values.length + failureSuffix + ')';
     }
 
     private static int width(final String scenario) {

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.results.metric.MetricValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -93,10 +94,9 @@ public final class LiveProgress implements ProgressListener {
     }
 
     @Override
-    public synchronized void onResult(
-            final PlannedRow row, final String metric, final double value, final String unit) {
+    public synchronized void onResult(final PlannedRow row, final MetricValue value) {
         eta.onForkEnd();
-        table.add(row, value, unit);
+        table.add(row, value);
         draw();
     }
 

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.results.metric.MetricValue;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -80,9 +81,9 @@ public final class PlainProgress implements ProgressListener {
     }
 
     @Override
-    public void onResult(final PlannedRow row, final String metric, final double value, final String unit) {
-        table.add(row, value, unit);
-        closeLine(row, InterimTable.format(value, unit) + " (" + metric + ')');
+    public void onResult(final PlannedRow row, final MetricValue value) {
+        table.add(row, value);
+        closeLine(row, value.text() + " (" + value.metric().label() + ')');
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.results.metric.MetricValue;
 import java.util.List;
 
 /** A listener for the progress of a run. All methods are called by the thread that executes the run. */
@@ -42,8 +43,8 @@ public interface ProgressListener extends AutoCloseable {
      */
     default void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {}
 
-    /** Reports the result of a successful fork. */
-    default void onResult(final PlannedRow row, final String metric, final double value, final String unit) {}
+    /** Reports a successful fork, with the value of its first primary metric. */
+    default void onResult(final PlannedRow row, final MetricValue value) {}
 
     /**
      * Reports a failed fork.

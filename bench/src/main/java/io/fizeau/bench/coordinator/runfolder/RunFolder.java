@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -254,11 +255,11 @@ public final class RunFolder {
      * @param index the fork's position in execution order.
      */
     public void redactHistograms(final int index) {
-        if (redaction == Redaction.NONE || !Files.isDirectory(histogramDirectory())) {
+        if (redaction == Redaction.NONE) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(histogramDirectory(), forkPrefix(index) + "*")) {
-            for (final Path file : files) {
+        try {
+            for (final Path file : histogramFiles(index)) {
                 final List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8).stream()
                         .map(line -> line.startsWith("#") ? redaction.redactText(line) : line)
                         .toList();
@@ -272,6 +273,42 @@ public final class RunFolder {
         } catch (final IOException e) {
             throw writeFailure(histogramDirectory(), e);
         }
+    }
+
+    /** Deletes the files that a discarded fork wrote, so that the next fork can use its position. */
+    public void discardFork(final int index) {
+        try {
+            for (final Path file : histogramFiles(index)) {
+                Files.delete(file);
+            }
+        } catch (final IOException e) {
+            throw writeFailure(histogramDirectory(), e);
+        }
+    }
+
+    /** Moves the files that a fork wrote to the position of a discarded fork. */
+    public void renumberFork(final int index, final int newIndex) {
+        try {
+            for (final Path file : histogramFiles(index)) {
+                final String suffix = file.getFileName()
+                        .toString()
+                        .substring(forkPrefix(index).length());
+                Files.move(file, file.resolveSibling(forkPrefix(newIndex) + suffix));
+            }
+        } catch (final IOException e) {
+            throw writeFailure(histogramDirectory(), e);
+        }
+    }
+
+    private List<Path> histogramFiles(final int index) throws IOException {
+        final List<Path> files = new ArrayList<>();
+        if (Files.isDirectory(histogramDirectory())) {
+            try (DirectoryStream<Path> stream =
+                    Files.newDirectoryStream(histogramDirectory(), forkPrefix(index) + "[!0-9]*")) {
+                stream.forEach(files::add);
+            }
+        }
+        return files;
     }
 
     /** Writes a file without redaction, and creates its directory if necessary. */

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.Suite;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param stopping how a sequential run chose its number of rounds; null if that was fixed.
  * @param sweep the settings and results of a sweep; null for other runs.
  * @param baseline the variant or value that the user selected as the baseline; empty if none was selected.
+ * @param checks the options that decide the verdicts and the exit status.
  * @param variants the compared variants; absent if the run compares the values of a suite's parameter.
  * @param order the planned values of each parameter that has more than one value.
  * @param suites the suites that plug-ins define. Built-in suites are not stored.
@@ -60,6 +62,7 @@ public record RunManifest(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StoppingStatus stopping,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SweepEntry sweep,
         String baseline,
+        RunChecks checks,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VariantEntry> variants,
         Map<String, List<String>> order,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Suite> suites) {

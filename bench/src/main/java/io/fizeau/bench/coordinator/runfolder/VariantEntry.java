@@ -8,6 +8,7 @@ import java.util.Map;
  * remaining components have the same meaning as in {@link RunManifest}.
  *
  * @param against the variant's build; empty for the running build.
+ * @param codeHash the content hash of its build and plug-ins.
  */
 public record VariantEntry(
         String name,
@@ -16,6 +17,7 @@ public record VariantEntry(
         List<String> plugins,
         String java,
         List<String> jvmArgs,
+        String codeHash,
         BuildInfo build,
         Map<String, String> jvm,
         Map<String, String> server,
@@ -23,6 +25,6 @@ public record VariantEntry(
     /** Returns a copy with the metadata of the client's and the server's JVM. */
     public VariantEntry withJvms(final Map<String, String> clientJvm, final Map<String, String> serverJvm) {
         return new VariantEntry(
-                name, transport, against, plugins, java, jvmArgs, build, clientJvm, serverJvm, transports);
+                name, transport, against, plugins, java, jvmArgs, codeHash, build, clientJvm, serverJvm, transports);
     }
 }

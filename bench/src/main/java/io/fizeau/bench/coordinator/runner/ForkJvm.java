@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
@@ -15,11 +16,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.profile.ProfilerException;
@@ -41,6 +44,12 @@ public final class ForkJvm {
     /** The commands that have started a JVM for this process, so that each is tried only once. */
     private static final Set<List<String>> STARTED_COMMANDS = ConcurrentHashMap.newKeySet();
 
+    /** The JVM reads this variable after its command line, and the other option variables before it. */
+    private static final String OVERRIDING_VARIABLE = "_JAVA_OPTIONS";
+
+    private static final Pattern SIZE_OPTION = Pattern.compile("(?:-xm[sxn]|-xx:\\w+=)(\\d+)([kmgt])");
+    private static final double MIN_SIZE_FRACTION = 0.9;
+
     private ForkJvm() {}
 
     /** Throws a {@link TransportException} if one of the user's JMH profilers is not available. */
@@ -55,7 +64,7 @@ public final class ForkJvm {
         }
     }
 
-    /** Starts each distinct JVM of the rows once, and throws a {@link TransportException} with its error if it fails. */
+    /** Starts each distinct JVM of the rows once, and throws a {@link TransportException} if it fails, or ignores one of its options. */
     public static void checkStart(final Collection<PlannedRow> rows, final ForkLaunch launch) {
         rows.stream()
                 .map(row -> Stream.concat(
@@ -68,22 +77,72 @@ public final class ForkJvm {
                 });
     }
 
+    /** Starts a JVM, and checks that it runs with the options of its command line. */
     private static void requireStart(final List<String> jvmCommand) {
-        final List<String> command = new ArrayList<>(jvmCommand);
-        command.add("-version");
+        final List<String> options = jvmCommand.subList(1, jvmCommand.size());
+        final Map<String, FinalFlag> flags = finalFlags(jvmCommand, true);
+        final String overridingOptions = System.getenv(OVERRIDING_VARIABLE);
+        if (overridingOptions != null) {
+            finalFlags(jvmCommand, false).forEach((name, flag) -> {
+                if (flag.isFromCommandLine()
+                        && !flag.value().equals(flags.getOrDefault(name, flag).value())) {
+                    throw overridden(name + '=' + flag.value());
+                }
+            });
+            for (final String word : JvmOptions.split(overridingOptions)) {
+                for (final String option : options) {
+                    if (!option.equals(word) && JvmOptions.setting(option).equals(JvmOptions.setting(word))) {
+                        throw overridden(option);
+                    }
+                }
+            }
+        }
+        for (final String option : options) {
+            final FinalFlag flag = flags.get(JvmOptions.setting(option));
+            if (flag != null && isIgnored(option, flag.value())) {
+                throw TransportException.badRequest("the JVM " + jvmCommand.get(0) + " ignores " + option
+                        + " on this host or with these options: remove it");
+            }
+        }
+    }
+
+    /** The JVM aligns a size, so only a smaller value than requested counts. */
+    private static boolean isIgnored(final String option, final String effectiveValue) {
+        final Matcher size = SIZE_OPTION.matcher(option.toLowerCase(Locale.ROOT));
+        if (size.matches() && effectiveValue.matches("\\d+")) {
+            final double requested =
+                    Double.parseDouble(size.group(1)) * Math.pow(1024, "kmgt".indexOf(size.group(2)) + 1);
+            return Double.parseDouble(effectiveValue) < MIN_SIZE_FRACTION * requested;
+        }
+        return option.startsWith("-XX:+") && effectiveValue.equals("false");
+    }
+
+    private static TransportException overridden(final String setting) {
+        return TransportException.badRequest(OVERRIDING_VARIABLE + "='" + System.getenv(OVERRIDING_VARIABLE)
+                + "' overrides " + setting + " of client and server: unset it, and use --jvm-args");
+    }
+
+    private static Map<String, FinalFlag> finalFlags(final List<String> jvmCommand, final boolean inheritsOverrides) {
+        final ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(jvmCommand)).redirectErrorStream(true);
+        builder.command().addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
+        if (!inheritsOverrides) {
+            builder.environment().remove(OVERRIDING_VARIABLE);
+        }
         String reason;
         try {
-            final Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            final Process process = builder.start();
             process.getOutputStream().close();
             final List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(BenchmarkJvm::isDiagnosticLine)
                     .toList();
             if (process.waitFor() == 0) {
-                return;
+                return parseFlags(lines);
             }
-            reason = String.join(": ", lines.subList(0, Math.min(2, lines.size())));
+            reason = lines.stream()
+                    .filter(line -> BenchmarkJvm.isDiagnosticLine(line) && !line.equals("[Global flags]"))
+                    .filter(FLAG_PATTERN.asMatchPredicate().negate())
+                    .limit(2)
+                    .collect(Collectors.joining(": "));
         } catch (final IOException e) {
             reason = String.valueOf(e.getMessage());
         } catch (final InterruptedException e) {
@@ -92,6 +151,16 @@ public final class ForkJvm {
         }
         throw TransportException.badRequest("the JVM " + jvmCommand.get(0) + " does not start: " + reason
                 + BenchmarkJvm.describeEnvironmentOptions());
+    }
+
+    private static Map<String, FinalFlag> parseFlags(final List<String> lines) {
+        final Map<String, FinalFlag> flags = new LinkedHashMap<>();
+        lines.stream()
+                .map(FLAG_PATTERN::matcher)
+                .filter(Matcher::matches)
+                .forEach(flag -> flags.put(flag.group(1), new FinalFlag(flag.group(2), flag.group(3))));
+        flags.remove("PrintFlagsFinal");
+        return flags;
     }
 
     static Map<String, String> describe(final BenchmarkParams params) {
@@ -114,14 +183,17 @@ public final class ForkJvm {
 
     /** Adds the garbage collector, the heap settings and all non-default flags. */
     static void addFlags(final Map<String, String> metadata, final List<String> lines) {
-        lines.stream().map(FLAG_PATTERN::matcher).filter(Matcher::matches).forEach(flag -> {
-            final String name = flag.group(1);
-            final String value = flag.group(2);
-            if (!name.equals("PrintFlagsFinal")
-                    && (ALWAYS_RECORDED_FLAGS.contains(name) || !flag.group(3).startsWith("default"))) {
-                metadata.put("flag." + name, value);
+        parseFlags(lines).forEach((name, flag) -> {
+            if (ALWAYS_RECORDED_FLAGS.contains(name) || !flag.origin().startsWith("default")) {
+                metadata.put("flag." + name, flag.value());
             }
         });
         JvmManifest.addCollector(metadata);
+    }
+
+    private record FinalFlag(String value, String origin) {
+        boolean isFromCommandLine() {
+            return origin.startsWith("command line");
+        }
     }
 }

@@ -9,6 +9,8 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Suite;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +91,13 @@ public record ForkLaunch(
                 .flatMap(Collection::stream)
                 .toList();
         return BenchmarkJvm.override(declaredArgs, jvmArgs);
+    }
+
+    /** Returns the content hash of the build and the plug-ins. Reads the directories of all jars. */
+    public String codeHash() {
+        final List<List<Path>> classPaths = new ArrayList<>(PluginLoader.classPaths(classPath));
+        classPaths.addAll(PluginLoader.classPaths(plugins));
+        return CodeHash.of(classPaths);
     }
 
     /** Returns whether a row's transport must run on one of its library's event loop threads. */

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.suite.ClusterMetrics;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +28,11 @@ public record ForkOutcome(
     /** Returns whether the fork produced a result. */
     public boolean isOk() {
         return result != null;
+    }
+
+    /** Returns whether the fork saw corruption, loss or a safety violation. Such a fork is never discarded. */
+    boolean hasViolation() {
+        return notes.containsKey(ForkEntry.DELIVERY_FAULT_NOTE) || notes.containsKey(ClusterMetrics.VIOLATION_NOTE);
     }
 
     /** Returns a copy with additional notes. */

@@ -147,16 +147,21 @@ public final class ForkRunner implements AutoCloseable {
                 row,
                 round,
                 options(row, index, folder.histogramDirectory(), Optional.empty())
-                        .build());
+                        .build(),
+                () -> folder.discardFork(index));
     }
 
-    private ForkOutcome runWithoutSuspension(final PlannedRow row, final int round, final Options options) {
+    private ForkOutcome runWithoutSuspension(
+            final PlannedRow row, final int round, final Options options, final Runnable onDiscard) {
         while (true) {
             final int suspensionCount = JobControl.awaitRunning();
             final ForkOutcome outcome = run(row, round, options);
-            if (suspensionCount == JobControl.suspensionCount() || JobControl.isShuttingDown()) {
+            if (suspensionCount == JobControl.suspensionCount()
+                    || JobControl.isShuttingDown()
+                    || outcome.hasViolation()) {
                 return outcome;
             }
+            onDiscard.run();
         }
     }
 
@@ -172,7 +177,7 @@ public final class ForkRunner implements AutoCloseable {
                 .jvmArgsAppend(appendedJvmArgs(row, 0, Optional.empty()))
                 .addProfiler(FlameGraphProfiler.class)
                 .build();
-        final ForkOutcome outcome = runWithoutSuspension(row, round, options);
+        final ForkOutcome outcome = runWithoutSuspension(row, round, options, () -> {});
         final Optional<ProfiledFork> profile = notes.readAndDeleteProfile();
         if (!outcome.isOk() || profile.isEmpty()) {
             throw new TransportException(

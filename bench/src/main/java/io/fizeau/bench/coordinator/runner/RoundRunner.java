@@ -6,8 +6,9 @@ import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
 /**
@@ -74,6 +74,7 @@ public final class RoundRunner {
             archiveClasses();
             final ScenarioRunner scenarioRunner = new ScenarioRunner(
                     plan,
+                    folder,
                     runners,
                     new HostMemory(HostFiles.ofThisHost())::availableBytes,
                     progress,
@@ -187,39 +188,27 @@ public final class RoundRunner {
         return elapsedTime;
     }
 
-    /**
-     * Reports the suite's first primary metric if the fork has a secondary result for it. Otherwise reports the median
-     * latency, or JMH's score if the primary metric is throughput or the fork has no latencies.
-     */
-    private void reportValue(final PlannedRow row, final RunResult result) {
-        final Map<String, Result<?>> secondaryResults = new HashMap<>();
-        result.getSecondaryResults().forEach(secondaryResults::put);
-        final Metric primaryMetric =
-                Suites.forPlanning(row.benchmark()).primaryMetrics().get(0);
-        final Result<?> primaryMetricResult = secondaryResults.get(primaryMetric.id());
-        final Result<?> median = secondaryResults.getOrDefault("response:p50", secondaryResults.get("service:p50"));
-        final Result<?> score = result.getPrimaryResult();
-        if (primaryMetricResult != null) {
-            progress.onResult(
-                    row, primaryMetric.label(), primaryMetricResult.getScore(), primaryMetricResult.getScoreUnit());
-        } else if (median != null && !primaryMetric.equals(Metrics.THROUGHPUT)) {
-            progress.onResult(row, "p50", median.getScore(), median.getScoreUnit());
-        } else {
-            final String label = primaryMetric.equals(Metrics.THROUGHPUT) ? primaryMetric.label() : "score";
-            progress.onResult(row, label, score.getScore(), score.getScoreUnit());
-        }
+    /** Reads the fork back from the run folder, so that the progress and the tables show the same value. */
+    private static MetricValue lastValue(final PlannedRow row, final RunRecorder recorder) {
+        final MetricValue noValue = MetricValue.of(
+                Suites.forPlanning(row.benchmark()).primaryMetrics().get(0));
+        return recorder.writeError().isEmpty()
+                ? RunResults.lastForkValue(recorder.path()).orElse(noValue)
+                : noValue;
     }
 
     private void report(final PlannedRow row, final ForkOutcome outcome, final RunRecorder recorder) {
-        final RunResult result = outcome.result();
-        if (result != null) {
+        if (outcome.isOk()) {
             consecutiveFailures.put(row, 0);
-            reportValue(row, result);
+            progress.onResult(row, lastValue(row, recorder));
             return;
         }
         progress.onFailure(row, outcome.reason());
         if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
-            progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures");
+            progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures"
+                    + (outcome.notes().containsKey(Slices.GROUP_NOTE)
+                            ? "; --no-slices shows whether SIGSTOP causes them"
+                            : ""));
             recorder.abandon(row, outcome.reason());
         }
     }

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import io.fizeau.results.run.RunChecks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Map;
  * @param transports the measured transports, with their TCK results.
  * @param hostManifests the manifests of the hosts of {@code --hosts}, the client's first; empty for a single-host run.
  * @param variants the compared variants, without their JVM metadata; empty if there are none.
+ * @param checks the options that decide the verdicts and the exit status.
  */
 public record RunMetadata(
         String label,
@@ -33,4 +35,5 @@ public record RunMetadata(
         Map<String, String> host,
         List<MeasuredTransportEntry> transports,
         List<String> hostManifests,
-        List<VariantEntry> variants) {}
+        List<VariantEntry> variants,
+        RunChecks checks) {}

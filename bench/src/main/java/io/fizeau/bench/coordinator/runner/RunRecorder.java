@@ -14,6 +14,7 @@ import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.Suites;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,6 +68,10 @@ public final class RunRecorder {
     /** Returns the first write error, with the file name and the reason; empty if there was none. */
     public String writeError() {
         return writeError;
+    }
+
+    Path path() {
+        return folder.path();
     }
 
     /** Returns the number of recorded forks, including failed ones. */
@@ -222,6 +227,7 @@ public final class RunRecorder {
                 stoppingStatus,
                 sweep,
                 plan.baseline(),
+                metadata.checks(),
                 metadata.variants().stream()
                         .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
                         .toList(),

@@ -3,12 +3,14 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.Slices;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +34,7 @@ final class ScenarioRunner {
     private static final double MEMORY_GROWTH_FACTOR = 1.5;
 
     private final RunPlan plan;
+    private final RunFolder folder;
     private final Map<String, ForkRunner> runners;
     private final LongSupplier availableBytes;
     private final ProgressListener progress;
@@ -53,11 +56,13 @@ final class ScenarioRunner {
      */
     ScenarioRunner(
             final RunPlan plan,
+            final RunFolder folder,
             final Map<String, ForkRunner> runners,
             final LongSupplier availableBytes,
             final ProgressListener progress,
             final BooleanSupplier isStopped) {
         this.plan = plan;
+        this.folder = folder;
         this.runners = runners;
         this.availableBytes = availableBytes;
         this.progress = progress;
@@ -92,33 +97,19 @@ final class ScenarioRunner {
             final int suspensionCount = JobControl.awaitRunning();
             progress.onGroupStart(round, slicedRows);
             final List<SlicedFork> forks = runGroup(slicedRows, index, round, suspensionCount);
-            if (suspensionCount != JobControl.suspensionCount()) {
+            final boolean wasSuspended = suspensionCount != JobControl.suspensionCount();
+            if (wasSuspended) {
                 progress.onMessage("The run was suspended: repeating the forks that were running.");
-                forks.forEach(SlicedFork::outcome);
-                continue;
+            } else if (forks.size() < slicedRows.size() && !isLowOnMemory && !isStopped.getAsBoolean()) {
+                progress.onMessage("Low memory: only " + forks.size() + " of " + slicedRows.size()
+                        + " forks run together, so the confidence intervals are wider.");
+                isLowOnMemory = true;
             }
-            final List<ForkOutcome> outcomes =
-                    forks.stream().map(SlicedFork::outcome).toList();
-            boolean mustRepeat = false;
-            for (int i = 0; i < forks.size(); i++) {
-                if (!outcomes.get(i).isOk() && forks.get(i).mayHaveFailedDueToSlicing() && !isStopped.getAsBoolean()) {
-                    onFailureInSlices(slicedRows.get(i), outcomes.get(i), distortionSuspects);
-                    mustRepeat = true;
-                }
-            }
-            // The whole group is repeated, so that the forks of a round remain paired.
-            if (!mustRepeat) {
-                final Map<String, String> notes = forks.size() > 1
-                        ? Map.of(Slices.GROUP_NOTE, Integer.toString(index))
-                        : Map.of(Slices.UNSLICED_NOTE, "too little memory for two clients and servers");
-                if (forks.size() < slicedRows.size() && !isLowOnMemory && !isStopped.getAsBoolean()) {
-                    progress.onMessage("Low memory: only " + forks.size() + " of " + slicedRows.size()
-                            + " forks run together, so the confidence intervals are wider.");
-                }
-                isLowOnMemory |= forks.size() < slicedRows.size();
-                outcomes.forEach(outcome -> consumer.accept(slicedRows.remove(0), outcome.withNotes(notes)));
-                index += outcomes.size();
-            }
+            final Map<PlannedRow, ForkOutcome> kept =
+                    keptOutcomes(slicedRows, forks, index, wasSuspended, distortionSuspects);
+            kept.forEach(consumer::accept);
+            slicedRows.removeAll(kept.keySet());
+            index += kept.size();
             slicedRows.stream().filter(unsliceableReasons::containsKey).forEach(unslicedRows::add);
             slicedRows.removeAll(unslicedRows);
         }
@@ -133,10 +124,50 @@ final class ScenarioRunner {
     }
 
     /**
-     * Handles a sliced fork that failed. Host noise can look like distortion by slicing, so distortion must be detected
-     * twice in one round before the row runs unsliced. After any other failure, the row runs unsliced immediately.
+     * Returns the outcomes of a group that count, and deletes the files of the others. If the run was suspended or slices
+     * distorted a fork, the group is repeated, so that its forks remain paired. A fork that failed for any other reason is
+     * never repeated.
      */
-    private void onFailureInSlices(
+    private Map<PlannedRow, ForkOutcome> keptOutcomes(
+            final List<PlannedRow> rows,
+            final List<SlicedFork> forks,
+            final int firstIndex,
+            final boolean wasSuspended,
+            final Set<PlannedRow> distortionSuspects) {
+        final List<ForkOutcome> outcomes =
+                forks.stream().map(SlicedFork::outcome).toList();
+        final boolean[] isFailure = new boolean[forks.size()];
+        boolean mustRepeat = wasSuspended;
+        for (int i = 0; i < forks.size(); i++) {
+            final ForkOutcome outcome = outcomes.get(i);
+            final boolean isDueToSlicing =
+                    forks.get(i).isUnsliceable() || outcome.notes().containsKey(Slices.DISTORTION_NOTE);
+            isFailure[i] = outcome.hasViolation()
+                    || (!outcome.isOk()
+                            && !isDueToSlicing
+                            && (!wasSuspended || forks.get(i).hasExitedByItself()));
+            if (isDueToSlicing && !isFailure[i] && !wasSuspended && !isStopped.getAsBoolean()) {
+                onDistortion(rows.get(i), outcome, distortionSuspects);
+                mustRepeat = true;
+            }
+        }
+        final Map<String, String> notes = forks.size() > 1
+                ? Map.of(Slices.GROUP_NOTE, Integer.toString(firstIndex))
+                : Map.of(Slices.UNSLICED_NOTE, "too little memory for two clients and servers");
+        final Map<PlannedRow, ForkOutcome> kept = new LinkedHashMap<>();
+        for (int i = 0; i < forks.size(); i++) {
+            if (mustRepeat && !isFailure[i]) {
+                folder.discardFork(firstIndex + i);
+            } else {
+                folder.renumberFork(firstIndex + i, firstIndex + kept.size());
+                kept.put(rows.get(i), outcomes.get(i).withNotes(notes));
+            }
+        }
+        return kept;
+    }
+
+    /** Host noise can look like distortion, so it must be detected twice in one round before the row runs unsliced. */
+    private void onDistortion(
             final PlannedRow row, final ForkOutcome outcome, final Set<PlannedRow> distortionSuspects) {
         if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && distortionSuspects.add(row)) {
             progress.onMessage("Repeating the group to confirm that slices distort " + row + ": " + outcome.reason());

@@ -58,9 +58,9 @@ public final class SequentialStop {
         elapsed = elapsed.plus(roundTime);
         final RunEvaluation evaluation;
         try {
-            evaluation = RunResults.evaluateInterim(folder, rule.options());
+            evaluation = RunResults.evaluateInterim(folder);
         } catch (final ResultsException e) {
-            // No row has the selected metric yet. The final report explains that.
+            // The folder is unreadable. The final report explains that.
             update(finishedRounds, roundTime, Set.of(), false);
             return List.of();
         }

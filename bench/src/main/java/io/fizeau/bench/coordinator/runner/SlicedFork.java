@@ -48,7 +48,7 @@ final class SlicedFork implements AutoCloseable {
     }
 
     /** The measurements of one slice, which are reported under the labels in {@link Slices}. */
-    private record Slice(long durationNs, long medianNs, long boundaryNs) {}
+    private record Slice(long durationNs, long boundaryNs) {}
 
     private final Selector selector = Selector.open();
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -64,6 +64,8 @@ final class SlicedFork implements AutoCloseable {
     private long sliceEndNs;
     private boolean wasStopped;
     private String abortReason = "";
+    private boolean lacksReaper;
+    private boolean hasExitedByItself;
 
     /**
      * Listens at the socket, and launches the fork. Its first turn is its warm-up.
@@ -125,6 +127,7 @@ final class SlicedFork implements AutoCloseable {
         if (state != SlicedForkState.STOPPED && !fork.hasExited() && timeInStateNs() > timeout.toNanos()) {
             abort(RunningFork.timeoutMessage(wasStopped ? "a slice" : "the fork", timeout));
         } else if (state != SlicedForkState.STOPPED && fork.hasExited()) {
+            hasExitedByItself = true;
             close();
         }
         return state == SlicedForkState.STOPPED || state == SlicedForkState.ENDED;
@@ -141,13 +144,12 @@ final class SlicedFork implements AutoCloseable {
         if (ready.sliceCount() > slices.size()) {
             sliceEndNs = ready.endNs();
             slices.add(new Slice(
-                    ready.endNs() - ready.startNs(),
-                    ready.medianNs(),
-                    previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs));
+                    ready.endNs() - ready.startNs(), previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs));
         }
         final boolean isGuarded = wasStopped || fork.guardProcesses();
         wasStopped = true;
         if (!isGuarded) {
+            lacksReaper = true;
             abort("cannot start the process reaper");
             return;
         }
@@ -173,9 +175,14 @@ final class SlicedFork implements AutoCloseable {
         return state == SlicedForkState.STOPPED;
     }
 
-    /** Returns whether a failure of this ended fork may be due to slicing: it was stopped, or it ignored the slices. */
-    boolean mayHaveFailedDueToSlicing() {
-        return wasStopped || fork.result() != null;
+    /** Returns whether this ended fork cannot be sliced: it ignored the slices, or stopping it would not have been safe. */
+    boolean isUnsliceable() {
+        return lacksReaper || (fork.result() != null && !wasStopped);
+    }
+
+    /** Returns whether the fork exited before its group was closed. */
+    boolean hasExitedByItself() {
+        return hasExitedByItself;
     }
 
     /** Returns the time since the fork's last state change. */
@@ -209,10 +216,7 @@ final class SlicedFork implements AutoCloseable {
      * lengthen the gap between slices.
      */
     private static List<Result<?>> results(final Slice slice) {
-        return List.of(
-                result(Slices.DURATION, slice.durationNs),
-                result(Slices.MEDIAN, slice.medianNs),
-                result(Slices.BOUNDARY, slice.boundaryNs));
+        return List.of(result(Slices.DURATION, slice.durationNs), result(Slices.BOUNDARY, slice.boundaryNs));
     }
 
     private static Result<?> result(final String label, final long valueNs) {

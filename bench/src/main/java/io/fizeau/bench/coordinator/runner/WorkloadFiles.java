@@ -35,7 +35,7 @@ public final class WorkloadFiles implements AutoCloseable {
     public void add(final TraceFile trace) {
         try (OutputStream records =
                 new BufferedOutputStream(Files.newOutputStream(directory().resolve(TRACE)))) {
-            if (!TraceParser.parse(trace.path(), records).id().equals(trace.id())) {
+            if (!TraceParser.parse(trace.path(), trace.spreadNs(), records).id().equals(trace.id())) {
                 throw TransportException.badRequest(trace.path() + " changed while it was read: start the run again");
             }
         } catch (final IOException e) {

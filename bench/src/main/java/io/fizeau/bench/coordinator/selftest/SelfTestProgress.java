@@ -94,11 +94,6 @@ public final class SelfTestProgress implements ProgressListener {
     }
 
     @Override
-    public void onResult(final PlannedRow row, final String metric, final double value, final String unit) {
-        // The self-test reports its own outcome.
-    }
-
-    @Override
     public void onFailure(final PlannedRow row, final String reason) {
         lastFailure = row + ": " + reason;
     }

@@ -38,23 +38,20 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
 
     ProbeEvaluation evaluate(final ProbeMetrics metrics, final Arrivals arrivals, final double measurementSeconds) {
         if (metrics.standingQueueFraction() > FanOutMetrics.MAX_STANDING_QUEUE) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, "a subscriber fell behind the publisher", false);
+            return new ProbeEvaluation(ProbeOutcome.FAIL, "a subscriber fell behind the publisher");
         }
         final String violation = guaranteeViolation(metrics);
         if (violation != null) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, violation, true);
+            return new ProbeEvaluation(ProbeOutcome.FAIL, violation);
         }
         final double acceptedFraction = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
         if (acceptedFraction < MIN_ACCEPTED_FRACTION) {
             return new ProbeEvaluation(
-                    ProbeOutcome.FAIL,
-                    "accepted " + formatPercent(acceptedFraction) + " of the scheduled messages",
-                    false);
+                    ProbeOutcome.FAIL, "accepted " + formatPercent(acceptedFraction) + " of the scheduled messages");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
         if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)) {
-            return new ProbeEvaluation(
-                    ProbeOutcome.FAIL, "sent " + formatPercent(achievedFraction) + " of the rate", false);
+            return new ProbeEvaluation(ProbeOutcome.FAIL, "sent " + formatPercent(achievedFraction) + " of the rate");
         }
         final ProbeEvaluation sloEvaluation = checkLimits(metrics.response());
         if (sloEvaluation.outcome() == ProbeOutcome.PASS) {
@@ -96,24 +93,20 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                 NEGLIGIBLE_SCHEDULE_LAG_NS,
                 MAX_SCHEDULE_LAG_FRACTION * response.percentileNs(response.isSupported(P99) ? P99 : 50));
         if (scheduleLag.maxNs() <= allowedNs) {
-            return new ProbeEvaluation(ProbeOutcome.PASS, "", true);
+            return new ProbeEvaluation(ProbeOutcome.PASS, "");
         }
         if (!scheduleLag.isSupported(P99)) {
-            return new ProbeEvaluation(
-                    ProbeOutcome.INCONCLUSIVE, "too few messages to estimate the schedule lag", true);
+            return new ProbeEvaluation(ProbeOutcome.INCONCLUSIVE, "too few messages to estimate the schedule lag");
         }
         final long lagNs = scheduleLag.percentileNs(P99);
         return lagNs <= allowedNs
-                ? new ProbeEvaluation(ProbeOutcome.PASS, "", true)
+                ? new ProbeEvaluation(ProbeOutcome.PASS, "")
                 : new ProbeEvaluation(
-                        ProbeOutcome.FAIL,
-                        "load generator schedule lag: p99 " + SweepFormat.duration(lagNs),
-                        true,
-                        true);
+                        ProbeOutcome.FAIL, "load generator schedule lag: p99 " + SweepFormat.duration(lagNs), true);
     }
 
     private ProbeEvaluation checkLimits(final LatencyDistribution response) {
-        ProbeEvaluation evaluation = new ProbeEvaluation(ProbeOutcome.PASS, "", true);
+        ProbeEvaluation evaluation = new ProbeEvaluation(ProbeOutcome.PASS, "");
         for (final SloLimit checkLimit : limits) {
             final ProbeEvaluation limitEvaluation = checkLimit(response, checkLimit);
             if (limitEvaluation.outcome() == ProbeOutcome.FAIL) {
@@ -127,7 +120,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     private static ProbeEvaluation checkLimit(final LatencyDistribution response, final SloLimit checkLimit) {
         // No percentile exceeds the maximum, regardless of the sample count.
         if (response.maxNs() <= checkLimit.limitNs()) {
-            return new ProbeEvaluation(ProbeOutcome.PASS, "", true);
+            return new ProbeEvaluation(ProbeOutcome.PASS, "");
         }
         if (checkLimit.isMax()) {
             return sloViolation("max", response.maxNs(), checkLimit);
@@ -136,7 +129,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
             final long valueNs = response.percentileNs(checkLimit.percentile());
             return valueNs > checkLimit.limitNs()
                     ? sloViolation(checkLimit.name(), valueNs, checkLimit)
-                    : new ProbeEvaluation(ProbeOutcome.PASS, "", true);
+                    : new ProbeEvaluation(ProbeOutcome.PASS, "");
         }
         for (final double percent : PERCENTILES) {
             final long valueNs = response.percentileNs(percent);
@@ -146,13 +139,12 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         }
         return new ProbeEvaluation(
                 ProbeOutcome.INCONCLUSIVE,
-                checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail",
-                true);
+                checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail");
     }
 
     private static ProbeEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {
         return new ProbeEvaluation(
-                ProbeOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + checkLimit.text(), true);
+                ProbeOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + checkLimit.text());
     }
 
     private static String formatMessageCount(final double count) {

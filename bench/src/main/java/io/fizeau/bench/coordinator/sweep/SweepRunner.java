@@ -162,13 +162,7 @@ public final class SweepRunner {
                 row,
                 step,
                 position,
-                outcome.withNotes(Map.of(
-                        VERDICT_NOTE,
-                        verdict,
-                        VERDICT_NOTE + "Reason",
-                        evaluation.reason(),
-                        VERDICT_NOTE + "RateAchieved",
-                        Boolean.toString(evaluation.isRateAchieved()))));
+                outcome.withNotes(Map.of(VERDICT_NOTE, verdict, VERDICT_NOTE + "Reason", evaluation.reason())));
         progress.onVerdict(formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
     }
 
@@ -176,12 +170,12 @@ public final class SweepRunner {
             final RowSweep rowSweep, final ForkOutcome outcome, final double rate, final Duration duration) {
         final RunResult result = outcome.result();
         if (result == null) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, "the fork failed: " + outcome.reason(), false);
+            return new ProbeEvaluation(ProbeOutcome.FAIL, "the fork failed: " + outcome.reason());
         }
         try {
             return rowSweep.evaluate(result, rate, duration);
         } catch (final TransportException e) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, String.valueOf(e.getMessage()), false);
+            return new ProbeEvaluation(ProbeOutcome.FAIL, String.valueOf(e.getMessage()));
         }
     }
 
@@ -335,8 +329,7 @@ public final class SweepRunner {
             return evaluation.outcome() == ProbeOutcome.PASS && offeredPerSecond < MIN_OFFERED_FRACTION * ratePerSecond
                     ? new ProbeEvaluation(
                             ProbeOutcome.INCONCLUSIVE,
-                            "the replayed start of the trace is below its mean rate: use a shorter trace",
-                            true)
+                            "the replayed start of the trace is below its mean rate: use a shorter trace")
                     : evaluation;
         }
 

@@ -4,20 +4,25 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.protocol.ClusterSetup;
 import io.fizeau.bench.protocol.ForkFiles;
+import io.fizeau.bench.protocol.KeyValueStore;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.cluster.ClusterClient;
 import io.fizeau.core.cluster.ClusterContext;
 import io.fizeau.core.cluster.CommandListener;
 import io.fizeau.core.cluster.ConfiguredCluster;
+import io.fizeau.core.cluster.LeaderChannel;
+import io.fizeau.core.cluster.ResponseHandler;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,7 +49,7 @@ public final class ClusterFixture implements AutoCloseable {
     /** The poller, and the conductor, sender and receiver of a media driver. */
     private static final int THREADS_WITH_DRIVER = 4;
 
-    private static final long CLIENT_ID = 1;
+    private static final long PROBE_CLIENT_ID = KeyValueStore.LOAD_CLIENT_ID + 1;
 
     private final ClusterSetup setup;
     private final ConfiguredCluster cluster;
@@ -53,7 +59,7 @@ public final class ClusterFixture implements AutoCloseable {
     private final List<NodeSupervisor> nodes = new ArrayList<>();
     private final List<Integer> ports;
     private final Map<String, String> notes = JvmNotes.of("client");
-    private final List<ClusterClient> clients = new ArrayList<>();
+    private final List<AutoCloseable> clients = new ArrayList<>();
 
     private volatile String clientError = ""; // written by the client's threads
 
@@ -113,8 +119,27 @@ public final class ClusterFixture implements AutoCloseable {
 
     /** Opens the client, which is closed with this fixture. */
     ClusterClient connect(final CommandListener listener) {
+        final ClusterContext context = clientContext("client");
+        final ClusterClient client = new ClusterClient(
+                setup.config(),
+                handler ->
+                        cluster.protocol().connect(cluster.settings(), context, KeyValueStore.LOAD_CLIENT_ID, handler),
+                listener);
+        clients.add(client);
+        return client;
+    }
+
+    /** Opens a second client that sends to a given node, if the protocol has one. It is closed with this fixture. */
+    Optional<LeaderChannel> connectPinned(final IntSupplier nodeId, final ResponseHandler handler) {
+        final Optional<LeaderChannel> channel = cluster.protocol()
+                .connectPinned(cluster.settings(), clientContext("probe"), PROBE_CLIENT_ID, nodeId, handler);
+        channel.ifPresentOrElse(clients::add, () -> putNote(ClusterMetrics.NO_PROBE_NOTE, "true"));
+        return channel;
+    }
+
+    private ClusterContext clientContext(final String name) {
         final List<String> hosts = placement.addressesFromClient();
-        final ClusterContext context = new ClusterContext(
+        return new ClusterContext(
                 setup.config(),
                 cluster.transport(),
                 nodes.size(),
@@ -123,14 +148,7 @@ public final class ClusterFixture implements AutoCloseable {
                         .toList(),
                 setup.idleMode(),
                 NodeContext.named(
-                        "client",
-                        error -> clientError = "the client reported: " + TransportException.messageOf(error)));
-        final ClusterClient client = new ClusterClient(
-                setup.config(),
-                handler -> cluster.protocol().connect(cluster.settings(), context, CLIENT_ID, handler),
-                listener);
-        clients.add(client);
-        return client;
+                        name, error -> clientError = "the client reported: " + TransportException.messageOf(error)));
     }
 
     /** Returns whether every node is running and has applied the command that {@link NodeSupervisor#awaitApplied} named. */
@@ -156,9 +174,7 @@ public final class ClusterFixture implements AutoCloseable {
             if (nodes.get(nodeId).hasUnexplainedExit()) {
                 throw new TransportException(
                         RecoveryAction.FAIL_BENCHMARK,
-                        ("a cluster node exited by itself (node " + nodeId + "). "
-                                        + nodes.get(nodeId).diagnosis())
-                                .strip());
+                        "a cluster node exited by itself; " + nodes.get(nodeId).diagnosis());
             }
         }
     }
@@ -183,13 +199,18 @@ public final class ClusterFixture implements AutoCloseable {
         }
     }
 
-    /** Returns an exception with the message and the nodes' last diagnostic output. */
+    /** Returns an exception with the message and the diagnosis of a node, preferably one that has exited. */
     TransportException failure(final String message) {
         return new TransportException(
                 RecoveryAction.FAIL_BENCHMARK,
                 Stream.concat(
                                 Stream.of(message),
-                                Stream.concat(nodes.stream().map(NodeSupervisor::diagnosis), Stream.of(clientError))
+                                Stream.concat(
+                                                nodes.stream()
+                                                        .sorted(Comparator.comparing(
+                                                                node -> !node.hasUnexplainedExit()))
+                                                        .map(NodeSupervisor::diagnosis),
+                                                Stream.of(clientError))
                                         .filter(text -> !text.isEmpty())
                                         .limit(1))
                         .collect(Collectors.joining("; ")));
@@ -232,7 +253,8 @@ public final class ClusterFixture implements AutoCloseable {
         if (setup.idleMode() != IdleMode.SPIN && !"spin".equals(options.get("driverIdle"))) {
             return;
         }
-        final int threadsPerProcess = options.containsKey("driverIdle") ? THREADS_WITH_DRIVER : 1;
+        final int threadsPerProcess =
+                cluster.transport().transport().wireProtocol() == WireProtocol.AERON ? THREADS_WITH_DRIVER : 1;
         for (int nodeId = 0; nodeId < offers.size(); nodeId++) {
             final int threadCount =
                     placement.processCountOnHostOf(nodeId) * threadsPerProcess + (link().isPresent() ? 1 : 0);
@@ -247,6 +269,10 @@ public final class ClusterFixture implements AutoCloseable {
         notes.put("clientWaits", setup.idleName());
         notes.put("serverWaits", setup.idleName());
         notes.put("clientSettings", cluster.transport().effectiveSpec().text());
+        final String fallback = cluster.transport().effectiveSettings().fallback();
+        if (!fallback.isEmpty()) {
+            notes.put("clientFallback", fallback);
+        }
         notes.put(
                 "nodeAddresses",
                 String.join(" ", placement.addressesFromClient().subList(0, nodes.size())));

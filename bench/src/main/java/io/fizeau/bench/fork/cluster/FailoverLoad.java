@@ -13,6 +13,7 @@ import io.fizeau.transports.link.Blackout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -36,6 +37,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
     private final FaultPlan plan;
     private final FaultInjector injector;
     private final ClusterClient client;
+    private final StaleReadProbe probe;
     private final IdleStrategy idleStrategy;
     private final CommandEncoder commands;
     private final long electionTimeoutNs;
@@ -49,6 +51,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
     private long nextIntendedNs;
     private long lastLatencyNs;
     private long commandTimeoutNs;
+    private int lastWrittenKey;
 
     /**
      * Starts a cluster, and waits until all nodes have applied a first command.
@@ -62,6 +65,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
             this.plan = plan;
             this.injector = new FaultInjector(fixture, plan);
             this.client = fixture.connect(this);
+            this.probe = new StaleReadProbe(fixture);
             this.idleStrategy = setup.idleMode().newStrategy();
             this.commands = new CommandEncoder(commandBytes);
             this.electionTimeoutNs = setup.config().electionTimeoutNs();
@@ -102,6 +106,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
                         + " commands/s without a fault (lower --rates)");
         fixture.requireNoExits();
         final int leaderId = client.leaderId();
+        probe.start(leaderId);
         final long injectedNs = System.nanoTime();
         final FutureTask<Blackout> injection = new FutureTask<>(() -> injector.inject(leaderId));
         final Thread injectorThread = new Thread(injection, "fizeau-fault");
@@ -113,6 +118,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
         final Blackout fault = resultOf(injection);
         Disturbances.add(DisturbanceKind.FAULT, fault.startNs(), fault.endNs());
         final long caughtUpNs = awaitCatchUp();
+        probe.stop();
         final long readyNs = fixture.nodes().stream()
                 .mapToLong(NodeSupervisor::readyNs)
                 .max()
@@ -138,7 +144,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
         drain();
         final List<ClientOperation> scheduled = List.copyOf(history.subList(iterationStart, history.size()));
         readAllKeys();
-        HistoryChecker.findViolation(history).ifPresent(description -> {
+        findViolation().ifPresent(description -> {
             throw fixture.violation(description);
         });
         fixture.requireEqualStates(client.nextSequence() - 1, () -> {
@@ -155,6 +161,9 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
         operation.complete(
                 System.nanoTime(), KeyValueStore.version(response, offset), KeyValueStore.value(response, offset));
         lastLatencyNs = operation.returnNs - operation.intendedNs;
+        if (operation.isWrite) {
+            lastWrittenKey = operation.key;
+        }
     }
 
     @Override
@@ -170,6 +179,12 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
     /** Returns the cluster. Visible for testing. */
     ClusterFixture fixture() {
         return fixture;
+    }
+
+    private Optional<String> findViolation() {
+        final List<ClientOperation> operations = new ArrayList<>(history);
+        operations.addAll(probe.reads());
+        return HistoryChecker.findViolation(operations);
     }
 
     /** Returns whether there is a leader that responds on time, and no command is overdue. */
@@ -194,7 +209,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 // A violation is the more important finding, and may be the cause.
-                throw HistoryChecker.findViolation(history)
+                throw findViolation()
                         .map(fixture::violation)
                         .orElseGet(() -> fixture.failure(failure + " within "
                                 + TimeUnit.NANOSECONDS.toSeconds(fixture.settleTimeoutNs()) + " s"));
@@ -216,7 +231,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
             submit(random.nextInt(KeyValueStore.KEY_COUNT), random.nextInt(10) >= READS_PER_TEN, nextIntendedNs);
             nextIntendedNs += plan.intervalNs();
         }
-        idleStrategy.idle(client.poll(nowNs));
+        idleStrategy.idle(client.poll(nowNs) + probe.poll(System.nanoTime(), lastWrittenKey));
     }
 
     private void submit(final int key, final boolean isWrite, final long intendedNs) {

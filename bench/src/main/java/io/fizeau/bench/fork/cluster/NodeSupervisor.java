@@ -7,6 +7,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -38,10 +40,13 @@ final class NodeSupervisor implements AutoCloseable {
     private boolean isHeld;
     private boolean isClosed;
     private long readyNs;
-    private int unexplainedExitCount;
+    private final Deque<String> unexplainedExits = new ArrayDeque<>(); // the cause of each
     private long awaitedSequence = -1;
     private OptionalLong appliedNs = OptionalLong.empty();
     private String stateChecksum = "";
+    // What the current process reported.
+    private String fatalError = "";
+    private String firstError = "";
     private String lastOutput = "";
 
     /**
@@ -80,13 +85,15 @@ final class NodeSupervisor implements AutoCloseable {
 
     /** Attributes up to this many exits to a fault, and returns how many there were. */
     synchronized int explainExits(final int maxCount) {
-        final int count = Math.min(maxCount, unexplainedExitCount);
-        unexplainedExitCount -= count;
+        final int count = Math.min(maxCount, unexplainedExits.size());
+        for (int i = 0; i < count; i++) {
+            unexplainedExits.remove();
+        }
         return count;
     }
 
     synchronized boolean hasUnexplainedExit() {
-        return unexplainedExitCount > 0;
+        return !unexplainedExits.isEmpty();
     }
 
     /** Returns the checksum of the store in the last report that {@link #awaitApplied} requested. */
@@ -99,9 +106,17 @@ final class NodeSupervisor implements AutoCloseable {
         return Objects.requireNonNull(process).pid();
     }
 
-    /** Returns the node's last diagnostic line as a sentence, or an empty string. */
+    /** Returns the cause of the first unexplained exit, or else what the current process reported; may be empty. */
     synchronized String diagnosis() {
-        return lastOutput.isEmpty() ? "" : "node " + nodeId + " reported: " + lastOutput;
+        final String cause = unexplainedExits.isEmpty() ? reportedError() : unexplainedExits.element();
+        return cause.isEmpty() ? "" : "node " + nodeId + ": " + cause;
+    }
+
+    private String reportedError() {
+        if (!fatalError.isEmpty()) {
+            return fatalError;
+        }
+        return firstError.isEmpty() ? lastOutput : firstError;
     }
 
     /** Starts the script of a fault. Until {@link #release()}, the node is not restarted. */
@@ -166,11 +181,11 @@ final class NodeSupervisor implements AutoCloseable {
         try {
             for (Process current = start(); current != null; current = start()) {
                 readOutput(current);
-                current.waitFor();
+                final int exitStatus = current.waitFor();
                 if (!offer.isDone()) {
                     throw new IOException("its process exited");
                 }
-                awaitRestart();
+                awaitRestart(exitStatus);
             }
         } catch (final IOException | InterruptedException | RuntimeException e) {
             offer.completeExceptionally(e);
@@ -218,6 +233,12 @@ final class NodeSupervisor implements AutoCloseable {
                     stateChecksum = words[2];
                 }
             }
+            case NodeControl.FAILED ->
+                fatalError = line.substring(NodeControl.FAILED.length()).strip();
+            case NodeControl.ERROR ->
+                firstError = firstError.isEmpty()
+                        ? line.substring(NodeControl.ERROR.length()).strip()
+                        : firstError;
             default -> onOutput(line, true);
         }
     }
@@ -228,9 +249,15 @@ final class NodeSupervisor implements AutoCloseable {
         }
     }
 
-    private synchronized void awaitRestart() throws InterruptedException {
+    private synchronized void awaitRestart(final int exitStatus) throws InterruptedException {
         isReady = false;
-        unexplainedExitCount++;
+        unexplainedExits.add(
+                fatalError.isEmpty()
+                        ? "exit status " + exitStatus + (reportedError().isEmpty() ? "" : ", after: " + reportedError())
+                        : fatalError);
+        fatalError = "";
+        firstError = "";
+        lastOutput = "";
         final long restartNs = System.nanoTime() + (isHeld ? 0 : TimeUnit.MILLISECONDS.toNanos(RESTART_DELAY_MS));
         while (!isClosed && (isHeld || System.nanoTime() - restartNs < 0)) {
             wait(RESTART_DELAY_MS);

@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.counters;
 
+import io.fizeau.core.transport.WireProtocol;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;

@@ -2,6 +2,7 @@ package io.fizeau.bench.fork.counters;
 
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +85,7 @@ public final class TransportCounters {
         } else {
             final CounterSet clientCounters = readClientCounters().since(clientAtStart);
             final CounterSet serverCounters = readServerCounters().since(serverAtStart);
-            final String label = endpoints.protocol().name().toLowerCase(Locale.ROOT);
+            final String label = endpoints.protocol() == WireProtocol.AERON ? "aeron" : "datagrams";
             clientCounters
                     .values()
                     .forEach((name, value) ->
@@ -96,7 +96,7 @@ public final class TransportCounters {
                             metrics.add(SecondaryMetric.count(label + ".server:" + name, (double) value)));
             if (endpoints.protocol() == WireProtocol.AERON && clientCounters.isAvailable()) {
                 retransmissions = sum(clientCounters, serverCounters, "retransmits");
-            } else if (endpoints.protocol() == WireProtocol.DATAGRAMS
+            } else if (endpoints.protocol() == WireProtocol.UDP
                     && clientCounters.isAvailable()
                     && serverCounters.isAvailable()) {
                 retransmissions = sum(clientCounters, serverCounters, "retransmitted");
@@ -143,7 +143,7 @@ public final class TransportCounters {
                                 .map(socket -> socket.fields().getOrDefault("rto", ""))
                                 .orElse(unavailableReason));
             }
-            case AERON, DATAGRAMS -> {
+            case AERON, UDP -> {
                 final String source = endpoints.protocol() == WireProtocol.AERON ? "driver" : "nodes";
                 notes.put("protocolCounters", sourceOrReason(readClientCounters(), "the client's " + source));
                 notes.put("protocolCountersServer", sourceOrReason(readServerCounters(), "the server's " + source));
@@ -165,7 +165,7 @@ public final class TransportCounters {
     private CounterSet readClientCounters() {
         return switch (endpoints.protocol()) {
             case AERON -> AeronDriverCounters.read(endpoints.clientPid());
-            case DATAGRAMS -> ofNonEmpty(DatagramCounterSource.processTotals(), "this process has no datagram node");
+            case UDP -> ofNonEmpty(DatagramCounterSource.processTotals(), "this process has no datagram node");
             case TCP, OTHER -> NO_COUNTERS;
         };
     }
@@ -176,7 +176,7 @@ public final class TransportCounters {
                 endpoints.serverPid().isPresent()
                         ? AeronDriverCounters.read(endpoints.serverPid().getAsLong())
                         : CounterSet.unavailable("the server is external");
-            case DATAGRAMS ->
+            case UDP ->
                 ofNonEmpty(
                         endpoints.serverDatagramCounters().get(), "the server does not run in a local child process");
             case TCP, OTHER -> NO_COUNTERS;

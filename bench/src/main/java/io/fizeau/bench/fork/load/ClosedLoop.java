@@ -253,7 +253,7 @@ public final class ClosedLoop implements AutoCloseable {
     }
 
     private TransportException corruptionError(final long serverCorruptCount) {
-        return controlChannel.failure("the transport corrupts messages: " + corruptCount.get()
+        return controlChannel.deliveryFailure("the transport corrupts messages: " + corruptCount.get()
                 + " with a wrong length or content arrived at the client, " + serverCorruptCount
                 + " at the server; message length " + messageBytes + " bytes");
     }

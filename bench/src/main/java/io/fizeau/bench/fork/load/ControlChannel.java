@@ -291,6 +291,12 @@ public final class ControlChannel {
                 context.peerMonitor().appendServerError(reason == null ? message : message + " (" + reason + ')'));
     }
 
+    /** Returns a {@link #failure} for corruption or loss, which invalidates the row whatever its other forks show. */
+    public TransportException deliveryFailure(final String message) {
+        context.peerMonitor().onDeliveryFault(message);
+        return failure(message);
+    }
+
     private ServerProgress exchange() {
         final long startNs = System.nanoTime();
         long sentNs = startNs - RETRY_INTERVAL_NS;

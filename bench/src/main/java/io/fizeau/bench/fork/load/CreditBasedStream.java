@@ -149,6 +149,7 @@ public final class CreditBasedStream implements AutoCloseable {
      * @throws TransportException if the server does not respond.
      */
     public void begin(final MessageCheck check) {
+        source.restart();
         phase++;
         isContentFilled = check == MessageCheck.CONTENT;
         nextSequence = 0;
@@ -254,7 +255,7 @@ public final class CreditBasedStream implements AutoCloseable {
             throw corruptionError(serverProgress.corrupt());
         }
         if (isReliable && serverProgress.received() != nextSequence) {
-            throw controlChannel.failure(
+            throw controlChannel.deliveryFailure(
                     "the transport guarantees delivery, but " + (nextSequence - serverProgress.received()) + " of "
                             + nextSequence + " messages did not arrive once and in order");
         }
@@ -391,8 +392,8 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     private TransportException corruptionError(final long count) {
-        return controlChannel.failure("the transport corrupts messages: " + count + " of " + nextSequence + ", of "
-                + messageBytes + " bytes each, arrived at the server with a wrong length or content");
+        return controlChannel.deliveryFailure("the transport corrupts messages: " + count + " of " + nextSequence
+                + ", of " + messageBytes + " bytes each, arrived at the server with a wrong length or content");
     }
 
     /** Prepared messages, sent without a copy. */

@@ -208,6 +208,9 @@ public final class OpenLoop implements AutoCloseable {
         while (responseCount() < sender.accepted() && System.nanoTime() - waitDeadlineNs < 0) {
             sink.idle(waitDeadlineNs);
         }
+        if (responseCount() < sender.accepted() && settings.guarantees().has(Guarantee.RELIABLE)) {
+            context.peerMonitor().onDeliveryFault("the transport guarantees delivery, but lost a message");
+        }
     }
 
     /**
@@ -256,6 +259,20 @@ public final class OpenLoop implements AutoCloseable {
         }
         pollCount += sumOverReceivers(receiver -> receiver.pollCount);
         usefulPollCount += sumOverReceivers(receiver -> receiver.usefulPollCount);
+        reportDeliveryFaults();
+    }
+
+    /** Reports faults at once, because the counters of a warm-up phase or of a repeated fork are discarded. */
+    private void reportDeliveryFaults() {
+        for (final ResponseTracker tracker : trackers) {
+            if (tracker.corruptCount + serverCorruptCount > 0) {
+                context.peerMonitor().onDeliveryFault("the transport corrupts messages");
+            } else if (tracker.duplicateCount > 0 && settings.guarantees().has(Guarantee.RELIABLE)) {
+                context.peerMonitor().onDeliveryFault("the transport guarantees delivery, but duplicated a message");
+            } else if (tracker.reorderedCount > 0 && settings.guarantees().has(Guarantee.ORDERED)) {
+                context.peerMonitor().onDeliveryFault("the transport guarantees order, but reordered a message");
+            }
+        }
     }
 
     /**
@@ -265,6 +282,8 @@ public final class OpenLoop implements AutoCloseable {
         final long totalStaleCount = connections.stream()
                 .mapToLong(connection -> connection.staleCount.get())
                 .sum();
+        replayedTrace()
+                .ifPresent(trace -> sender.discountBursts(trace, sender.accepted() + unsentCount, ratePerSecond()));
         final PhaseReport report = PhaseReport.of(
                 sender, unsentCount, trackers, serverCorruptCount, totalStaleCount - previousStaleCount, elapsedNs);
         previousStaleCount = totalStaleCount;
@@ -318,13 +337,13 @@ public final class OpenLoop implements AutoCloseable {
         final PhaseReport report = endPhase();
         if (report.counts().corrupt() > 0) {
             throw firstControlChannel()
-                    .failure("the transport corrupts messages: "
+                    .deliveryFailure("the transport corrupts messages: "
                             + report.counts().corrupt() + " of " + messageCount + ", of " + settings.messageBytes()
                             + " bytes each, arrived with a wrong length or content");
         }
         if (report.counts().lost() > 0 && settings.guarantees().has(Guarantee.RELIABLE)) {
             throw firstControlChannel()
-                    .failure("the transport guarantees delivery, but "
+                    .deliveryFailure("the transport guarantees delivery, but "
                             + report.counts().lost() + " of " + messageCount + " messages had no response in time");
         }
     }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.SendStatus;
 import org.agrona.BitUtil;
@@ -43,6 +44,7 @@ public final class PacedSender {
     private long lastOffsetNs; // The offset of the last message taken from the schedule.
     private long backPressureCount;
     private long backlog;
+    private long endOffsetNs; // the time of the last finish on the schedule
     private long maxOverdueOffsetNs = Long.MAX_VALUE;
 
     // The last message's send start and end, and the attribution of its lag.
@@ -142,6 +144,7 @@ public final class PacedSender {
      */
     public long finish(final long nowNs, final long sendDeadlineNs) {
         final long initialSequence = nextSequence;
+        endOffsetNs = nowNs - startNs;
         while (isOverdue(nowNs) && clock.nanoTime() - sendDeadlineNs < 0) {
             sendNext();
         }
@@ -190,6 +193,11 @@ public final class PacedSender {
     /** Returns the number of overdue messages at each {@link #finish}, summed over this phase. */
     long backlog() {
         return backlog;
+    }
+
+    /** Removes from the {@link #backlog()} what the bursts of a trace explain. */
+    void discountBursts(final ReplayTrace trace, final long scheduledCount, final double ratePerSecond) {
+        backlog = Math.max(0, backlog - trace.backlogAtMeanRate(scheduledCount, endOffsetNs, ratePerSecond));
     }
 
     /** Returns the intended send time of the next message. Starts the schedule if necessary. */

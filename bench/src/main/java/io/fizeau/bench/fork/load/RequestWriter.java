@@ -36,6 +36,7 @@ final class RequestWriter {
     /** Starts a phase at sequence number 0. A verification phase starts with the largest request and response. */
     void begin(final int newPhase, final MessageCheck check) {
         phase = newPhase;
+        source.restart();
         isVerifiable = check == MessageCheck.CONTENT;
         if (sizes != null && isVerifiable) {
             setSizes(sizes.bounds().maxRequestBytes(), sizes.bounds().maxResponseBytes());

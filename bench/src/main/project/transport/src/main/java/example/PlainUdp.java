@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -32,6 +33,11 @@ public final class PlainUdp implements Transport {
     @Override
     public List<Option<?>> options() {
         return List.of(MAX_MESSAGE);
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.UDP;
     }
 
     @Override

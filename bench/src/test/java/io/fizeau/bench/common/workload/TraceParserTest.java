@@ -21,7 +21,7 @@ class TraceParserTest {
 
     private TraceFile parse(String text) throws IOException {
         try (OutputStream records = Files.newOutputStream(directory.resolve("records"))) {
-            return TraceParser.parse(Files.writeString(directory.resolve("t.csv"), text), records);
+            return TraceParser.parse(Files.writeString(directory.resolve("t.csv"), text), 0, records);
         }
     }
 

@@ -3,11 +3,14 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.HostRequirements;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,43 @@ class BundledPluginsIT {
     void shouldYieldToAPluginOfTheUserWithTheSameTransport() {
         assertThat(BundledPlugins.all(home, List.of(Plugin.find(PLUGIN.toString()))))
                 .isEmpty();
+    }
+
+    /** The TCK checks that each declaration is true. */
+    @Test
+    void shouldGiveEveryTransportOverTcpTheSameCongestionControl() throws IOException {
+        List<String> names = Plugin.load(BundledPlugins.all(home, List.of())).transports().entrySet().stream()
+                .filter(entry -> entry.getValue().wireProtocol() == WireProtocol.TCP)
+                .map(Map.Entry::getKey)
+                .toList();
+        assertThat(names).contains("tcp-nio", "tls-nio", "http2", "netty", "grpc");
+        HostRequirements.assumeTun();
+
+        String plan = DryRun.of(
+                        home,
+                        "run",
+                        "--suites",
+                        "losses",
+                        "--impair",
+                        "loss=1%",
+                        "--transports",
+                        String.join(",", names))
+                .plan();
+
+        assertThat(names)
+                .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  losses  " + name)))
+                        .isNotEmpty()
+                        .allMatch(line -> line.contains("cubic")));
+    }
+
+    @Test
+    void shouldShowThatNettyFellBackToNio() throws IOException, InterruptedException {
+        String arguments = "run --skip-tck --rounds 1 --suites roundtrip --sizes 32 --transports netty"
+                + " --jvm-args=-Dio.netty.transport.noNative=true -- -wi 0 -i 1 -r 100ms";
+        try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out().replaceAll("\\s+", " ")).contains("Netty uses NIO");
+        }
     }
 
     @Test

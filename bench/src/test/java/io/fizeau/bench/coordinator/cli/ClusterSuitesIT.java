@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.fork.cluster.NodeDirectories;
 import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Layer;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.transports.consensus.LocalReadRaft;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +120,27 @@ class ClusterSuitesIT {
     }
 
     @Test
+    void shouldExposeALeaderThatAnswersReadsWithoutAQuorum() throws Exception {
+        Path classPath = home.resolve("mutant");
+        Files.writeString(
+                Files.createDirectories(classPath.resolve("META-INF/services")).resolve(Layer.class.getName()),
+                LocalReadRaft.class.getName());
+        String arguments = "run --skip-tck --rounds 1 --suites failover --transports tcp-nio+local-read-raft"
+                + " -- -wi 1 -w 200ms -i 1 -r 4s -p fault=leader-paused";
+        try (FizeauProcess fizeau = FizeauProcess.start(
+                home,
+                command -> {
+                    int index = command.indexOf("-cp") + 1;
+                    command.set(index, command.get(index) + File.pathSeparator + classPath);
+                    return new ProcessBuilder(command);
+                },
+                arguments.split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
+            assertThat(fizeau.out()).contains("invalid: not linearizable", "an older version");
+        }
+    }
+
+    @Test
     void shouldCommitInOneFsyncTimeWithEveryReplica() throws Exception {
         List<Row> rows =
                 run("--suites ConsensusBenchmark.commit --transports tcp-nio+raft,tcp-nio+multi-paxos,tcp-nio+microraft"
@@ -172,7 +196,7 @@ class ClusterSuitesIT {
                     .forEach(ProcessHandle::destroyForcibly);
 
             assertThat(fizeau.exitStatus()).isEqualTo(1);
-            assertThat(fizeau.out() + fizeau.err()).contains("a cluster node exited");
+            assertThat(fizeau.out() + fizeau.err()).contains("a cluster node exited", "exit status 137");
         }
     }
 

@@ -64,7 +64,7 @@ class OptionEffectIT {
             Map.entry("timeLimit", "7m"),
             Map.entry("noSlices", "true"),
             Map.entry("failOnRegression", "true"),
-            Map.entry("allowUndecided", "true"),
+            Map.entry("spread", "true"),
             Map.entry("metric", "p99.9"),
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),
@@ -118,7 +118,7 @@ class OptionEffectIT {
             "nodes", Map.of("slurm", "3"),
             "sbatch", Map.of("slurm", "3"),
             "timeLimit", Map.of("against", "self"),
-            "allowUndecided", Map.of("failOnRegression", "true"));
+            "spread", Map.of("replay", "TRACE"));
 
     /** Options that must show in every row, because the whole run is labelled with them. */
     private static final Map<String, String> IN_EVERY_ROW =
@@ -218,7 +218,7 @@ class OptionEffectIT {
         return switch (value) {
             case "PLUGIN" -> PluginJar.of(home, PluginJar.Plugged.class).toString();
             case "TRACE" ->
-                Files.writeString(home.resolve("trace.csv"), "0,64,64\n0.001,64,900\n")
+                Files.writeString(home.resolve("trace.csv"), "0,64,64\n0,64,64\n0.001,64,900\n")
                         .toString();
             case "SAMPLES" ->
                 Files.writeString(home.resolve("samples"), "x".repeat(100_000)).toString();

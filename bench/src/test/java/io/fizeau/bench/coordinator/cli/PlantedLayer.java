@@ -7,15 +7,9 @@ import io.fizeau.core.layer.TransformSource;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantees;
-import io.fizeau.core.transport.Layer;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -49,19 +43,7 @@ public final class PlantedLayer implements TransformLayer {
     }
 
     static Path writeJar(Path directory) throws IOException {
-        Path jar = directory.resolve("planted.jar");
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            for (Class<?> type : List.of(PlantedLayer.class, Planted.class)) {
-                String classFile = type.getName().replace('.', '/') + ".class";
-                try (InputStream in = type.getClassLoader().getResourceAsStream(classFile)) {
-                    out.putNextEntry(new JarEntry(classFile));
-                    in.transferTo(out);
-                }
-            }
-            out.putNextEntry(new JarEntry("META-INF/services/" + Layer.class.getName()));
-            out.write(PlantedLayer.class.getName().getBytes(StandardCharsets.UTF_8));
-        }
-        return jar;
+        return PluginJar.ofLayer(directory, PlantedLayer.class);
     }
 
     private static final class Planted implements Transform {

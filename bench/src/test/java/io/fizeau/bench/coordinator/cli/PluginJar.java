@@ -5,20 +5,24 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 
 /** Packs a test class as a plug-in jar. */
 final class PluginJar {
@@ -35,9 +39,18 @@ final class PluginJar {
     }
 
     private static Path write(Path jar, Class<?> transport, String service) throws IOException {
+        return write(
+                jar,
+                transport,
+                service,
+                Stream.<Class<?>>iterate(transport, type -> type != Object.class, Class::getSuperclass)
+                        .toList());
+    }
+
+    private static Path write(Path jar, Class<?> provider, String service, List<Class<?>> types) throws IOException {
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream out = new JarOutputStream(file)) {
-            for (Class<?> type = transport; type != Object.class; type = type.getSuperclass()) {
+            for (Class<?> type : types) {
                 String classFile = type.getName().replace('.', '/') + ".class";
                 try (InputStream in = PluginJar.class.getClassLoader().getResourceAsStream(classFile)) {
                     out.putNextEntry(new JarEntry(classFile));
@@ -45,7 +58,7 @@ final class PluginJar {
                 }
             }
             out.putNextEntry(new JarEntry(service));
-            out.write(transport.getName().getBytes(StandardCharsets.UTF_8));
+            out.write(provider.getName().getBytes(StandardCharsets.UTF_8));
         }
         return jar;
     }
@@ -71,6 +84,11 @@ final class PluginJar {
         @Override
         public String description() {
             return "a transport that is never opened";
+        }
+
+        @Override
+        public WireProtocol wireProtocol() {
+            return WireProtocol.TCP;
         }
 
         @Override
@@ -108,5 +126,14 @@ final class PluginJar {
         public Throwing() {
             throw new IllegalStateException("no licence");
         }
+    }
+
+    /** Packs a layer with its nested classes. */
+    static Path ofLayer(Path directory, Class<? extends Layer> layer) throws IOException {
+        return write(
+                directory.resolve(layer.getSimpleName() + ".jar"),
+                layer,
+                "META-INF/services/" + Layer.class.getName(),
+                List.of(layer.getNestMembers()));
     }
 }

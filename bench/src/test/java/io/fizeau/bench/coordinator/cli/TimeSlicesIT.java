@@ -7,6 +7,7 @@ import io.fizeau.bench.coordinator.selftest.fault.FaultPlugin;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -86,18 +87,39 @@ class TimeSlicesIT {
 
     @Test
     @Tag("alone") // needs slices, which the load of other tests can disable
-    void shouldRepeatAKilledForkWithoutSlices() throws Exception {
+    void shouldKeepAKilledFork() throws Exception {
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=1")) {
             List<ProcessHandle> processes = awaitStoppedFork(fizeau);
+
             stoppedForks(fizeau).findFirst().orElseThrow().destroyForcibly();
 
-            assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
-            assertThat(fizeau.out()).contains("without time slices", "exit status 137");
+            assertThat(fizeau.exitStatus()).as(fizeau.out()).isEqualTo(ExitStatus.FAILED);
+            assertThat(fizeau.out()).contains("exit status 137", "invalid: forks failed");
             FizeauProcess.assertExited(processes);
         }
+        assertThat(run().manifest().forks()).extracting(ForkEntry::ok).containsExactlyInAnyOrder(true, false);
+    }
 
+    /** In an open loop, a loss also looks like a distortion by slices. */
+    @ParameterizedTest
+    @ValueSource(strings = {"corrupt", "lose"})
+    void shouldNeverRepeatCorruptionOrLoss(String fault) throws Exception {
+        String faulty = "tcp-nio+rare?fault=" + fault;
+        try (FizeauProcess fizeau = start(
+                "400ms",
+                "--plugin=" + PluginJar.ofLayer(home, RareFaultLayer.class),
+                "--transports=tcp-nio," + faulty,
+                "--jvm-args=-Drare.marker=" + home.resolve("marker"),
+                "--suites=openloop",
+                "--rounds=1",
+                "--strict")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isIn(ExitStatus.FAILED, ExitStatus.INVALID);
+        }
         Run run = run();
-        assertThat(run.rows()).hasSize(2).anyMatch(row -> Validity.of(run, row).has(FindingKind.NOT_SLICED));
+        assertThat(run.rows())
+                .filteredOn(row -> Validity.of(run, row).has(FindingKind.DELIVERY_FAULT))
+                .map(row -> row.key().transport())
+                .containsExactly(faulty);
     }
 
     @Test
@@ -137,7 +159,6 @@ class TimeSlicesIT {
         assertThat(Validity.of(run(), row).has(FindingKind.RATE_NOT_REACHED)).isTrue();
     }
 
-    /** Returns the reason, because a crash of the sliced fork causes the same finding. */
     private String unslicedReason(Row row) throws IOException {
         assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
         return row.successfulForks().get(0).entry().notes().get(Slices.UNSLICED_NOTE);

@@ -43,6 +43,8 @@ class WorkloadOptionsTest {
                 "sweep --replay HOME/small.csv --speed 2 | --speed cannot be combined",
                 "sweep --replay HOME/small.csv --arrivals poisson | the trace sets the send times",
                 "run --speed 2 | no effect without --replay",
+                "run --spread | no effect without --replay",
+                "run --replay HOME/small.csv --spread | have different times",
                 "run --sizes 200/4k --suites roundtrip,throughput | does not apply to suite throughput",
                 "run --payload HOME/samples --suites codecs | --payload does not apply to suite codecs",
                 "run --payload HOME/samples | hold only the header",
@@ -78,6 +80,19 @@ class WorkloadOptionsTest {
                 .doesNotContain("a fork replays");
         assertThat(dryRun("run " + experiment + " --speed 0.1").plan())
                 .contains("a fork replays the first 30.0 s of 40.0 s", "-r 40s");
+    }
+
+    @Test
+    void shouldQuestionTheResolutionAndTheUnitOfATrace() throws IOException {
+        Files.writeString(home.resolve("log.csv"), "0,64,64\n".repeat(100) + "1,64,64\n".repeat(100));
+        Files.writeString(home.resolve("ms.csv"), "0,64,64\n250,64,64\n1013,64,64\n");
+
+        assertThat(dryRun("run --replay HOME/log.csv").plan())
+                .contains("(100 msg/s)", "resolution of 1.00 s", "--spread");
+        assertThat(dryRun("run --replay HOME/log.csv --spread").plan())
+                .contains("(100 msg/s)")
+                .doesNotContain("resolution");
+        assertThat(dryRun("run --replay HOME/ms.csv").plan()).contains("--speed 1000");
     }
 
     @Test

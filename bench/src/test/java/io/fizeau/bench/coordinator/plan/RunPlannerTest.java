@@ -16,6 +16,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,6 +158,11 @@ class RunPlannerTest {
         @Override
         public String description() {
             return "made up";
+        }
+
+        @Override
+        public WireProtocol wireProtocol() {
+            return WireProtocol.OTHER;
         }
 
         @Override

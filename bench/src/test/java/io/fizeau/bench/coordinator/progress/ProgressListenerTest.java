@@ -6,6 +6,8 @@ import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.suite.Metrics;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +33,7 @@ class ProgressListenerTest {
         try (ProgressListener progress = new PlainProgress(out, PLAN, nowNs::get)) {
             progress.onForkStart(0, 0, TCP);
             nowNs.addAndGet(Duration.ofSeconds(4).toNanos());
-            progress.onResult(TCP, "p50", 8_120, "ns/op");
+            progress.onResult(TCP, MetricValue.of(Metrics.P50, 8_120));
             progress.onForkStart(1, 0, UDP);
             nowNs.addAndGet(Duration.ofSeconds(4).toNanos());
             progress.onFailure(UDP, "the wire is cut");
@@ -49,9 +51,9 @@ class ProgressListenerTest {
     @Test
     void shouldShowTheGeometricMeanOfTheForksSoFar() {
         InterimTable table = new InterimTable(PLAN.rows());
-        table.add(TCP, 9_000, "ns/op");
-        table.add(TCP, 7_000, "ns/op");
-        table.add(TCP, 8_500, "ns/op");
+        table.add(TCP, MetricValue.of(Metrics.P50, 9_000));
+        table.add(TCP, MetricValue.of(Metrics.P50, 7_000));
+        table.add(TCP, MetricValue.of(Metrics.P50, 8_500));
         table.addFailure(TCP);
 
         assertThat(table.lines()).hasSize(3);
@@ -65,7 +67,7 @@ class ProgressListenerTest {
                 .map(name -> new PlannedRow("a.B.closed", Map.of("transport", "tcp-nio", "variant", name), "closed", 3))
                 .toList();
         InterimTable table = new InterimTable(rows);
-        table.add(rows.get(1), 9_000, "ns/op");
+        table.add(rows.get(1), MetricValue.of(Metrics.P50, 9_000));
 
         assertThat(table.lines()).hasSize(3);
         assertThat(table.lines().get(1)).startsWith("tcp-nio [base] ").endsWith("...");
@@ -76,7 +78,7 @@ class ProgressListenerTest {
     void shouldRedrawInPlaceOnTerminal() {
         try (ProgressListener progress = new LiveProgress(new Terminal(out, true, 60), PLAN)) {
             progress.onForkStart(0, 0, TCP);
-            progress.onResult(TCP, "p50", 8_120, "ns/op");
+            progress.onResult(TCP, MetricValue.of(Metrics.P50, 8_120));
             progress.onMessage("a note that stays");
         }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.RunChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,8 +102,24 @@ class RunFolderTest {
                 null,
                 null,
                 "",
+                RunChecks.DEFAULT,
                 List.of(),
                 Map.of(),
                 List.of());
+    }
+
+    @Test
+    void shouldGiveThePositionOfADiscardedForkToAnother(@TempDir Path runs) throws IOException {
+        RunFolder folder = RunFolder.create(runs, STARTED, "x");
+        Path histograms = Files.createDirectories(folder.histogramDirectory());
+        for (String name : List.of("100-service.hlog", "100-size.4k.hlog", "101-service.hlog", "1000-service.hlog")) {
+            Files.writeString(histograms.resolve(name), name);
+        }
+
+        folder.discardFork(100);
+        folder.renumberFork(101, 100);
+
+        assertThat(histograms.toFile().list()).containsExactlyInAnyOrder("100-service.hlog", "1000-service.hlog");
+        assertThat(histograms.resolve("100-service.hlog")).hasContent("101-service.hlog");
     }
 }

@@ -88,13 +88,12 @@ class ScenarioRunnerIT {
         RunPlan plan = new RunPlan(rows, 1, 1, List.of(), Duration.ZERO, jmh)
                 .withSlices(new SlicePlan(sliced, Map.of(), ""), Duration.ZERO);
         List<ForkOutcome> outcomes = new ArrayList<>();
-        try (ForkRunner runner = new ForkRunner(
-                plan::jmh,
-                RunFolder.create(directory, Instant.now(), "short"),
-                UnimpairedRunLink.LOOPBACK,
-                ForkLaunch.ofThisProcess(jmh.jvm()))) {
+        RunFolder folder = RunFolder.create(directory, Instant.now(), "short");
+        try (ForkRunner runner =
+                new ForkRunner(plan::jmh, folder, UnimpairedRunLink.LOOPBACK, ForkLaunch.ofThisProcess(jmh.jvm()))) {
             new ScenarioRunner(
                             plan,
+                            folder,
                             Map.of("", runner),
                             availableBytes,
                             new PlainProgress(new PrintStream(out, true, StandardCharsets.UTF_8), plan, () -> 0),

@@ -19,13 +19,12 @@ class SustainedRateCriterionTest {
                 new ProbeMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.05), TEN_K, 1);
 
         assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.FAIL);
-        assertThat(evaluation.isRateAchieved()).isFalse();
     }
 
     @Test
     void shouldPassWithoutViolations() {
         assertThat(NO_SLO.evaluate(metrics(10_000, 10_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1))
-                .isEqualTo(new ProbeEvaluation(ProbeOutcome.PASS, "", true));
+                .isEqualTo(new ProbeEvaluation(ProbeOutcome.PASS, ""));
     }
 
     @Test
@@ -35,7 +34,6 @@ class SustainedRateCriterionTest {
 
         assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.FAIL);
         assertThat(evaluation.reason()).isEqualTo("accepted 90.0 % of the scheduled messages");
-        assertThat(evaluation.isRateAchieved()).isFalse();
     }
 
     @Test
@@ -44,7 +42,6 @@ class SustainedRateCriterionTest {
                 new ProbeMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0), TEN_K, 1);
 
         assertThat(evaluation.reason()).isEqualTo("sent 61.0 % of the rate");
-        assertThat(evaluation.isRateAchieved()).isFalse();
     }
 
     @Test

@@ -84,6 +84,8 @@ public enum Fault {
     CROSS_CONNECTIONS("shouldServeManyConnectionsOfOneNode"),
     /** Keeps a connection open although the peer violates the protocol. */
     TOLERATE_GARBAGE("shouldCloseAndCountAConnectionThatSendsGarbage"),
+    /** Listens at a TCP port, but does not declare TCP. */
+    HIDE_TCP("shouldListenWithTheDeclaredWireProtocol"),
     /** Leaves a thread running. */
     LEAK_THREAD("shouldNotLeakResources"),
     /** Leaves a descriptor open. */
@@ -108,7 +110,7 @@ public enum Fault {
     public String spec() {
         return switch (this) {
             case KEEP_SENDER_WAITING, KEEP_POLLER_WAITING, LEAVE_CONNECTIONS_OPEN -> "memory?blocking=true";
-            case TOLERATE_GARBAGE -> "memory?port=true";
+            case TOLERATE_GARBAGE, HIDE_TCP -> "memory?port=true";
             default -> "memory";
         };
     }

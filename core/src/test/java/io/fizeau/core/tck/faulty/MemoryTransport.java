@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,11 +32,18 @@ public final class MemoryTransport implements Transport {
             Option.flag("port", false, "whether a listener also opens a TCP port that rejects all input");
 
     private final Fault fault;
+    private final WireProtocol wireProtocol;
     private final Map<String, MemoryListener> listeners = new ConcurrentHashMap<>();
     private final AtomicInteger addressCounter = new AtomicInteger();
 
     /** Creates a transport with the given fault. */
     public MemoryTransport(final Fault fault) {
+        this(fault, WireProtocol.OTHER);
+    }
+
+    /** Creates a transport that declares the given protocol. */
+    public MemoryTransport(final Fault fault, final WireProtocol wireProtocol) {
+        this.wireProtocol = wireProtocol;
         this.fault = fault;
     }
 
@@ -52,6 +60,11 @@ public final class MemoryTransport implements Transport {
     @Override
     public List<Option<?>> options() {
         return List.of(WAITS, PORT);
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return wireProtocol;
     }
 
     @Override

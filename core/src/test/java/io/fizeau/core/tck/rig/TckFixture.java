@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -134,9 +135,9 @@ public final class TckFixture implements AutoCloseable {
         return server;
     }
 
-    /** Returns whether the transport sends datagrams. */
-    public boolean sendsDatagrams() {
-        return registry.resolve(spec).transport().sendsDatagrams();
+    /** Returns the wire protocol that the transport declares. */
+    public WireProtocol wireProtocol() {
+        return registry.resolve(spec).transport().wireProtocol();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.fizeau.examples;
 
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Option;
@@ -75,8 +76,8 @@ public final class QuicTransport implements Transport {
     }
 
     @Override
-    public boolean sendsDatagrams() {
-        return true;
+    public WireProtocol wireProtocol() {
+        return WireProtocol.UDP;
     }
 
     @Override

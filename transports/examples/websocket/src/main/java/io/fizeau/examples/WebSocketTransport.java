@@ -1,5 +1,6 @@
 package io.fizeau.examples;
 
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Settings;
@@ -32,6 +33,11 @@ public final class WebSocketTransport implements Transport {
     @Override
     public String description() {
         return "WebSocket over Java-WebSocket, without TLS";
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

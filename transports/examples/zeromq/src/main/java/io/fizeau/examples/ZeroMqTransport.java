@@ -1,5 +1,6 @@
 package io.fizeau.examples;
 
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Settings;
@@ -30,6 +31,11 @@ public final class ZeroMqTransport implements Transport {
     @Override
     public String description() {
         return "ZeroMQ over TCP with JeroMQ: DEALER and ROUTER";
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
 import io.fizeau.transports.loop.BaseTransport;
@@ -75,8 +76,8 @@ public abstract class DatagramTransport extends BaseTransport {
     }
 
     @Override
-    public final boolean sendsDatagrams() {
-        return true;
+    public final WireProtocol wireProtocol() {
+        return WireProtocol.UDP;
     }
 
     @Override

@@ -127,7 +127,7 @@ public final class NftKind implements LinkKind {
             NftKind.unsupportedImpairmentReason(newImpairment).ifPresent(reason -> {
                 throw TransportException.badRequest(reason);
             });
-            Loopback.configureGso(!newImpairment.withoutLoss().equals(newImpairment));
+            Loopback.emulateEthernet(!newImpairment.withoutLoss().equals(newImpairment));
             TrafficClasses.clear();
             if (newImpairment.toServer().rateBitsPerSecond()
                             + newImpairment.toClient().rateBitsPerSecond()
@@ -232,8 +232,19 @@ public final class NftKind implements LinkKind {
         }
 
         @Override
+        public synchronized void release() {
+            blackoutEnd.cancel(false);
+            removeRules();
+            Loopback.restoreDefaults();
+        }
+
+        @Override
         public synchronized void close() {
             timer.shutdownNow();
+            removeRules();
+        }
+
+        private static void removeRules() {
             TrafficClasses.clear();
             SystemCommand.run(LOAD_COMMAND, "table ip fizeau\ndelete table ip fizeau\n");
         }

@@ -4,7 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Link;
@@ -21,15 +21,12 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The {@code udp-proxy} link: an in-process proxy that supports all impairments for UDP protocols that respond to the
  * source address. Loss is deterministic by packet index, and no privileges are needed. Immutable and thread-safe.
  */
 public final class ProxyKind implements LinkKind {
-    private static final Pattern STREAM_TRANSPORT_PATTERN = Pattern.compile(".*(tcp|tls|http|grpc|websocket).*");
-
     @Override
     public String name() {
         return "udp-proxy";
@@ -37,7 +34,7 @@ public final class ProxyKind implements LinkKind {
 
     @Override
     public String description() {
-        return "all impairments, for udp and arq-* only; unprivileged; deterministic by packet index";
+        return "all impairments, for UDP transports only; unprivileged; deterministic by packet index";
     }
 
     @Override
@@ -61,16 +58,16 @@ public final class ProxyKind implements LinkKind {
     }
 
     private static Optional<String> unsupportedTransportReason(final String transportSpec) {
-        final String name = TransportSpec.parse(transportSpec).transport().name();
-        if (name.startsWith("aeron")) {
-            return Optional.of("link=udp-proxy cannot carry transport=" + transportSpec
-                    + ": Aeron responds to a separate port, which bypasses the proxy; use link=tun");
-        }
-        if (STREAM_TRANSPORT_PATTERN.matcher(name).matches()) {
-            return Optional.of("link=udp-proxy cannot carry transport=" + transportSpec
-                    + ": a proxy can only stall a byte stream, not drop its packets; use link=tun or link=nft");
-        }
-        return Optional.empty();
+        final String prefix = "link=udp-proxy cannot carry transport=" + transportSpec + ": ";
+        return switch (Transports.installed().resolve(transportSpec).transport().wireProtocol()) {
+            case UDP -> Optional.empty();
+            case AERON ->
+                Optional.of(prefix + "Aeron responds to a separate port, which bypasses the proxy; use link=tun");
+            case TCP ->
+                Optional.of(prefix
+                        + "a proxy can only stall a byte stream, not drop its packets; use link=tun or link=nft");
+            case OTHER -> Optional.of(prefix + "the proxy forwards only UDP; use link=tun or link=nft");
+        };
     }
 
     @Override

@@ -189,13 +189,13 @@ public final class FanOutLoad implements AutoCloseable {
         if (counts.corrupt() > 0) {
             throw connections
                     .publisher()
-                    .failure("the transport corrupts messages: " + counts.corrupt()
+                    .deliveryFailure("the transport corrupts messages: " + counts.corrupt()
                             + " arrived with a wrong length or content");
         }
         if (counts.lost() > 0 && isReliable) {
             throw connections
                     .publisher()
-                    .failure("the transport guarantees delivery, but " + counts.lost() + " of " + messageCount
+                    .deliveryFailure("the transport guarantees delivery, but " + counts.lost() + " of " + messageCount
                             + " messages did not reach every subscriber");
         }
     }

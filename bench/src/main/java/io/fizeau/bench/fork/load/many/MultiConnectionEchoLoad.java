@@ -157,7 +157,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
         if (corruptCount > 0) {
             throw workers.get(0)
                     .firstControlChannel()
-                    .failure("the transport corrupts messages: " + corruptCount
+                    .deliveryFailure("the transport corrupts messages: " + corruptCount
                             + " had a wrong length or content at the client or the server, over " + connectionCount
                             + " connections");
         }

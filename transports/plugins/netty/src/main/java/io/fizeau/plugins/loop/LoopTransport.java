@@ -15,6 +15,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.core.transport.WireProtocol;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.List;
 import java.util.Set;
@@ -56,6 +57,11 @@ public abstract class LoopTransport implements Transport {
     @Override
     public List<Option<?>> options() {
         return List.of(IO, WAIT, MAX_MESSAGE, StandardOptions.CONNECT_TIMEOUT);
+    }
+
+    @Override
+    public final WireProtocol wireProtocol() {
+        return WireProtocol.TCP;
     }
 
     @Override
@@ -108,7 +114,13 @@ public abstract class LoopTransport implements Transport {
         final Settings resolved = settings.withDefault(
                         IO, IoType.EPOLL.availability().isAvailable() ? IoType.EPOLL : IoType.NIO)
                 .withDefault(WAIT, isInternal(settings) ? LoopWaitStrategy.SELECT : LoopWaitStrategy.SPIN);
-        return new EffectiveSettings(resolved, CommonOptions.batchBytes(settings));
+        final boolean isFallback = !settings.isExplicit(IO) && resolved.get(IO) != IoType.EPOLL;
+        return new EffectiveSettings(resolved, CommonOptions.batchBytes(settings))
+                .withFallback(
+                        isFallback
+                                ? "Netty uses NIO, because "
+                                        + IoType.EPOLL.availability().reason()
+                                : "");
     }
 
     /** Returns a {@link FastThreadLocalThread}. On other threads, Netty neither recycles objects nor caches buffers. */

@@ -1,0 +1,117 @@
+package io.fizeau.results.cli;
+
+import static io.fizeau.results.cli.RunCommands.execute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.SuiteRunBuilder;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.suite.ClusterMetrics;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RegressionGateTest {
+    private static final RunChecks GATE = new RunChecks(List.of(), 0, true, false);
+
+    @TempDir
+    Path folder;
+
+    /** The candidate's p50 alternates around its ratio by a factor. */
+    @ParameterizedTest
+    @CsvSource({
+        "1,    1,    0,    0, false",
+        "0.5,  1.5,  0,    0, false", // a wide interval that excludes a regression
+        "1.02, 1,    0,    0, false", // significant, but within the equivalence margin
+        "1.07, 1,    0,    1, false",
+        "1.07, 1,    0.2,  0, false",
+        "1.035, 1.035, 0,    0, true", // within the threshold, but more rounds may show a regression
+        "1,    1.05, 0.02, 3, true",
+        "8,    20,   0,    3, true"
+    })
+    void shouldStopAndExitByOneRule(double ratio, double noise, double threshold, int status, boolean needsMoreRounds) {
+        int[] round = {0};
+        RunChecks checks = new RunChecks(List.of("p50"), threshold, true, false);
+        Path run = run(
+                        Suites.ROUND_TRIP,
+                        checks,
+                        metric -> metric.equals(Metrics.P50) ? ratio * Math.pow(noise, round[0]++ % 2 * 2 - 1) : 10)
+                .write();
+
+        assertThat(RunResults.read(run).exitStatus(line -> {})).isEqualTo(status);
+        assertThat(execute("show", run).status()).isEqualTo(status);
+        assertThat(execute("show", run, "--html", "--out", folder.resolve("report.html"))
+                        .status())
+                .isEqualTo(status);
+        RunEvaluation interim = RunResults.evaluateInterim(run);
+        assertThat(new SequentialStoppingRule(0, checks).unresolvedRows(interim))
+                .hasSize(needsMoreRounds ? 2 : 0);
+    }
+
+    @Test
+    void shouldLetTheCommandLineOverrideTheStoredChecks() {
+        Path run = run(
+                        Suites.ROUND_TRIP,
+                        new RunChecks(List.of("p50"), 0.5, true, false),
+                        metric -> metric.equals(Metrics.P50) ? 1.2 : 3)
+                .write();
+
+        assertThat(execute("show", run).status()).isZero();
+        assertThat(execute("show", run, "--threshold=5%").status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(execute("show", run, "--metric=p99").status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(execute("show", run, "--metric=p99", "--fail-on-regression=false")
+                        .status())
+                .isZero();
+    }
+
+    @Test
+    void shouldFailIfAvailabilityFallsToZero() {
+        Suite failover = Suites.of("x.FailoverBenchmark.recover").orElseThrow();
+        Path run = run(failover, GATE, metric -> metric.equals(ClusterMetrics.AVAILABILITY) ? 0 : 1)
+                .write();
+
+        assertThat(execute("show", run).errors()).anyMatch(line -> line.matches("Worse: .*availability <1.* vs. 9.*"));
+    }
+
+    @Test
+    void shouldInvalidateARowForOneDeliveryFaultAndNameItBeforeASkippedTck() {
+        SuiteRunBuilder run = run(Suites.ROUND_TRIP, RunChecks.DEFAULT, metric -> 1);
+        run.folder()
+                .tck(0, "NOT_RUN", "skipped")
+                .note(ForkEntry.DELIVERY_FAULT_NOTE, "the transport corrupts messages");
+
+        assertThat(execute("show", run.write()).out())
+                .contains("invalid: delivery fault", "new: the transport corrupts");
+    }
+
+    @Test
+    void shouldRecognizeIdenticalSidesByTheirContent() {
+        SuiteRunBuilder run = run(Suites.ROUND_TRIP, GATE, metric -> 1);
+        assertThat(execute("show", run.write()).out()).doesNotContain("A/A");
+
+        run.folder().manifest().get("variants").forEach(variant -> ((ObjectNode) variant).put("codeHash", "0123"));
+        assertThat(execute("show", run.write()).out()).contains("A/A");
+    }
+
+    private SuiteRunBuilder run(Suite suite, RunChecks checks, ToDoubleFunction<Metric> factor) {
+        SuiteRunBuilder run = new SuiteRunBuilder(folder.resolve("run"));
+        run.folder().manifest().set("checks", new ObjectMapper().valueToTree(checks));
+        run.variant("old").put("against", "old.jar");
+        run.variant("new");
+        return run.row(suite, Map.of("variant", "old"), 1).row(suite, Map.of("variant", "new"), factor);
+    }
+}
