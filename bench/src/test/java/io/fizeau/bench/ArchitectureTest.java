@@ -93,7 +93,6 @@ class ArchitectureTest {
                         "ListenerDirectory",
                         "PackedRun",
                         "PartFiles",
-                        "Revision",
                         "RunFolder");
     }
 
@@ -161,7 +160,8 @@ class ArchitectureTest {
     /** The packages of each process use only those of the processes that it starts. */
     @Test
     void shouldDependOnlyFromCoordinatorToForkToServer() {
-        List<String> layers = List.of("coordinator", "suite", "fork|jmh", "server", "protocol", "common");
+        List<String> layers =
+                List.of("coordinator", "engine", "suite", "fork|jmh", "server", "protocol", "common", "agent");
         assertThat(CLASSES.stream().map(JavaClass::getPackageName).filter(name -> name.startsWith("io.fizeau.bench.")))
                 .allMatch(name -> name.split("[.]", -1)[3].matches(String.join("|", layers)));
         for (int i = 1; i < layers.size(); i++) {
@@ -173,6 +173,32 @@ class ArchitectureTest {
                     .resideInAnyPackage(benchPackages(String.join("|", layers.subList(0, i))))
                     .check(CLASSES);
         }
+    }
+
+    @Test
+    void shouldKeepTransportsAndSuitesOutOfTheEngine() {
+        assertThat(dependencies("io.fizeau.bench.engine"))
+                .filteredOn(name -> name.startsWith("io.fizeau."))
+                .allMatch(name ->
+                        name.matches("io.fizeau.(bench.(engine|agent)|core.(host|random)|results.(run|compare)).*"
+                                + "|.*[.](RunResults|Metric|MetricValue)"));
+    }
+
+    @Test
+    void shouldShowAUsersJarNoLibrary() {
+        assertThat(dependencies("io.fizeau.bench.agent"))
+                .allMatch(name -> name.matches("(java|org.openjdk.jmh|org.jspecify|io.fizeau.bench.agent)[.].*"));
+    }
+
+    private static List<String> dependencies(String packageName) {
+        return CLASSES.stream()
+                .filter(type -> type.getPackageName().equals(packageName))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                .filter(type -> !type.isPrimitive())
+                .map(JavaClass::getName)
+                .distinct()
+                .toList();
     }
 
     private static String[] benchPackages(String names) {

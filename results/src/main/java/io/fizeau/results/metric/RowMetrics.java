@@ -79,6 +79,9 @@ public final class RowMetrics {
         if (row.mode().equals("sample")) {
             return Stream.concat(percentiles, Stream.of(Metrics.SAMPLE_MEAN)).toList();
         }
+        if (row.successfulForks().isEmpty() && !row.mode().isEmpty()) {
+            return List.of(row.mode().equals("thrpt") ? Metrics.THROUGHPUT : Metrics.TIME);
+        }
         if (!Double.isNaN(ForkMetrics.nsPerOp(row.unit()))) {
             return List.of(Metrics.TIME);
         }

@@ -17,4 +17,7 @@ public record ForkEntry(
         int index, int round, String file, RowKey key, boolean ok, String reason, Map<String, String> notes) {
     /** The note of a fork in which the transport corrupted a message, or violated its guarantees of delivery. */
     public static final String DELIVERY_FAULT_NOTE = "deliveryFault";
+
+    /** The name of the fork note that describes a violation of linearizability. */
+    public static final String VIOLATION_NOTE = "linearizabilityViolation";
 }

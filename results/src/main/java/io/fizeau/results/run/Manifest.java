@@ -71,4 +71,9 @@ public record Manifest(
     public Optional<ManifestTransport> transport(final String spec) {
         return transports.stream().filter(t -> t.spec().equals(spec)).findFirst();
     }
+
+    /** Returns whether the run compared the benchmarks of a user's jars, none of which belongs to a suite. */
+    public boolean isJarRun() {
+        return topology.equals(JarRows.TOPOLOGY);
+    }
 }

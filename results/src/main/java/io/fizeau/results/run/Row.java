@@ -33,7 +33,8 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
 
     /** Returns JMH's name of the mode, or an empty string if every fork failed. */
     public String mode() {
-        return firstResultProperty(JmhResult::mode);
+        final String mode = firstResultProperty(JmhResult::mode);
+        return mode.isEmpty() ? key.param(JarRows.MODE) : mode;
     }
 
     /** Returns the unit of the primary result, or an empty string if every fork failed. */

@@ -49,7 +49,7 @@ public record Run(
     /** Returns the suite of a benchmark; empty for a benchmark of another project. */
     public Optional<Suite> suite(final RowKey key) {
         return suites().stream()
-                .filter(suite -> suite.containsBenchmark(key.benchmark()))
+                .filter(suite -> !manifest.isJarRun() && suite.containsBenchmark(key.benchmark()))
                 .findFirst();
     }
 

@@ -222,8 +222,8 @@ public final class RunReader {
                         e.getKey(),
                         e.getValue(),
                         Stream.concat(Suites.builtIn().stream(), manifest.suites().stream())
-                                .filter(suite ->
-                                        suite.containsBenchmark(e.getKey().benchmark()))
+                                .filter(suite -> !manifest.isJarRun()
+                                        && suite.containsBenchmark(e.getKey().benchmark()))
                                 .findFirst()))
                 .toList();
     }

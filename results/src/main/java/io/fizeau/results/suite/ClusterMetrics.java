@@ -6,8 +6,6 @@ import java.util.regex.Pattern;
 
 /** The metrics of the suites {@code consensus} and {@code failover}. All describe what the client sees. */
 public final class ClusterMetrics {
-    /** The name of the fork note that describes a violation of linearizability. */
-    public static final String VIOLATION_NOTE = "linearizabilityViolation";
 
     /** The mean time from the submission of a command to its response. Unlike the median, it includes loss recovery. */
     public static final Metric MEAN_COMMIT_TIME = Metric.lowerIsBetter("consensus:mean", "mean commit time", "ns");

@@ -67,7 +67,7 @@ final class MethodSummary {
                 .median();
     }
 
-    private static String describeStopping(final StoppingStatus describeStopping) {
+    static String describeStopping(final StoppingStatus describeStopping) {
         final String goal = describeStopping.precision() > 0
                 ? "+-" + NumberFormats.percent(describeStopping.precision())
                 : "a verdict";

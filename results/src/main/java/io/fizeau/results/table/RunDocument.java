@@ -12,6 +12,7 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
@@ -155,7 +156,7 @@ final class RunDocument {
         return commandCount > 0
                         && forks.stream()
                                 .allMatch(fork ->
-                                        fork.note(ClusterMetrics.VIOLATION_NOTE).isEmpty())
+                                        fork.note(ForkEntry.VIOLATION_NOTE).isEmpty())
                 ? List.of(
                         "Linearizable: " + NumberFormats.count(commandCount) + " commands checked.",
                         unprobedTransports.isEmpty()

@@ -73,6 +73,9 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
 
     @Override
     public Document document(final boolean isAbridged) {
+        if (isAbridged && evaluation.run().manifest().isJarRun()) {
+            return new JarDocument(evaluation).document();
+        }
         return new RunDocument(
                         evaluation,
                         summary(),

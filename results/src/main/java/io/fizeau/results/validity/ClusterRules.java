@@ -1,6 +1,7 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.ClusterMetrics;
@@ -22,7 +23,7 @@ final class ClusterRules {
     /** Invalidates a row with a violation in any fork. Unlike other failures, a rare one is not the host's fault. */
     private static Stream<Finding> violation(final Row row) {
         return row.forks().stream()
-                .map(fork -> fork.note(ClusterMetrics.VIOLATION_NOTE))
+                .map(fork -> fork.note(ForkEntry.VIOLATION_NOTE))
                 .filter(violation -> !violation.isEmpty())
                 .limit(1)
                 .map(violation -> Finding.invalid(FindingKind.NOT_LINEARIZABLE, violation));

@@ -3,9 +3,9 @@ package io.fizeau.results.validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.suite.ClusterMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,8 +204,7 @@ class ValidityRulesTest {
         for (int round = 0; round < 4; round++) {
             builder.closed(round, "tcp-nio", 8000);
         }
-        builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "failed")
-                .note(ClusterMetrics.VIOLATION_NOTE, "lost write");
+        builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "failed").note(ForkEntry.VIOLATION_NOTE, "lost write");
         assertThat(firstRowValidity().reasons()).containsExactly("not linearizable: lost write");
     }
 

@@ -181,12 +181,15 @@ final class ExperimentFile {
 
     /** Returns the value of the entry {@code jmh}, or an empty list. A plain value is split as in a shell. */
     List<String> jmhArguments(final Map<String, Node> entries) {
+        final List<String> words = jmhWords(entries);
+        return validated(entries, JMH, () -> JmhArguments.requireNoRepetition(words));
+    }
+
+    /** Like {@link #jmhArguments}, but accepts any options. */
+    List<String> jmhWords(final Map<String, Node> entries) {
         final List<String> texts = texts(entries, JMH, "");
         return validated(
-                entries,
-                JMH,
-                () -> JmhArguments.requireNoRepetition(
-                        entries.get(JMH) instanceof ScalarNode ? JvmOptions.split(texts.get(0)) : texts));
+                entries, JMH, () -> entries.get(JMH) instanceof ScalarNode ? JvmOptions.split(texts.get(0)) : texts);
     }
 
     /** Adds the line of an entry to the {@link TransportException} of its parser. */

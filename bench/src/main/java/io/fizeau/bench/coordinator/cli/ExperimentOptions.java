@@ -49,8 +49,8 @@ final class ExperimentOptions {
             names = "--against",
             paramLabel = "BASELINE",
             description =
-                    "compare with a baseline: a benchmarks.jar, a git revision of Fizeau, another version of the plug-in"
-                            + " (repeatable), or 'self' for an A/A test")
+                    "compare with a baseline: another jar, a git revision, another version of the plug-in (repeatable), or 'self' for an A/A test;"
+                            + " for a JAR also other versions of its libraries, as GROUP:ARTIFACT:VERSION,...")
     List<String> baselines = new ArrayList<>();
 
     @Option(

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.bench.engine.GracefulShutdown;
 import java.util.List;
 
 /** A validated run or sweep that is ready to start. */

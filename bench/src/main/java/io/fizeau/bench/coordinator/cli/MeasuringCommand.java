@@ -22,16 +22,19 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -54,10 +57,10 @@ abstract class MeasuringCommand implements Callable<Integer> {
     final ExperimentOptions options = new ExperimentOptions();
 
     @Parameters(
-            paramLabel = "[FILE] [-- JMH]",
+            paramLabel = "[JAR] [FILE] [-- JMH]",
             hideParamSyntax = true,
             description =
-                    "an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
+                    "JAR: a JMH jar whose benchmarks 'run' measures instead of Fizeau's; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
                             + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
     private List<String> positionalArguments = new ArrayList<>();
 
@@ -120,17 +123,29 @@ abstract class MeasuringCommand implements Callable<Integer> {
     public final Integer call() {
         final List<String> arguments = spec.commandLine().getParseResult().expandedArgs();
         final int jmhArgumentCount = arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
-        final List<String> files = positionalArguments.subList(0, positionalArguments.size() - jmhArgumentCount);
+        final List<String> files =
+                new ArrayList<>(positionalArguments.subList(0, positionalArguments.size() - jmhArgumentCount));
+        final List<String> commandLineJmh = positionalArguments.subList(files.size(), positionalArguments.size());
+        final Optional<String> jar =
+                files.stream().filter(name -> name.endsWith(".jar")).findFirst();
+        jar.ifPresent(files::remove);
+        if (files.stream().anyMatch(name -> name.endsWith(".jar"))) {
+            throw TransportException.badRequest("give one jar, and name a second jar with --against");
+        }
         if (files.size() > 1) {
             throw TransportException.badRequest("unexpected argument '" + files.get(1)
                     + "': give one experiment file, separate values with commas, and put JMH's options after '--'");
         }
         final Optional<ExperimentFile> file =
                 files.stream().findFirst().map(name -> ExperimentFile.read(Path.of(name), spec));
-        final List<String> commandLineJmh = positionalArguments.subList(files.size(), positionalArguments.size());
-        file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhArguments(experimentFile.fields())));
-        jmh.addAll(JmhArguments.requireNoRepetition(commandLineJmh));
+        options.label = options.label.isEmpty() ? spec.name() : options.label;
+        options.seed = Objects.requireNonNullElseGet(options.seed, System::currentTimeMillis);
         try {
+            if (jar.isPresent()) {
+                return executeJar(Path.of(jar.get()), file, commandLineJmh);
+            }
+            file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhArguments(experimentFile.fields())));
+            jmh.addAll(JmhArguments.requireNoRepetition(commandLineJmh));
             final List<PlannedVariant> variants =
                     file.map(ExperimentFile::variants).orElse(List.of());
             file.ifPresent(
@@ -151,6 +166,45 @@ abstract class MeasuringCommand implements Callable<Integer> {
         }
     }
 
+    private int executeJar(final Path jar, final Optional<ExperimentFile> file, final List<String> commandLineJmh) {
+        final Set<String> givenKeys = new LinkedHashSet<>();
+        file.ifPresent(
+                experimentFile -> givenKeys.addAll(experimentFile.fields().keySet()));
+        givenKeys.removeAll(Set.of(ExperimentFile.VARIANTS, ExperimentFile.JMH));
+        final Map<String, OptionSpec> keys = ExperimentFile.keys(spec);
+        final Map<String, Object> experiment = new LinkedHashMap<>();
+        keys.forEach((key, option) -> {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                givenKeys.add(key);
+            }
+            if (JarRun.KEYS.contains(key)) {
+                experiment.put(key, option.getValue());
+            }
+        });
+        for (final String key : givenKeys) {
+            if (!JarRun.KEYS.contains(key)) {
+                throw new ExperimentException(
+                        key, (keys.containsKey(key) ? keys.get(key).longestName() : key) + " does not apply to a jar");
+            }
+        }
+        options.validate();
+        selectedProfile = Profiles.read(Profiles.QUICK, settingsYaml);
+        file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhWords(experimentFile.fields())));
+        jmh.addAll(commandLineJmh);
+        experiment.put(ExperimentFile.JMH, jmh);
+        return compareJar(jar, file.map(ExperimentFile::variants).orElse(List.of()), experiment);
+    }
+
+    /**
+     * Compares the benchmarks of a JMH jar, and returns the exit status.
+     *
+     * @param variants the variants of the experiment file.
+     * @param experiment the other settings, for the run folder.
+     */
+    int compareJar(final Path jar, final List<PlannedVariant> variants, final Map<String, Object> experiment) {
+        throw TransportException.badRequest("'fizeau " + spec.name() + "' takes no jar: use 'fizeau run " + jar + "'");
+    }
+
     private Profile readProfile(final Optional<ExperimentFile> file, final boolean selectsAnything) {
         final Optional<Node> inlineProfile = file.flatMap(ExperimentFile::inlineProfile);
         return inlineProfile.isPresent()
@@ -159,8 +213,6 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
 
     private int execute(final List<PlannedVariant> declaredVariants) {
-        options.label = options.label.isEmpty() ? spec.name() : options.label;
-        options.seed = Objects.requireNonNullElseGet(options.seed, System::currentTimeMillis);
         options.validate();
         final VariantSet variants = variants(declaredVariants);
         if (!variants.missingClassPath().isEmpty()) {

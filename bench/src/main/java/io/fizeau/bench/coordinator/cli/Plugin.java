@@ -2,8 +2,9 @@ package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
@@ -141,7 +142,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
             return false;
         }
         final Transports registry = load(List.of(this));
-        final TransportSpec spec = TransportSpec.parse(row.transport());
+        final TransportSpec spec = TransportSpec.parse(TransportRows.transport(row));
         return Stream.<Object>concat(
                         Stream.ofNullable(
                                 registry.transports().get(spec.transport().name())),

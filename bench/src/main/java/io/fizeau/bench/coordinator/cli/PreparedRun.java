@@ -12,13 +12,12 @@ import io.fizeau.bench.coordinator.link.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.plan.Slicing;
-import io.fizeau.bench.coordinator.progress.ProgressListener;
+import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.Redaction;
@@ -29,12 +28,14 @@ import io.fizeau.bench.coordinator.runfolder.VariantEntry;
 import io.fizeau.bench.coordinator.runner.Deployment;
 import io.fizeau.bench.coordinator.runner.ForkJvm;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
-import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
 import io.fizeau.bench.coordinator.runner.WorkloadFiles;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.fork.cluster.ClusterParams;
 import io.fizeau.bench.fork.fixture.FanOutParams;
 import io.fizeau.bench.fork.fixture.MultiConnectionParams;
@@ -146,7 +147,7 @@ final class PreparedRun {
         } else {
             MultiConnectionParams.check(params);
         }
-        if (row.isCluster()) {
+        if (TransportRows.isCluster(row)) {
             ClusterParams.check(params, registry);
             if (experiment.usesHosts() && ClusterParams.hasPartition(params)) {
                 throw TransportException.badRequest("fault=" + params.get("fault")
@@ -421,7 +422,11 @@ final class PreparedRun {
 
     /** Creates the run folder, with the resolved experiment in it. */
     RunFolder createFolder(final RunMetadata metadata) {
-        final RunFolder folder = RunFolder.create(outputDirectory(), metadata.startedAt(), options.label, redaction());
+        final RunFolder folder = RunFolder.create(
+                outputDirectory(),
+                metadata.startedAt(),
+                options.label,
+                redaction(options, experiment.server(), serverManifest));
         try {
             folder.writeExperiment(
                     options.resolvedExperiment == null
@@ -438,10 +443,12 @@ final class PreparedRun {
 
     /** Returns the resolved experiment as a run folder stores it. */
     String redactedExperiment() {
-        return redaction().redactText(resolvedYaml.get());
+        return redaction(options, experiment.server(), serverManifest).redactText(resolvedYaml.get());
     }
 
-    private Redaction redaction() {
+    /** Returns the redaction that the options select. */
+    static Redaction redaction(
+            final ExperimentOptions options, final ServerLocation server, final String serverManifest) {
         if (!options.redact) {
             return Redaction.NONE;
         }
@@ -449,7 +456,7 @@ final class PreparedRun {
                 HostManifest.read().getOrDefault("hostName", ""),
                 HostFiles.ofThisHost().readText("/proc/sys/kernel/hostname")));
         options.hostsOption.names().forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
-        return redaction(names, experiment.server(), serverManifest, UserIdentity.read());
+        return redaction(names, server, serverManifest, UserIdentity.read());
     }
 
     /**
@@ -480,8 +487,7 @@ final class PreparedRun {
     }
 
     /** Prints the results, writes the report, and returns the exit status. */
-    int reportResults(final Path folder, final RunOutcome outcome) {
-        final PrintStream out = settings.terminal().out();
+    static int reportResults(final PrintStream out, final Path folder, final RunOutcome outcome) {
         Optional<RunResults> results = Optional.empty();
         try {
             final RunResults runResults = RunResults.read(folder);

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.BenchProperties;
-import io.fizeau.bench.coordinator.runner.ProcessReaper;
+import io.fizeau.bench.engine.ProcessReaper;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.link.namespace.NetworkNamespace;

@@ -3,19 +3,19 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.ProfileRunner;
-import io.fizeau.bench.coordinator.runner.RoundRunner;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
-import io.fizeau.bench.coordinator.runner.RunOutcome;
-import io.fizeau.bench.coordinator.runner.SequentialStop;
+import io.fizeau.bench.coordinator.runner.SuiteRunner;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.RunOutcome;
+import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.compare.Verdict;
@@ -26,13 +26,16 @@ import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,12 +46,14 @@ import picocli.CommandLine.Option;
 /** Measures an experiment in interleaved rounds, and compares its variants with the baseline. */
 @Command(
         name = "run",
-        description = "Measures transports or variants in interleaved rounds, and compares them with a baseline.",
+        description =
+                "Measures transports, variants or JMH jars in interleaved rounds, and compares them with a baseline.",
         footer = {
             "",
             "Examples:",
             "  fizeau run --transports 'aeron-udp,aeron-udp?mtu=8192'",
             "  fizeau run --against main --suites roundtrip --fail-on-regression",
+            "  fizeau run target/benchmarks.jar --against main -- Parser",
             "  fizeau run docs/examples/g1-or-zgc.yaml --dry-run"
         },
         mixinStandardHelpOptions = true,
@@ -143,6 +148,14 @@ final class RunCommand extends MeasuringCommand {
                     "profile client and server in extra forks, name the frames that grew, and add flame graphs to the report")
     private boolean isProfiling;
 
+    @Option(
+            names = "--build-command",
+            order = 1,
+            paramLabel = "COMMAND",
+            description =
+                    "the shell command that builds a git revision of JAR in the repository's root; default: Maven's package or Gradle's jmhJar")
+    private String buildCommand = "";
+
     // Set by experiment().
     private boolean usesSequentialStopping;
     private boolean needsUnslicedTail;
@@ -161,35 +174,17 @@ final class RunCommand extends MeasuringCommand {
 
     @Override
     Experiment experiment(final VariantSet variants, final List<String> jmhArguments) {
-        if (rounds != null && rounds < 1) {
-            throw new ExperimentException("rounds", "--rounds " + rounds + " must be at least 1");
+        if (!buildCommand.isEmpty()) {
+            throw new ExperimentException("buildCommand", "--build-command has no effect without a JAR");
         }
-        final boolean hasRounds = rounds != null || perSuite().stream().anyMatch(entry -> entry.rounds() > 0);
-        if (hasRounds && !precision.isEmpty()) {
-            throw new ExperimentException(
-                    "precision", "--precision cannot be combined with --rounds: it chooses the rounds");
-        }
-        if (options.slurmParts != null && !precision.isEmpty()) {
-            throw new ExperimentException(
-                    "precision",
-                    "--precision cannot be combined with --slurm, whose parts are independent: use --rounds");
-        }
-        usesSequentialStopping = !hasRounds
-                && options.slurmParts == null
-                && (!precision.isEmpty() || variants.all().get(0).isNamed());
-        if (!usesSequentialStopping && !timeLimit.isEmpty()) {
-            throw new ExperimentException(
-                    "timeLimit",
-                    "--time-limit needs --against, variants or --precision, and cannot be combined with --rounds or"
-                            + " --slurm");
-        }
+        selectStopping(variants.all().get(0).isNamed());
         needsUnslicedTail = needsUnslicedTail(variants.all());
         if (suites.isEmpty()) {
             suites = variants.pluginSuites();
         }
         // The process that runs a Slurm part cannot tell that it belongs to a Slurm job, and would use sequential
         // stopping unless the number of rounds is fixed.
-        if (!hasRounds && options.slurmParts != null && variants.all().get(0).isNamed()) {
+        if (!hasRounds() && options.slurmParts != null && variants.all().get(0).isNamed()) {
             rounds = profile().rounds();
         }
         return experiment(
@@ -200,6 +195,74 @@ final class RunCommand extends MeasuringCommand {
                 baseline,
                 !isUnsliced && !needsUnslicedTail,
                 jmhArguments);
+    }
+
+    private boolean hasRounds() {
+        return rounds != null || perSuite().stream().anyMatch(entry -> entry.rounds() > 0);
+    }
+
+    /** Decides between fixed rounds and sequential stopping, and rejects the options of the other. */
+    private void selectStopping(final boolean hasVariants) {
+        if (rounds != null && rounds < 1) {
+            throw new ExperimentException("rounds", "--rounds " + rounds + " must be at least 1");
+        }
+
+        if (hasRounds() && !precision.isEmpty()) {
+            throw new ExperimentException(
+                    "precision", "--precision cannot be combined with --rounds: it chooses the rounds");
+        }
+        if (options.slurmParts != null && !precision.isEmpty()) {
+            throw new ExperimentException(
+                    "precision",
+                    "--precision cannot be combined with --slurm, whose parts are independent: use --rounds");
+        }
+        usesSequentialStopping = !hasRounds() && options.slurmParts == null && (!precision.isEmpty() || hasVariants);
+        if (!usesSequentialStopping && !timeLimit.isEmpty()) {
+            throw new ExperimentException(
+                    "timeLimit",
+                    "--time-limit needs --against, variants or --precision, and cannot be combined with --rounds or"
+                            + " --slurm");
+        }
+    }
+
+    @Override
+    int compareJar(final Path jar, final List<PlannedVariant> declaredVariants, final Map<String, Object> experiment) {
+        final JarRun run = new JarRun(settings, options, jar, jmhArguments(), buildCommand);
+        final List<PlannedVariant> variants = run.variants(declaredVariants);
+        selectStopping(true);
+        final int initialRounds = Objects.requireNonNullElse(rounds, Verdict.MIN_ROUNDS);
+        requireRoundsForGate(initialRounds);
+        final List<String> knownMetrics =
+                new ArrayList<>(List.of(Metrics.TIME.id(), Metrics.THROUGHPUT.id(), Metrics.JVM_ALLOCATION.id()));
+        knownMetrics.addAll(Metrics.PERCENTILES);
+        final RunChecks checks = checks(knownMetrics);
+        final Optional<SequentialStop> stop =
+                Optional.of(sequentialStop(checks)).filter(any -> usesSequentialStopping);
+        return run.run(
+                variants,
+                new JarRun.ComparisonMethod(
+                        baseline, initialRounds, !isUnsliced && !needsUnslicedTail(variants), stop, checks),
+                experiment);
+    }
+
+    private void requireRoundsForGate(final int minRounds) {
+        if (failOnRegression && minRounds < Verdict.MIN_ROUNDS) {
+            throw new ExperimentException(
+                    "rounds",
+                    "--fail-on-regression needs at least " + Verdict.MIN_ROUNDS
+                            + " rounds for a verdict; --fail-on-regression=false turns off the regression gate that an experiment file sets");
+        }
+    }
+
+    private SequentialStop sequentialStop(final RunChecks checks) {
+        final double halfWidth = precision.isEmpty()
+                ? 0
+                : ExperimentException.attributeTo(
+                        "precision", () -> OptionValues.parseFraction("--precision", precision, 0.1, 100));
+        final Duration limit = timeLimit.isEmpty()
+                ? profile().timeLimit()
+                : ExperimentException.attributeTo("timeLimit", () -> OptionValues.parseTimeLimit(timeLimit));
+        return new SequentialStop(new SequentialStoppingRule(halfWidth, checks), limit);
     }
 
     /** Returns whether a selected percentile would get no verdict in time slices. */
@@ -220,33 +283,20 @@ final class RunCommand extends MeasuringCommand {
         requireComparison(failOnRegression, "failOnRegression", "--fail-on-regression", plan);
         requireComparison(!baseline.isEmpty(), "baseline", "--baseline", plan);
         final RunChecks checks = checks(run.experiment(), plan);
-        if (failOnRegression && plan.rows().stream().anyMatch(row -> row.rounds() < Verdict.MIN_ROUNDS)) {
-            throw new ExperimentException(
-                    "rounds",
-                    "--fail-on-regression needs at least " + Verdict.MIN_ROUNDS
-                            + " rounds for a verdict; --fail-on-regression=false turns off the regression gate that an experiment file sets");
-        }
+        plan.rows().forEach(row -> requireRoundsForGate(row.rounds()));
         if ((failOnRegression || isStrict) && options.slurmParts != null) {
             final String option = failOnRegression ? "--fail-on-regression" : "--strict";
             throw new ExperimentException(
                     "slurm",
                     option + " cannot be combined with --slurm: use 'fizeau show RUN " + option + "' after the job");
         }
-        final SequentialStoppingRule rule = new SequentialStoppingRule(
-                precision.isEmpty()
-                        ? 0
-                        : ExperimentException.attributeTo(
-                                "precision", () -> OptionValues.parseFraction("--precision", precision, 0.1, 100)),
-                checks);
-        final Duration limit = timeLimit.isEmpty()
-                ? run.experiment().profile().timeLimit()
-                : ExperimentException.attributeTo("timeLimit", () -> OptionValues.parseTimeLimit(timeLimit));
+        final SequentialStop stop = sequentialStop(checks);
         // Rejects what cannot be profiled before anything starts.
         profileRunner(run);
         return new MeasurementJob() {
             @Override
             public List<String> description() {
-                return describe(run, limit);
+                return describe(run, stop.timeLimit());
             }
 
             @Override
@@ -262,11 +312,7 @@ final class RunCommand extends MeasuringCommand {
             @Override
             public int measure(final RunLink link, final GracefulShutdown shutdown) {
                 return RunCommand.this.measure(
-                        run,
-                        usesSequentialStopping ? Optional.of(new SequentialStop(rule, limit)) : Optional.empty(),
-                        checks,
-                        link,
-                        shutdown);
+                        run, usesSequentialStopping ? Optional.of(stop) : Optional.empty(), checks, link, shutdown);
             }
         };
     }
@@ -303,6 +349,10 @@ final class RunCommand extends MeasuringCommand {
                                 + String.join(", ", ids));
             }
         }
+        return checks(knownMetrics);
+    }
+
+    private RunChecks checks(final Collection<String> knownMetrics) {
         for (final String id : metrics) {
             if (!knownMetrics.contains(id)) {
                 throw new ExperimentException(
@@ -382,21 +432,22 @@ final class RunCommand extends MeasuringCommand {
         final Experiment experiment = run.experiment();
         final RunFolder folder;
         final RunOutcome outcome;
-        try (ProgressListener progress = ProgressListeners.create(settings.terminal(), run.plan())) {
+        try (ProgressListener progress =
+                ProgressListeners.create(settings.terminal(), run.plan().schedule())) {
             final RunMetadata metadata = run.metadata(experiment.profile().name(), checks, progress, shutdown);
             if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
             folder = run.createFolder(metadata);
             final Set<PlannedRow> measuredRows = new HashSet<>();
-            final RunOutcome measured = new RoundRunner(run.plan(), link, progress, shutdown)
+            final RunOutcome measured = new SuiteRunner(run.plan(), link, progress, shutdown)
                     .run(folder, metadata, run.launches(), sequentialStop, (row, result) -> measuredRows.add(row));
             outcome = profileRunner(run)
                     .filter(runner -> measured.isComplete())
                     .map(runner -> runner.run(measuredRows, measured, folder, link, progress, shutdown))
                     .orElse(measured);
         }
-        return run.reportResults(folder.path(), outcome);
+        return PreparedRun.reportResults(settings.terminal().out(), folder.path(), outcome);
     }
 
     /** The labels of the installed suites, for help and completion. */

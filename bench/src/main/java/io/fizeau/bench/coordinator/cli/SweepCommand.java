@@ -6,12 +6,12 @@ import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
-import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.sweep.SweepPlan;
 import io.fizeau.bench.coordinator.sweep.SweepRunner;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
@@ -161,7 +161,7 @@ final class SweepCommand extends MeasuringCommand {
             outcome = new SweepRunner(plan, metadata, link, run.launches(), progress, shutdown).run(folder);
         }
         settings.terminal().out().println();
-        return run.reportResults(folder.path(), outcome);
+        return PreparedRun.reportResults(settings.terminal().out(), folder.path(), outcome);
     }
 
     /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.link;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.cluster.ClusterParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
@@ -50,7 +51,7 @@ public record LinkRequirements(List<PlannedRow> rows) {
     public boolean usesLink(final PlannedRow row) {
         return TrialImpairment.hasImpairmentParameter(row.params())
                 || trialImpairment(row).needsLink()
-                || (row.isCluster() && ClusterParams.hasPartition(row.params()));
+                || (TransportRows.isCluster(row) && ClusterParams.hasPartition(row.params()));
     }
 
     /** Returns whether any row needs an emulated link. */
@@ -116,12 +117,12 @@ public record LinkRequirements(List<PlannedRow> rows) {
     }
 
     private Optional<String> unsupportedReason(final LinkKind kind) {
-        if (!kind.connectsClusters() && rows.stream().anyMatch(row -> row.isCluster() && usesLink(row))) {
+        if (!kind.connectsClusters() && rows.stream().anyMatch(row -> TransportRows.isCluster(row) && usesLink(row))) {
             return Optional.of("it cannot connect the nodes of a cluster");
         }
         final Optional<String> rowReason = rows.stream()
                 .filter(this::usesLink)
-                .flatMap(row -> kind.unsupportedReason(impairment(row), row.transport()).stream())
+                .flatMap(row -> kind.unsupportedReason(impairment(row), TransportRows.transport(row)).stream())
                 .findFirst();
         if (rowReason.isPresent() || NetworkNamespace.isInside()) {
             // The process that created the namespace has already checked availability.

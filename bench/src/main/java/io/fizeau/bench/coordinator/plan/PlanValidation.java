@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
@@ -148,7 +149,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
             }
         }
         final List<String> subjects =
-                rows.stream().map(PlannedRow::transportAndVariant).distinct().toList();
+                rows.stream().map(PlannedRow::name).distinct().toList();
         rejectIf(
                 experiment.server().isExternal() && subjects.size() > 1,
                 "server",
@@ -195,7 +196,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                         .filter(row -> row.params().containsKey(Params.TRANSPORT))
                         .forEach(row -> layersByVariant
                                 .computeIfAbsent(variant.name(), any -> new LinkedHashSet<>())
-                                .add(row.transport().substring(specLength)));
+                                .add(TransportRows.transport(row).substring(specLength)));
             }
             rejectIf(
                     Set.copyOf(layersByVariant.values()).size() > 1,

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.common.host.OpenFiles;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -353,7 +354,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         if (variant.isNamed()) {
             params.put(Params.VARIANT, variant.name());
         }
-        return new PlannedRow(
+        return TransportRows.of(
                 benchmark.benchmark(),
                 params,
                 label.toString(),

@@ -1,22 +1,19 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.core.random.SplitMix64;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -41,9 +38,6 @@ public record RunPlan(
         String baseline,
         SlicePlan slices,
         Map<String, JmhArguments> jmhByBenchmark) {
-    /** The increment of SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014). */
-    private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
-
     /** Copies the collections. */
     public RunPlan {
         rows = List.copyOf(rows);
@@ -99,31 +93,10 @@ public record RunPlan(
         return rows.stream().filter(row -> row.variant().equals(variant.name())).toList();
     }
 
-    /**
-     * Returns the scenarios of a round in execution order, which depends only on the seed and the round. Scenarios are
-     * shuffled. The rows of a scenario are rotated, so that each of its n rows occupies every position once in n
-     * rounds.
-     *
-     * @param round the zero-based round index; may exceed {@link #rounds()} in a sequential run.
-     */
-    public List<List<PlannedRow>> executionOrder(final int round) {
-        final List<List<PlannedRow>> orderedScenarios = new ArrayList<>();
-        long scenarioSeed = SplitMix64.mix(seed);
-        for (final List<PlannedRow> scenarioRows : scenarios()) {
-            final int scenarioRounds = scenarioRows.get(0).rounds();
-            scenarioSeed = SplitMix64.mix(scenarioSeed + GOLDEN_GAMMA);
-            if (forksBefore(scenarioRounds, round + 1) > forksBefore(scenarioRounds, round)) {
-                final int forkIndex = forksBefore(scenarioRounds, round);
-                final List<PlannedRow> rotated = new ArrayList<>(scenarioRows);
-                Collections.shuffle(
-                        rotated, new Random(SplitMix64.mix(scenarioSeed + forkIndex / scenarioRows.size())));
-                Collections.rotate(rotated, forkIndex);
-                orderedScenarios.add(rotated);
-            }
-        }
-        // Collections.shuffle and Random are fully specified, so every JDK gives the same order.
-        Collections.shuffle(orderedScenarios, new Random(seed + (round + 1) * GOLDEN_GAMMA));
-        return orderedScenarios;
+    /** Returns what the engine needs to know of this plan. */
+    public Schedule schedule() {
+        return new Schedule(
+                scenarios(), rounds, seed, forkTime, slices.slicedRows().keySet(), slices.exclusionReasons());
     }
 
     /** Returns the groups of rows that are compared with each other. */
@@ -144,29 +117,6 @@ public record RunPlan(
             sharedParams.remove(Params.TRANSPORT);
         }
         return List.of(row.benchmark(), sharedParams, row.rounds());
-    }
-
-    /**
-     * Returns the number of forks of a row that precede a round. A row's forks are spread evenly over the rounds,
-     * starting in round 0.
-     */
-    private int forksBefore(final int rowRounds, final int round) {
-        return (int) -Math.floorDiv(-(long) round * rowRounds, Math.max(1, rounds));
-    }
-
-    /** Returns the values of each parameter that has more than one value, in planning order. */
-    public Map<String, List<String>> valueOrder() {
-        final Map<String, Set<String>> values = new TreeMap<>();
-        rows.forEach(row -> row.params()
-                .forEach((name, value) -> values.computeIfAbsent(name, any -> new LinkedHashSet<>())
-                        .add(value)));
-        final Map<String, List<String>> valuesByParam = new TreeMap<>();
-        values.forEach((name, distinctValues) -> {
-            if (distinctValues.size() > 1) {
-                valuesByParam.put(name, List.copyOf(distinctValues));
-            }
-        });
-        return valuesByParam;
     }
 
     /** Returns whether a benchmark has rows for two variants, or for two values of its compared parameter. */
@@ -191,11 +141,11 @@ public record RunPlan(
 
     /** Returns the number of forks in all rounds. */
     public int forkCount() {
-        return rows.stream().mapToInt(row -> Math.min(row.rounds(), rounds)).sum();
+        return schedule().forkCount();
     }
 
     /** Returns the estimated duration of all forks. */
     public Duration estimatedDuration() {
-        return forkTime.multipliedBy(forkCount());
+        return schedule().estimatedDuration();
     }
 }

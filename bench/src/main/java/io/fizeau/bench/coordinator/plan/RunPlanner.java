@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;

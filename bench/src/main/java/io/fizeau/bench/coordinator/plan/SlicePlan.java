@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.suite.Suites;
@@ -87,7 +88,7 @@ public record SlicePlan(
         if (!row.params().containsKey(Params.TRANSPORT)) {
             return Optional.empty();
         }
-        final ConfiguredTransport transport = registry.resolve(row.transport());
+        final ConfiguredTransport transport = registry.resolve(TransportRows.transport(row));
         final long livenessNs = transport.guarantees().livenessNs();
         return livenessNs > 0 && livenessNs < Slicing.MAX_SUSPEND_TIME.toNanos()
                 ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_SUSPEND_TIME.toSeconds() + " s")

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuitePlan;
@@ -83,7 +84,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
             reason = "-prof and -gc act on every iteration";
         } else if (experiment.workload().hasTrace()) {
             reason = "slices would cut the bursts of the trace";
-        } else if (row.connections() > 1) {
+        } else if (TransportRows.connections(row) > 1) {
             reason = "several connections";
         } else if (rate(row) < MIN_RATE_PER_SECOND) {
             reason = "the rate is below " + MIN_RATE_PER_SECOND + " msg/s";

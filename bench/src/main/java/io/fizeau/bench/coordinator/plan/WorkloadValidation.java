@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.SpecPart;

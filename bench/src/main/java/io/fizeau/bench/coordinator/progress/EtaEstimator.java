@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.progress;
 
-import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.engine.Schedule;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.LongSupplier;
@@ -19,10 +19,10 @@ final class EtaEstimator {
     private boolean isForkRunning;
     private int runningForks;
 
-    EtaEstimator(final RunPlan plan, final LongSupplier clockNs) {
+    EtaEstimator(final Schedule schedule, final LongSupplier clockNs) {
         this.clockNs = clockNs;
-        this.totalForks = plan.forkCount();
-        this.plannedForkNs = plan.forkTime().toNanos();
+        this.totalForks = schedule.forkCount();
+        this.plannedForkNs = schedule.forkTime().toNanos();
     }
 
     void onForkStart() {

@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.progress;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.results.metric.MetricValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A table of the geometric means of the completed forks, with one line for each transport and variant. Used by one
+ * A table of the geometric means of the completed forks, with one line for each name of a row. Used by one
  * thread at a time.
  */
 final class InterimTable {
@@ -23,13 +23,13 @@ final class InterimTable {
     private final Map<PlannedRow, List<MetricValue>> valuesByRow = new LinkedHashMap<>();
 
     private final Map<PlannedRow, Integer> failureCounts = new LinkedHashMap<>();
-    private final Map<String, Map<String, PlannedRow>> rowsByTransport = new LinkedHashMap<>();
+    private final Map<String, Map<String, PlannedRow>> rowsByName = new LinkedHashMap<>();
 
     InterimTable(final Collection<PlannedRow> rows) {
         for (final PlannedRow row : rows) {
             scenarios.add(row.scenarioLabel());
-            rowsByTransport
-                    .computeIfAbsent(row.transportAndVariant(), name -> new LinkedHashMap<>())
+            rowsByName
+                    .computeIfAbsent(row.name(), name -> new LinkedHashMap<>())
                     .put(row.scenarioLabel(), row);
         }
     }
@@ -43,11 +43,11 @@ final class InterimTable {
     }
 
     /**
-     * Returns a header and one line per transport and variant. Each cell shows the mean and the number of forks.
+     * Returns a header and one line per name of a row. Each cell shows the mean and the number of forks.
      */
     List<String> lines() {
         final int labelWidth =
-                rowsByTransport.keySet().stream().mapToInt(String::length).reduce(TITLE.length(), Math::max);
+                rowsByName.keySet().stream().mapToInt(String::length).reduce(TITLE.length(), Math::max);
         final List<String> lines = new ArrayList<>();
         final StringBuilder header = new StringBuilder(padRight(TITLE, labelWidth));
         scenarios.forEach(scenario -> header.append("  ").append(padLeft(scenario, width(scenario))));
@@ -55,20 +55,20 @@ final class InterimTable {
             return oneLinePerRow();
         }
         lines.add(header.toString());
-        for (final Map.Entry<String, Map<String, PlannedRow>> transport : rowsByTransport.entrySet()) {
-            final StringBuilder line = new StringBuilder(padRight(transport.getKey(), labelWidth));
+        for (final Map.Entry<String, Map<String, PlannedRow>> line : rowsByName.entrySet()) {
+            final StringBuilder text = new StringBuilder(padRight(line.getKey(), labelWidth));
             for (final String scenario : scenarios) {
-                final PlannedRow row = transport.getValue().get(scenario);
-                line.append("  ").append(padLeft(row == null ? "" : cell(row), width(scenario)));
+                final PlannedRow row = line.getValue().get(scenario);
+                text.append("  ").append(padLeft(row == null ? "" : cell(row), width(scenario)));
             }
-            lines.add(line.toString());
+            lines.add(text.toString());
         }
         return lines;
     }
 
     /** Returns the table with one line per row. This layout is used if the scenarios do not fit side by side. */
     private List<String> oneLinePerRow() {
-        final List<PlannedRow> rows = rowsByTransport.values().stream()
+        final List<PlannedRow> rows = rowsByName.values().stream()
                 .flatMap(rowsByScenario -> rowsByScenario.values().stream())
                 .filter(row -> valuesByRow.containsKey(row) || failureCounts.containsKey(row))
                 .toList();
@@ -88,7 +88,9 @@ final class InterimTable {
         }
         final double[] values =
                 forkValues.stream().mapToDouble(MetricValue::value).toArray();
-        return MetricValue.of(forkValues.get(0).metric(), values).text() + " (" + values.length + failureSuffix + ')';
+        final MetricValue example =
+                forkValues.stream().filter(MetricValue::isPresent).findFirst().orElse(forkValues.get(0));
+        return MetricValue.of(example.metric(), values).text() + " (" + values.length + failureSuffix + ')';
     }
 
     private static int width(final String scenario) {

@@ -2,8 +2,9 @@ package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.metric.MetricValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +41,11 @@ public final class LiveProgress implements ProgressListener {
      *
      * @param terminal an interactive terminal.
      */
-    public LiveProgress(final Terminal terminal, final RunPlan plan) {
+    public LiveProgress(final Terminal terminal, final Schedule schedule) {
         this.terminal = terminal;
-        this.table = new InterimTable(plan.rows());
-        this.eta = new EtaEstimator(plan, System::nanoTime);
-        this.rounds = plan.rounds();
+        this.table = new InterimTable(schedule.rows());
+        this.eta = new EtaEstimator(schedule, System::nanoTime);
+        this.rounds = schedule.rounds();
         this.scheduler = Executors.newSingleThreadScheduledExecutor(task -> PinnedThreads.newDaemon("progress", task));
         this.refreshTask = scheduler.scheduleAtFixedRate(this::draw, 1, 1, TimeUnit.SECONDS);
     }

@@ -1,7 +1,8 @@
 package io.fizeau.bench.coordinator.progress;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.metric.MetricValue;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -26,11 +27,11 @@ public final class PlainProgress implements ProgressListener {
      *
      * @param clockNs a monotonic clock in nanoseconds.
      */
-    public PlainProgress(final PrintStream out, final RunPlan plan, final LongSupplier clockNs) {
+    public PlainProgress(final PrintStream out, final Schedule schedule, final LongSupplier clockNs) {
         this.out = out;
-        this.table = new InterimTable(plan.rows());
-        this.eta = new EtaEstimator(plan, clockNs);
-        this.rounds = plan.rounds();
+        this.table = new InterimTable(schedule.rows());
+        this.eta = new EtaEstimator(schedule, clockNs);
+        this.rounds = schedule.rounds();
     }
 
     @Override

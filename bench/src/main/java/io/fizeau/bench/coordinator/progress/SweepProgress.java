@@ -1,7 +1,8 @@
 package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
+import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
 import java.io.ByteArrayOutputStream;
@@ -14,16 +15,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
-import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
@@ -54,39 +52,6 @@ public final class JmhJson {
     }
 
     /**
-     * Returns an equivalent result that caches its derived values, which makes writing it several times faster. Without
-     * the cache, JMH recomputes all secondary results of an iteration whenever it writes one of them, and a fork has
-     * about fifty.
-     */
-    public static RunResult memoize(final RunResult result) {
-        return memoize(result, iteration -> List.of());
-    }
-
-    /**
-     * Like {@link #memoize(RunResult)}, but also adds secondary results.
-     *
-     * @param extraResults returns the additional results of an iteration, given the iteration's index in the fork.
-     */
-    public static RunResult memoize(final RunResult result, final IntFunction<List<Result<?>>> extraResults) {
-        return new RunResult(
-                result.getParams(),
-                result.getBenchmarkResults().stream()
-                        .map(fork -> memoize(fork, extraResults))
-                        .toList());
-    }
-
-    private static BenchmarkResult memoize(
-            final BenchmarkResult fork, final IntFunction<List<Result<?>>> extraResults) {
-        final List<IterationResult> iterations = new ArrayList<>();
-        fork.getIterationResults()
-                .forEach(iteration ->
-                        iterations.add(new MemoizedIterationResult(iteration, extraResults.apply(iterations.size()))));
-        final BenchmarkResult memoized = new BenchmarkResult(fork.getParams(), iterations, fork.getMetadata());
-        fork.getBenchmarkResults().values().forEach(memoized::addBenchmarkResult);
-        return memoized;
-    }
-
-    /**
      * Returns a copy of a fork's result in which all iterations are merged into one. Keeping and writing each time
      * slice as a separate iteration would be expensive.
      */
@@ -105,8 +70,7 @@ public final class JmhJson {
         fork.getSecondaryResults().values().stream()
                 .filter(result -> !result.getRole().isDerivative())
                 .forEach(iteration::addResult);
-        return new BenchmarkResult(
-                params, List.of(new MemoizedIterationResult(iteration, List.of())), fork.getMetadata());
+        return new BenchmarkResult(params, List.of(MemoizedResults.memoize(iteration)), fork.getMetadata());
     }
 
     /**
@@ -149,32 +113,6 @@ public final class JmhJson {
      */
     static String joinAsArray(final Collection<String> objects) {
         return "[" + String.join(",\n", objects) + "]\n";
-    }
-
-    /** An iteration result that caches its aggregates. Immutable after construction. */
-    @SuppressWarnings({"rawtypes", "serial"}) // inherited from JMH; never serialised
-    private static final class MemoizedIterationResult extends IterationResult {
-        private final transient Result primary;
-        private final transient Map<String, Result> secondary;
-
-        MemoizedIterationResult(final IterationResult iteration, final List<Result<?>> extraResults) {
-            super(iteration.getBenchmarkParams(), iteration.getParams(), iteration.getMetadata());
-            addResults(iteration.getRawPrimaryResults());
-            addResults(iteration.getRawSecondaryResults().values());
-            this.primary = iteration.getPrimaryResult();
-            extraResults.forEach(this::addResult);
-            this.secondary = super.getSecondaryResults();
-        }
-
-        @Override
-        public Result getPrimaryResult() {
-            return primary;
-        }
-
-        @Override
-        public Map<String, Result> getSecondaryResults() {
-            return secondary;
-        }
     }
 
     private static boolean isWhole(final double value) {

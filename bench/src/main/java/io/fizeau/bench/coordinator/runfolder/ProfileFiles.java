@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.bench.common.profile.ProfiledFork;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.results.run.StoredProfile;
 import java.util.TreeMap;
 

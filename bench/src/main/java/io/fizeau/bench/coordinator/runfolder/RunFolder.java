@@ -206,12 +206,13 @@ public final class RunFolder {
     /**
      * Updates one row in {@code jmh.json}, which contains the merged results of all completed forks.
      *
-     * @param params the row's parameters, including those that JMH does not know, such as the variant.
+     * @param row identifies the row.
+     * @param params the parameters to add to those that JMH knows, such as the variant.
      * @param forks all forks of the row, in execution order.
      */
     public void writeMerged(
-            final String benchmark, final Map<String, String> params, final Collection<BenchmarkResult> forks) {
-        mergedJsonByRow.put(List.of(benchmark, params), JmhJson.format(JmhJson.merge(forks, params)));
+            final Object row, final Map<String, String> params, final Collection<BenchmarkResult> forks) {
+        mergedJsonByRow.put(row, JmhJson.format(JmhJson.merge(forks, params)));
         write("jmh.json", JmhJson.joinAsArray(mergedJsonByRow.values()));
     }
 

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -20,11 +20,11 @@ import java.util.zip.ZipFile;
  * The content hash of a class path: SHA-256 over the name and the CRC-32 of each of its files. It ignores
  * locations, timestamps and Maven's metadata, so two builds of the same sources have the same hash. Stateless.
  */
-final class CodeHash {
+public final class CodeHash {
     private CodeHash() {}
 
     /** Returns the hash in hexadecimal, or throws a {@link TransportException} if a jar or directory is unreadable. */
-    static String of(final List<List<Path>> classPaths) {
+    public static String of(final List<List<Path>> classPaths) {
         final MessageDigest digest = BuildInfo.sha256();
         for (final List<Path> classPath : classPaths) {
             final Map<String, Long> checksums = new TreeMap<>();

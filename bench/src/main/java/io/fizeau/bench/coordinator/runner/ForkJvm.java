@@ -4,8 +4,8 @@ import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.transports.link.namespace.SystemCommand;
@@ -66,15 +66,17 @@ public final class ForkJvm {
 
     /** Starts each distinct JVM of the rows once, and throws a {@link TransportException} if it fails, or ignores one of its options. */
     public static void checkStart(final Collection<PlannedRow> rows, final ForkLaunch launch) {
-        rows.stream()
-                .map(row -> Stream.concat(
-                                Stream.of(launch.java(row.benchmark())), launch.jvmArgs(row.benchmark()).stream())
-                        .toList())
-                .filter(command -> !STARTED_COMMANDS.contains(command))
-                .forEach(command -> {
-                    requireStart(command);
-                    STARTED_COMMANDS.add(command);
-                });
+        rows.forEach(row -> checkStart(launch.java(row.benchmark()), launch.jvmArgs(row.benchmark())));
+    }
+
+    /** Starts a JVM unless that was done before, and throws a {@link TransportException} if it fails, or ignores an option. */
+    public static void checkStart(final String java, final List<String> options) {
+        final List<String> command =
+                Stream.concat(Stream.of(java), options.stream()).toList();
+        if (!STARTED_COMMANDS.contains(command)) {
+            requireStart(command);
+            STARTED_COMMANDS.add(command);
+        }
     }
 
     /** Starts a JVM, and checks that it runs with the options of its command line. */

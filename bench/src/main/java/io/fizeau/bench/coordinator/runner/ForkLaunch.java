@@ -3,8 +3,9 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
@@ -105,7 +106,7 @@ public record ForkLaunch(
         return !plugins.isEmpty()
                 && row.params().containsKey(Suite.TRANSPORT)
                 && Transports.load(ForkLaunch.class.getClassLoader(), plugins)
-                        .resolve(row.transport())
+                        .resolve(TransportRows.transport(row))
                         .guarantees()
                         .has(Guarantee.THREAD_CONFINED);
     }

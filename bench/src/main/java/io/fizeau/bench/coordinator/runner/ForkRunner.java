@@ -6,10 +6,17 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Slicing;
+import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.engine.ForkLauncher;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.GroupMember;
+import io.fizeau.bench.engine.JobControl;
+import io.fizeau.bench.engine.MemoizedResults;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.SlicedFork;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.FlameGraphProfiler;
@@ -21,13 +28,10 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
-import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +41,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
@@ -46,7 +49,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /** The launcher of one variant's JMH forks. It logs JMH's output and kills forks that hang. Used by one thread. */
-public final class ForkRunner implements AutoCloseable {
+public final class ForkRunner implements ForkLauncher, AutoCloseable {
     /** The time by which a fork may exceed its iterations before it counts as hung. */
     private static final Duration FORK_TIMEOUT_MARGIN = Duration.ofMinutes(2);
     /**
@@ -64,7 +67,7 @@ public final class ForkRunner implements AutoCloseable {
 
     /**
      * JMH's iteration timeout for sliced forks, which is effectively disabled. JMH would count the time that a fork
-     * spends waiting for its next slice, so {@link SliceGroup} enforces the timeout instead.
+     * spends waiting for its next slice, so the engine enforces the timeout instead.
      */
     private static final Duration SLICED_ITERATION_TIMEOUT = Duration.ofDays(1);
 
@@ -73,12 +76,6 @@ public final class ForkRunner implements AutoCloseable {
      * descriptors and parameters again while slices are being measured.
      */
     private static final String NO_LINK_RESETS = JmhJson.LINK_RESET_OPTION + Integer.MAX_VALUE;
-
-    /**
-     * The log buffer is large enough for the whole output of a sliced fork, so that the output of a group's forks is
-     * not interleaved.
-     */
-    private static final int LOG_BUFFER_BYTES = 256 << 10;
 
     private final Function<PlannedRow, JmhArguments> jmhByRow;
     private final RunFolder folder;
@@ -135,34 +132,12 @@ public final class ForkRunner implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs a row in one fork, without slices. Repeats the fork if the run was suspended meanwhile.
-     *
-     * @param index the fork's position in execution order, which names its histograms.
-     * @param round the zero-based round, which determines the seed of an impaired link.
-     * @return the outcome. A failed fork does not throw.
-     */
+    /** Repeats the fork if the run was suspended meanwhile. The round determines the seed of an impaired link. */
+    @Override
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        return runWithoutSuspension(
-                row,
-                round,
-                options(row, index, folder.histogramDirectory(), Optional.empty())
-                        .build(),
-                () -> folder.discardFork(index));
-    }
-
-    private ForkOutcome runWithoutSuspension(
-            final PlannedRow row, final int round, final Options options, final Runnable onDiscard) {
-        while (true) {
-            final int suspensionCount = JobControl.awaitRunning();
-            final ForkOutcome outcome = run(row, round, options);
-            if (suspensionCount == JobControl.suspensionCount()
-                    || JobControl.isShuttingDown()
-                    || outcome.hasViolation()) {
-                return outcome;
-            }
-            onDiscard.run();
-        }
+        final Options options = options(row, index, folder.histogramDirectory(), Optional.empty())
+                .build();
+        return JobControl.repeatIfSuspended(() -> run(row, round, options), () -> folder.discardFork(index));
     }
 
     /**
@@ -177,7 +152,7 @@ public final class ForkRunner implements AutoCloseable {
                 .jvmArgsAppend(appendedJvmArgs(row, 0, Optional.empty()))
                 .addProfiler(FlameGraphProfiler.class)
                 .build();
-        final ForkOutcome outcome = runWithoutSuspension(row, round, options, () -> {});
+        final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> run(row, round, options), () -> {});
         final Optional<ProfiledFork> profile = notes.readAndDeleteProfile();
         if (!outcome.isOk() || profile.isEmpty()) {
             throw new TransportException(
@@ -192,35 +167,33 @@ public final class ForkRunner implements AutoCloseable {
         try {
             link.beforeFork(row, round);
         } catch (final RuntimeException e) {
-            return outcome(notes.file(), null, RunningFork.reason(e), startedAt).withNotes(link.afterFork());
+            return outcomeFactory(notes.file())
+                    .create(null, RunningFork.reason(e), startedAt)
+                    .withNotes(link.afterFork());
         }
         final Duration timeout = forkTimeout(row);
-        final RunningFork fork = new RunningFork(options, launch, openLog(true), true, timeout, () -> {});
+        final RunningFork fork = new RunningFork(
+                options, launch, JmhLog.open(folder, true), true, timeout, () -> {}, outcomeFactory(notes.file()));
         final boolean hasExitedInTime;
         try (fork) {
             hasExitedInTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
         }
-        final String failure = !hasExitedInTime
-                ? RunningFork.timeoutMessage("the fork", timeout)
-                : fork.hasIterationTimedOut()
-                        ? RunningFork.timeoutMessage("an iteration", iterationTimeout(row))
-                        : fork.failure();
-        final RunResult result = fork.result();
-        final ForkOutcome outcome =
-                outcome(notes.file(), result == null ? null : JmhJson.memoize(result), failure, startedAt);
-        return outcome.withNotes(link.afterFork());
+        final ForkOutcome outcome = fork.outcome().withNotes(link.afterFork());
+        final RunResult result = outcome.result();
+        if (result != null) {
+            return outcome.withResult(MemoizedResults.memoize(result), "");
+        }
+        if (!hasExitedInTime) {
+            return outcome.withResult(null, ForkOutcome.timeoutReason("the fork", timeout));
+        }
+        return fork.hasIterationTimedOut()
+                ? outcome.withResult(null, ForkOutcome.timeoutReason("an iteration", iterationTimeout(row)))
+                : outcome;
     }
 
-    /**
-     * Launches a row's fork for a {@link SliceGroup}. The caller closes it.
-     *
-     * @param index the fork's position in execution order, which names its files.
-     * @param idleTask runs periodically while this method blocks.
-     * @throws IOException if its control socket cannot be created.
-     */
-    SlicedFork launchSliced(final PlannedRow row, final int index, final Slicing slicing, final Runnable idleTask)
-            throws IOException {
-        final Path notesFile = notes.file(index);
+    @Override
+    public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
+        final Slicing slicing = Slicing.of(row, jmhByRow.apply(row));
         final SliceSettings settings = new SliceSettings(
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
@@ -234,10 +207,16 @@ public final class ForkRunner implements AutoCloseable {
                 .build();
         return new SlicedFork(
                 settings.socket(),
-                () -> new RunningFork(options, launch, openLog(false), false, forkTimeout(row), idleTask),
+                () -> new RunningFork(
+                        options,
+                        launch,
+                        JmhLog.open(folder, false),
+                        false,
+                        forkTimeout(row),
+                        idleTask,
+                        outcomeFactory(notes.file(index))),
                 forkTimeout(row),
-                iterationTimeout(row),
-                (result, failure, startedAt) -> outcome(notesFile, result, failure, startedAt));
+                iterationTimeout(row));
     }
 
     private static TimeValue timeValue(final Duration time) {
@@ -251,9 +230,8 @@ public final class ForkRunner implements AutoCloseable {
         notes.close();
     }
 
-    private ForkOutcome outcome(
-            final Path notesFile, final @Nullable RunResult result, final String failure, final Instant startedAt) {
-        return new ForkOutcome(
+    private RunningFork.ForkOutcomeFactory outcomeFactory(final Path notesFile) {
+        return (result, failure, startedAt) -> new ForkOutcome(
                 result,
                 result == null ? failure : "",
                 ForkNotes.readAndDelete(notesFile),
@@ -347,7 +325,7 @@ public final class ForkRunner implements AutoCloseable {
      * more.
      */
     private static int connectTimeSeconds(final PlannedRow row) {
-        return row.connections() / CONNECTS_PER_SECOND;
+        return TransportRows.connections(row) / CONNECTS_PER_SECOND;
     }
 
     private String[] appendedJvmArgs(
@@ -365,21 +343,9 @@ public final class ForkRunner implements AutoCloseable {
         arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
         if (launch.isThreadConfined(row)) {
-            arguments.addAll(EventLoopExecutor.jvmArguments(row.transport()));
+            arguments.addAll(EventLoopExecutor.jvmArguments(TransportRows.transport(row)));
         }
         arguments.addAll(link.jvmArguments(row));
         return arguments.toArray(new String[0]);
-    }
-
-    private JmhLog openLog(final boolean autoFlush) {
-        try {
-            final OutputStream file =
-                    Files.newOutputStream(folder.jmhLog(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            return new JmhLog(folder.redaction().filter(new BufferedOutputStream(file, LOG_BUFFER_BYTES)), autoFlush);
-        } catch (final IOException e) {
-            // The fork runs without a log, because results matter more. If the disk is full, writing the results fails
-            // too, and that error is reported.
-            return new JmhLog(OutputStream.nullOutputStream(), false);
-        }
     }
 }

@@ -3,11 +3,13 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.ProfileFiles;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
@@ -84,7 +86,7 @@ public final class ProfileRunner {
             final GracefulShutdown shutdown) {
         final ProfileFiles files = new ProfileFiles(folder);
         final Set<PlannedRow> failedRows = new HashSet<>();
-        final List<PlannedRow> order = new ArrayList<>(plan.executionOrder(0).stream()
+        final List<PlannedRow> order = new ArrayList<>(plan.schedule().executionOrder(0).stream()
                 .flatMap(List::stream)
                 .filter(rows::contains)
                 .toList());

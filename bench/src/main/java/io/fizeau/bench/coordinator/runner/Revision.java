@@ -4,38 +4,37 @@ import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Enumeration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
+import java.util.stream.Stream;
 
 /**
- * A revision of this repository and its benchmarks jar. The jar is built from an export of the commit, which leaves the
- * working tree and git's files untouched, and is cached by commit. Used by one thread.
+ * A revision of a git repository, and the jar that it builds. The build runs in a temporary clone, which leaves the working
+ * tree and git's files untouched. The jar is cached by commit. Used by one thread.
  *
  * @param name the user's name for the revision.
  * @param commit the commit hash.
- * @param home the root of the working tree.
- * @param directory the cache directory of its jar.
+ * @param root the root of the working tree.
+ * @param jar the jar, relative to the root.
+ * @param command the shell command that builds the jar from the root; empty to use the revision's Maven or Gradle build.
+ * @param directory the cache directory of the jar.
  */
-public record Revision(String name, String commit, Path home, Path directory) {
+public record Revision(String name, String commit, Path root, Path jar, String command, Path directory) {
     private static final String JAR_NAME = "benchmarks.jar";
-    private static final String SOURCE_DIRECTORY_PREFIX = "source";
-    private static final Duration MAX_BUILD_TIME = Duration.ofHours(1);
+    private static final String FIZEAU_BUILD =
+            "JAVA_HOME=\"$FIZEAU_JAVA_HOME\" sh ./mvnw -B -ntp -Dfast -pl bench -am package";
     private static final int PLAIN_PROGRESS_INTERVAL_S = 10;
     private static final int MAX_REASON_LENGTH = 180;
 
     /**
-     * Resolves a revision.
+     * Resolves a revision of Fizeau.
      *
      * @param name a branch, tag or commit.
      * @param home the root of the working tree.
@@ -47,10 +46,36 @@ public record Revision(String name, String commit, Path home, Path directory) {
             throw ExternalBuild.unusableBuildError(
                     name, "is neither a file nor a revision: " + home + " is not a git working tree");
         }
+        final String commit = commit(name, home);
+        return new Revision(name, commit, home, Path.of("bench/target", JAR_NAME), FIZEAU_BUILD, cache.resolve(commit));
+    }
+
+    /**
+     * Resolves a revision of the repository in which the user has built a jar.
+     *
+     * @param command the shell command that builds the jar; empty to use Maven or Gradle.
+     * @throws TransportException if the revision or the repository does not exist.
+     */
+    public static Revision ofJar(final String name, final Path jar, final String command, final Path cache)
+            throws IOException {
+        final Path realJar = jar.toRealPath();
+        Path root = realJar.getParent();
+        while (root != null && !Files.exists(root.resolve(".git"))) {
+            root = root.getParent();
+        }
+        if (root == null) {
+            throw ExternalBuild.unusableBuildError(
+                    name, "is neither a file nor a revision: " + jar + " is not in a git working tree");
+        }
+        final String commit = commit(name, root);
+        final Path relativeJar = root.relativize(realJar);
+        final String buildHash = Integer.toHexString(Objects.hash(relativeJar.toString(), command));
+        return new Revision(name, commit, root, relativeJar, command, cache.resolve(commit + '-' + buildHash));
+    }
+
+    private static String commit(final String name, final Path root) {
         try {
-            final String commit =
-                    GitCommand.run(home, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}");
-            return new Revision(name, commit, home, cache.resolve(commit));
+            return GitCommand.run(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}");
         } catch (final IOException e) {
             throw ExternalBuild.unusableBuildError(
                     name, "is neither an existing jar nor a revision of this repository (" + e.getMessage() + ')', e);
@@ -59,100 +84,108 @@ public record Revision(String name, String commit, Path home, Path directory) {
         }
     }
 
+    /** Returns whether {@link #buildJar} finds the jar in the cache. */
+    public boolean isBuilt() {
+        return Files.isRegularFile(directory.resolve(JAR_NAME));
+    }
+
+    /** Returns this revision of Fizeau, after {@link #buildJar}. */
+    public ExternalBuild build(final Terminal terminal) {
+        if (!isBuilt() && !Files.exists(Path.of(System.getProperty("java.home"), "bin/javac"))) {
+            throw ExternalBuild.unusableBuildError(
+                    name, "must be built, and the running Java has no compiler: set FIZEAU_JAVA to a JDK's java");
+        }
+        return ExternalBuild.of(name, buildJar(terminal), commit, "false");
+    }
+
     /**
-     * Returns the build of this revision. If it is not cached, builds it first, which takes about a minute.
+     * Returns the cached jar, and builds it first if necessary.
      *
      * @param terminal shows the progress.
      * @throws TransportException if the build fails. The message gives the reason and the log file.
      */
-    public ExternalBuild build(final Terminal terminal) {
-        final Path jar = directory.resolve(JAR_NAME);
-        try {
-            deleteStaleSources();
-            if (!Files.isRegularFile(jar)) {
-                Files.createDirectories(directory);
-                try (TemporaryWorkspace source =
-                        new TemporaryWorkspace(ScratchDirectory.create(directory, SOURCE_DIRECTORY_PREFIX))) {
-                    export(source.root());
-                    runMaven(source, terminal);
-                    // Publishes only a complete jar. A concurrent build of the same commit produces an equivalent one.
-                    Files.move(
-                            source.root().resolve("bench/target").resolve(JAR_NAME),
-                            jar,
-                            StandardCopyOption.ATOMIC_MOVE,
-                            StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
+    public Path buildJar(final Terminal terminal) {
+        if (isBuilt()) {
+            return directory.resolve(JAR_NAME);
+        }
+        try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-revision"))) {
+            Files.createDirectories(directory);
+            Files.deleteIfExists(log());
+            terminal.out().println("Building " + name + " (" + shortCommit() + "), once; log: " + log());
+            final Path clone = workspace.root().resolve("source");
+            run(
+                    workspace,
+                    terminal,
+                    new ProcessBuilder(
+                            "git", "clone", "-q", "--shared", "--no-checkout", root.toString(), clone.toString()));
+            run(
+                    workspace,
+                    terminal,
+                    new ProcessBuilder("git", "-C", clone.toString(), "checkout", "-q", "--detach", commit));
+            final ProcessBuilder build = command.isEmpty() ? defaultBuild(clone) : shell(clone, command);
+            build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
+            run(workspace, terminal, build);
+            // Publishes only a complete jar. A concurrent build of the same commit produces an equivalent one.
+            final Path copy = Files.createTempFile(directory, JAR_NAME, ".tmp");
+            Files.copy(builtJar(clone), copy, StandardCopyOption.REPLACE_EXISTING);
+            return Files.move(copy, directory.resolve(JAR_NAME), StandardCopyOption.ATOMIC_MOVE);
         } catch (final IOException e) {
-            throw ExternalBuild.unusableBuildError(name, "cannot be built: " + e.getMessage(), e);
+            throw ExternalBuild.unusableBuildError(
+                    name, '(' + shortCommit() + ") cannot be built: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
-        return ExternalBuild.of(name, jar, commit, "false");
     }
 
-    /**
-     * Deletes the source directories that killed builds left behind. Recent directories are kept, because a running
-     * build may be using them.
-     */
-    private void deleteStaleSources() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        final Instant cutoff = Instant.now().minus(MAX_BUILD_TIME);
-        try (DirectoryStream<Path> sources = Files.newDirectoryStream(directory, SOURCE_DIRECTORY_PREFIX + '*')) {
-            for (final Path source : sources) {
-                try {
-                    if (Files.getLastModifiedTime(source).toInstant().isBefore(cutoff)) {
-                        ScratchDirectory.delete(source);
-                    }
-                } catch (final IOException ignored) {
-                    // Another process deleted it first, or another user owns it. Neither prevents the run.
-                }
+    /** Returns the build of the outermost project above the jar. */
+    private ProcessBuilder defaultBuild(final Path clone) throws IOException {
+        Path project = clone;
+        for (final Path segment : jar) {
+            if (containsAny(project, "pom.xml")) {
+                return shell(project, (containsAny(project, "mvnw") ? "sh ./mvnw" : "mvn") + " -B -DskipTests package");
             }
-        }
-    }
-
-    private void export(final Path source) throws IOException, InterruptedException {
-        final Path archive = source.resolve("source.zip");
-        GitCommand.run(home, "archive", "--format=zip", "-o", archive.toString(), commit);
-        try (ZipFile zip = new ZipFile(archive.toFile())) {
-            for (final Enumeration<? extends ZipEntry> entries = zip.entries(); entries.hasMoreElements(); ) {
-                final ZipEntry entry = entries.nextElement();
-                final Path file = source.resolve(entry.getName()).normalize();
-                if (entry.isDirectory()) {
-                    Files.createDirectories(file);
-                } else {
-                    Files.createDirectories(file.getParent());
-                    try (InputStream in = zip.getInputStream(entry)) {
-                        Files.copy(in, file);
-                    }
-                }
+            if (containsAny(project, "settings.gradle", "settings.gradle.kts", "build.gradle", "build.gradle.kts")) {
+                return shell(
+                        project, (containsAny(project, "gradlew") ? "sh ./gradlew" : "gradle") + " --no-daemon jmhJar");
             }
+            project = project.resolve(segment);
         }
-        Files.delete(archive);
-        if (!Files.exists(source.resolve("mvnw")) || !Files.exists(source.resolve("bench/pom.xml"))) {
-            throw ExternalBuild.unusableBuildError(
-                    name, "(" + shortCommit() + ") cannot be built: it has no mvnw or no bench/pom.xml");
-        }
+        throw new IOException("it has no Maven or Gradle project: give the command with --build-command");
     }
 
-    private void runMaven(final TemporaryWorkspace source, final Terminal terminal)
+    private static boolean containsAny(final Path directory, final String... files) {
+        return Stream.of(files).anyMatch(file -> Files.exists(directory.resolve(file)));
+    }
+
+    private static ProcessBuilder shell(final Path directory, final String command) {
+        return new ProcessBuilder("sh", "-c", command).directory(directory.toFile());
+    }
+
+    /** Returns the jar, whose name may have another version number. */
+    private Path builtJar(final Path clone) throws IOException {
+        final Path expected = clone.resolve(jar);
+        if (Files.isRegularFile(expected)) {
+            return expected;
+        }
+        final List<File> candidates = Stream.ofNullable(
+                        expected.toFile().getParentFile().listFiles())
+                .flatMap(Stream::of)
+                .filter(file -> withoutVersion(file.toPath()).equals(withoutVersion(jar)))
+                .toList();
+        if (candidates.size() != 1) {
+            throw new IOException("the build did not create " + jar + "; its log is in " + log());
+        }
+        return candidates.get(0).toPath();
+    }
+
+    private static String withoutVersion(final Path file) {
+        return String.valueOf(file.getFileName()).replaceAll("-\\d+(\\.\\d+)*(-SNAPSHOT)?", "");
+    }
+
+    private void run(final TemporaryWorkspace workspace, final Terminal terminal, final ProcessBuilder builder)
             throws IOException, InterruptedException {
-        final Path javaHome = Path.of(System.getProperty("java.home"));
-        if (!Files.exists(javaHome.resolve("bin/javac"))) {
-            throw ExternalBuild.unusableBuildError(
-                    name, "must be built, and the running Java has no compiler: set FIZEAU_JAVA to a JDK's java");
-        }
-        final Path log = directory.resolve("build.log");
-        final ProcessBuilder maven = new ProcessBuilder(
-                        "sh", "./mvnw", "-B", "-ntp", "-Dfast", "-pl", "bench", "-am", "package")
-                .directory(source.root().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        maven.environment().put("JAVA_HOME", javaHome.toString());
-        terminal.out().println("Building " + name + " (" + shortCommit() + "), once; log: " + log);
-        final Process process = source.start(maven);
+        final Process process = workspace.start(
+                builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));
         for (long seconds = 1; !process.waitFor(1, TimeUnit.SECONDS); seconds++) {
             terminal.showElapsed("building", seconds, PLAIN_PROGRESS_INTERVAL_S);
         }
@@ -160,18 +193,27 @@ public record Revision(String name, String commit, Path home, Path directory) {
             terminal.out().print("\r\033[K");
         }
         if (process.exitValue() != 0) {
-            throw ExternalBuild.unusableBuildError(
-                    name, "(" + shortCommit() + ") cannot be built: " + reason(log) + "; the full log is in " + log);
+            throw new IOException(reason() + "; the full log is in " + log());
         }
     }
 
-    private static String reason(final Path log) throws IOException {
-        return Files.readAllLines(log, StandardCharsets.UTF_8).stream()
-                .filter(line -> line.startsWith("[ERROR] ") && !line.contains("COMPILATION ERROR"))
+    /** Returns the first error of Maven or of the compiler, or else the last line. */
+    private String reason() throws IOException {
+        final List<String> lines = new String(Files.readAllBytes(log()), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
+        final String reason = lines.stream()
+                .filter(line -> (line.startsWith("[ERROR] ") && !line.contains("COMPILATION ERROR"))
+                        || line.contains(": error: "))
                 .findFirst()
-                .map(line -> line.substring("[ERROR] ".length()))
-                .map(line -> line.substring(0, Math.min(MAX_REASON_LENGTH, line.length())))
-                .orElse("the build failed");
+                .orElse(lines.isEmpty() ? "the build failed" : lines.get(lines.size() - 1))
+                .replace("[ERROR] ", "");
+        return reason.substring(0, Math.min(MAX_REASON_LENGTH, reason.length()));
+    }
+
+    private Path log() {
+        return directory.resolve("build.log");
     }
 
     private String shortCommit() {

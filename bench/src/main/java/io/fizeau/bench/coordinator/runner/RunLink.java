@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import java.util.List;
 import java.util.Map;
 

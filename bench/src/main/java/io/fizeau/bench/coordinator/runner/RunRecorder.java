@@ -1,8 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.ManifestForkEntry;
 import io.fizeau.bench.coordinator.runfolder.RoundsEntry;
@@ -10,6 +8,11 @@ import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunManifest;
 import io.fizeau.bench.coordinator.runfolder.SkippedEntry;
 import io.fizeau.bench.coordinator.runfolder.SweepEntry;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.RunWriter;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.Suites;
@@ -31,11 +34,12 @@ import org.openjdk.jmh.results.RunResult;
  * the manifest can still be written. {@link #writeError()} then returns the error, and the run should stop. Used by one
  * thread.
  */
-public final class RunRecorder {
+public final class RunRecorder implements RunWriter {
     private static final String RUNNING_REASON = "still running, or killed";
 
     private final RunFolder folder;
-    private final RunPlan plan;
+    private final Schedule schedule;
+    private final String baseline;
     private final RunMetadata metadata;
     private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
     private final List<ManifestForkEntry> forks = new ArrayList<>();
@@ -51,13 +55,24 @@ public final class RunRecorder {
     private String writeError = ""; // Set by tryWrite.
     private @Nullable SweepEntry sweep; // Set by the run's thread.
 
-    /** Creates a recorder, and writes the initial manifest. */
-    public RunRecorder(final RunFolder folder, final RunPlan plan, final RunMetadata metadata) {
+    /**
+     * Creates a recorder, and writes the initial manifest.
+     *
+     * @param baseline the selected baseline; empty for the first variant or value.
+     * @param omissions maps what is not measured to the reason.
+     */
+    public RunRecorder(
+            final RunFolder folder,
+            final Schedule schedule,
+            final String baseline,
+            final Map<String, String> omissions,
+            final RunMetadata metadata) {
         this.folder = folder;
-        this.plan = plan;
+        this.schedule = schedule;
+        this.baseline = baseline;
         this.metadata = metadata;
-        this.plannedRounds = plan.rounds();
-        plan.skipped().forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
+        this.plannedRounds = schedule.rounds();
+        omissions.forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
         metadata.hostManifests().stream()
                 .skip(1)
                 .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
@@ -65,18 +80,29 @@ public final class RunRecorder {
         tryWrite(folder::reserveSpace);
     }
 
-    /** Returns the first write error, with the file name and the reason; empty if there was none. */
+    @Override
     public String writeError() {
         return writeError;
     }
 
-    Path path() {
+    @Override
+    public Path path() {
         return folder.path();
     }
 
-    /** Returns the number of recorded forks, including failed ones. */
+    @Override
     public int forkCount() {
         return forks.size();
+    }
+
+    @Override
+    public void discardFork(final int index) {
+        tryWrite(() -> folder.discardFork(index));
+    }
+
+    @Override
+    public void renumberFork(final int index, final int newIndex) {
+        tryWrite(() -> folder.renumberFork(index, newIndex));
     }
 
     /** Returns the number of failed forks. */
@@ -84,12 +110,7 @@ public final class RunRecorder {
         return forks.stream().filter(fork -> !fork.status().equals("OK")).count();
     }
 
-    /**
-     * Records a fork and writes its files.
-     *
-     * @param round the zero-based round.
-     * @param orderInRound the zero-based position within the round.
-     */
+    @Override
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
         final int index = forks.size();
         final RunResult result = outcome.result();
@@ -121,8 +142,13 @@ public final class RunRecorder {
                         .anyMatch(iteration -> iteration.getSecondaryResults().containsKey(Slices.DURATION));
                 rowForks.add(isSliced ? JmhJson.mergeIterations(fork) : fork);
             }
-            tryWrite(() -> folder.writeMerged(row.benchmark(), row.params(), rowForks));
+            tryWrite(() -> folder.writeMerged(row, mergedParams(row), rowForks));
         }
+    }
+
+    /** Returns the parameters that JMH's result lacks. That of a user's jar lacks only the variant. */
+    private Map<String, String> mergedParams(final PlannedRow row) {
+        return metadata.topology().equals(JarRows.TOPOLOGY) ? Map.of("fizeau.variant", row.variant()) : row.params();
     }
 
     /**
@@ -143,8 +169,9 @@ public final class RunRecorder {
         }
     }
 
-    void abandon(final PlannedRow row, final String reason) {
-        skipped.add(new SkippedEntry(row.transportAndVariant(), row.scenarioLabel() + " failed repeatedly: " + reason));
+    @Override
+    public void abandon(final PlannedRow row, final String reason) {
+        skipped.add(new SkippedEntry(row.name(), row.scenarioLabel() + " failed repeatedly: " + reason));
     }
 
     /** Records the current state of a sweep. The state is written to the manifest with the next fork. */
@@ -152,41 +179,21 @@ public final class RunRecorder {
         sweep = state;
     }
 
-    /**
-     * Records the state of a sequential run and its updated number of planned rounds. Both are written to the manifest
-     * with the next fork.
-     */
-    void onStoppingStatus(final StoppingStatus state, final int rounds) {
+    @Override
+    public void onStoppingStatus(final StoppingStatus state, final int rounds) {
         stoppingStatus = state;
         plannedRounds = rounds;
     }
 
-    /** Records that a round has completed. */
+    @Override
     public void onRoundEnd() {
         finishedRounds++;
     }
 
-    /**
-     * Writes the final manifest.
-     *
-     * @param isComplete false if the run stopped early.
-     * @param reason why it stopped, or empty.
-     */
+    @Override
     public void finish(final boolean isComplete, final String reason) {
         folder.releaseSpace();
         tryWrite(() -> writeManifest(isComplete, reason));
-    }
-
-    /**
-     * Returns the manifest's reason for an incomplete run.
-     *
-     * @param forkCountText the number of finished forks, as a phrase.
-     * @param writeError the write error; empty if the run was interrupted.
-     */
-    public static String stopReason(final String forkCountText, final String writeError) {
-        return writeError.isEmpty()
-                ? "interrupted after " + forkCountText
-                : "stopped after " + forkCountText + ": " + writeError;
     }
 
     private Map<String, String> clientJvm(final String variant) {
@@ -203,7 +210,8 @@ public final class RunRecorder {
     }
 
     private void writeManifest(final boolean isComplete, final String reason) {
-        final String firstVariant = plan.variants().get(0).name();
+        final String firstVariant =
+                metadata.variants().isEmpty() ? "" : metadata.variants().get(0).name();
         folder.writeManifest(new RunManifest(
                 RunManifest.SCHEMA,
                 metadata.label(),
@@ -219,19 +227,19 @@ public final class RunRecorder {
                 clientJvm(firstVariant),
                 serverJvm(firstVariant),
                 metadata.impairment(),
-                new RoundsEntry(plannedRounds, finishedRounds, plan.seed()),
+                new RoundsEntry(plannedRounds, finishedRounds, schedule.seed()),
                 metadata.transports(),
                 List.copyOf(skipped),
                 MultiHostRun.entries(metadata.hostManifests()),
                 List.copyOf(forks),
                 stoppingStatus,
                 sweep,
-                plan.baseline(),
+                baseline,
                 metadata.checks(),
                 metadata.variants().stream()
                         .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
                         .toList(),
-                plan.valueOrder(),
+                schedule.valueOrder(),
                 Suites.fromPlugins()));
     }
 }

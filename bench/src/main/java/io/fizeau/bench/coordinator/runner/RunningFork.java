@@ -1,8 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.ForkProcess;
+import io.fizeau.bench.engine.ProcessTree;
 import io.fizeau.core.error.TransportException;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -17,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -32,7 +32,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * A running JMH fork and the processes that it has started. Each instance runs JMH's runner on a separate thread, so
  * several forks can be alive at the same time. They must be launched one at a time. Used by one thread.
  */
-final class RunningFork implements AutoCloseable {
+final class RunningFork implements ForkProcess {
     /** The prefix of JMH's error message for a fork whose JVM exits without a result. */
     private static final String JVM_EXIT_MESSAGE = "Forked VM failed with exit code";
 
@@ -40,15 +40,19 @@ final class RunningFork implements AutoCloseable {
 
     private static final Duration LAUNCH_POLL_INTERVAL = Duration.ofMillis(100);
 
-    final Instant startedAt = Instant.now();
+    /** Adds the notes of an ended fork to its result. */
+    interface ForkOutcomeFactory {
+        ForkOutcome create(@Nullable RunResult result, String failure, Instant startedAt);
+    }
+
+    private final Instant startedAt = Instant.now();
 
     private final JmhLog log;
     private final CompletableFuture<Boolean> launched = new CompletableFuture<>();
     private final CompletableFuture<Boolean> exited = new CompletableFuture<>();
     private final AtomicLong iterationCount = new AtomicLong();
-    private final List<ProcessHandle> rootProcesses;
-    private List<ProcessHandle> processes = List.of();
-    private @Nullable ProcessReaper reaper;
+    private final ProcessTree processes;
+    private final ForkOutcomeFactory outcomeFactory;
     private volatile @Nullable RunResult result; // Set by JMH's thread.
     private volatile String failure = ""; // Set by JMH's thread.
 
@@ -65,8 +69,10 @@ final class RunningFork implements AutoCloseable {
             final JmhLog log,
             final boolean logResults,
             final Duration timeout,
-            final Runnable idleTask) {
+            final Runnable idleTask,
+            final ForkOutcomeFactory outcomeFactory) {
         this.log = log;
+        this.outcomeFactory = outcomeFactory;
         final Set<ProcessHandle> existingChildren =
                 ProcessHandle.current().children().collect(Collectors.toSet());
         launch.withClassPath(() -> {
@@ -76,11 +82,10 @@ final class RunningFork implements AutoCloseable {
                 idleTask.run();
             }
         });
-        rootProcesses = ProcessHandle.current()
+        processes = new ProcessTree(ProcessHandle.current()
                 .children()
                 .filter(child -> !existingChildren.contains(child))
-                .toList();
-        guardProcesses();
+                .toList());
     }
 
     private void run(final Options options, final boolean logResults) {
@@ -115,73 +120,30 @@ final class RunningFork implements AutoCloseable {
                 });
     }
 
-    /**
-     * Updates the list of the fork's processes, and registers them with the {@link ProcessReaper}. Returns false if the
-     * reaper is not available.
-     */
-    boolean guardProcesses() {
-        processes = liveProcesses();
-        try {
-            if (reaper == null) {
-                reaper = new ProcessReaper();
-            }
-            reaper.guard(processes);
-            return true;
-        } catch (final IOException e) {
-            return false;
-        }
-    }
-
-    /** Includes the processes that were found earlier, because an orphan is no longer a descendant. */
-    private List<ProcessHandle> liveProcesses() {
-        final Stream<ProcessHandle> tree = rootProcesses.stream()
-                .filter(ProcessHandle::isAlive)
-                .flatMap(root -> Stream.concat(root.descendants(), Stream.of(root)));
-        return Stream.concat(tree, processes.stream())
-                .distinct()
-                .filter(ProcessHandle::isAlive)
-                .toList();
-    }
-
-    /**
-     * Returns the processes that {@link #guardProcesses()} has found, the server before the client. Resume them in this
-     * order: a spinning client can preempt the thread that resumes them, and would then wait for its stopped server.
-     */
-    List<ProcessHandle> processes() {
+    @Override
+    public ProcessTree processes() {
         return processes;
     }
 
-    /** Returns the number of iterations whose start JMH's runner has received. */
-    long iterationCount() {
-        return iterationCount.get();
+    @Override
+    public boolean isReceivingResults(final long reportedCount) {
+        return iterationCount.get() < reportedCount;
     }
 
-    /**
-     * Blocks until JMH's runner has returned or the timeout has expired, and returns whether the runner has returned.
-     */
-    boolean awaitExit(final Duration timeout) {
-        return await(exited, timeout);
+    @Override
+    public ForkOutcome outcome() {
+        return outcomeFactory.create(result, failure, startedAt);
+    }
+
+    @Override
+    public boolean awaitExit(final Duration timeout) {
+        return timeout.isZero() ? exited.isDone() : await(exited, timeout);
     }
 
     private static boolean await(final CompletableFuture<Boolean> event, final Duration timeout) {
         return event.copy()
                 .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .join();
-    }
-
-    boolean hasExited() {
-        return exited.isDone();
-    }
-
-    /** Returns the result of a fork that has ended, or null if it failed. */
-    @Nullable
-    RunResult result() {
-        return result;
-    }
-
-    /** Returns why a fork that has ended failed, in one line; empty if it did not. */
-    String failure() {
-        return failure;
     }
 
     /** Returns whether JMH interrupted an iteration at its time limit. */
@@ -192,9 +154,8 @@ final class RunningFork implements AutoCloseable {
     /** Terminates the fork's remaining processes, whether running or stopped, and waits for JMH's runner to return. */
     @Override
     public void close() {
-        ChildProcesses.terminate(liveProcesses());
+        processes.close();
         awaitExit(Duration.ofSeconds(10));
-        CloseHelper.close(reaper);
     }
 
     /**
@@ -220,12 +181,6 @@ final class RunningFork implements AutoCloseable {
         }
         final String message = rootCause.getMessage();
         return oneLine(message == null ? rootCause.getClass().getName() : message);
-    }
-
-    /** Returns the failure reason of a fork, iteration or slice that exceeded its timeout. */
-    static String timeoutMessage(final String subject, final Duration timeout) {
-        return subject + " was killed at its time limit of " + timeout.toSeconds()
-                + " s: jmh.log in the run folder has its output; '-- -to TIME' sets the limit of an iteration";
     }
 
     private static String oneLine(final String text) {

@@ -1,8 +1,9 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;

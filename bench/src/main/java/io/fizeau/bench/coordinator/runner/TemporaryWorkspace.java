@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.engine.ChildProcesses;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.List;
  * A temporary directory and the processes that use it. On close or JVM shutdown, the processes are terminated and the
  * directory is then deleted. Thread-safe.
  */
-final class TemporaryWorkspace implements AutoCloseable {
+public final class TemporaryWorkspace implements AutoCloseable {
     private final Path root;
     private final List<Process> processes = new ArrayList<>();
     private final Thread hook = new Thread(this::onShutdown, "fizeau-temporary-tree");
@@ -21,12 +22,12 @@ final class TemporaryWorkspace implements AutoCloseable {
      *
      * @param root a {@link ScratchDirectory}.
      */
-    TemporaryWorkspace(final Path root) {
+    public TemporaryWorkspace(final Path root) {
         this.root = root;
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    Path root() {
+    public Path root() {
         return root;
     }
 
@@ -35,7 +36,7 @@ final class TemporaryWorkspace implements AutoCloseable {
      *
      * @throws IOException if the process cannot be started.
      */
-    synchronized Process start(final ProcessBuilder builder) throws IOException {
+    public synchronized Process start(final ProcessBuilder builder) throws IOException {
         if (closed) {
             throw new IOException(root + " is closed");
         }

@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.stats.Summary;

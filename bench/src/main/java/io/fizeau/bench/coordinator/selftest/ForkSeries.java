@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,14 +61,14 @@ public record ForkSeries(
 
     /** Returns the row of the clock cost benchmark. */
     public static PlannedRow clockCost() {
-        return new PlannedRow(SUITE_PACKAGE + "BaselineBenchmark.clockCost", Map.of(), "clock", 1);
+        return TransportRows.of(SUITE_PACKAGE + "BaselineBenchmark.clockCost", Map.of(), "clock", 1);
     }
 
     /** Returns a copy of a row with all layers removed from its transport. */
     static PlannedRow withoutLayers(final PlannedRow row) {
         final Map<String, String> params = new LinkedHashMap<>(row.params());
-        params.put("transport", row.transport().split("\\+", 2)[0]);
-        return new PlannedRow(row.benchmark(), params, row.scenarioLabel(), row.rounds());
+        params.put("transport", TransportRows.transport(row).split("\\+", 2)[0]);
+        return TransportRows.of(row.benchmark(), params, row.scenarioLabel(), row.rounds());
     }
 
     private static PlannedRow row(
@@ -83,6 +84,6 @@ public record ForkSeries(
             final int separatorIndex = param.indexOf('=');
             rowParams.put(param.substring(0, separatorIndex), param.substring(separatorIndex + 1));
         }
-        return new PlannedRow(SUITE_PACKAGE + benchmark, rowParams, scenarioLabel, rounds);
+        return TransportRows.of(SUITE_PACKAGE + benchmark, rowParams, scenarioLabel, rounds);
     }
 }

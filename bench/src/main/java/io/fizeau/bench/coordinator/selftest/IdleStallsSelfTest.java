@@ -7,7 +7,7 @@ import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.common.stall.StallWindow;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.StallMetrics;

@@ -2,7 +2,7 @@ package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.SendSchedule;
 import io.fizeau.bench.jmh.IterationMetrics;

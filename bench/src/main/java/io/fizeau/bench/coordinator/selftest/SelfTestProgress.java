@@ -1,8 +1,8 @@
 package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.progress.ProgressListener;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

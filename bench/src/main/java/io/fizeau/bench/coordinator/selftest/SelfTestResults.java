@@ -20,11 +20,12 @@ record SelfTestResults(Run run) {
         return run.rows().stream().flatMap(row -> Validity.of(run, row).findings().stream());
     }
 
-    /** Returns whether any open-loop row reports a latency. */
-    boolean reportsLatency() {
+    /** Returns whether any open-loop row reports a latency that is not marked as a lower bound. */
+    boolean reportsExactLatency() {
         return run.rows().stream()
                 .filter(OpenLoopMetrics::isOpenLoop)
                 .anyMatch(row -> Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
-                        .anyMatch(metric -> RowMetrics.value(row, metric).isPresent()));
+                        .map(metric -> RowMetrics.value(row, metric))
+                        .anyMatch(value -> value.isPresent() && !value.isLowerBound()));
     }
 }

@@ -1,18 +1,19 @@
 package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
+import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.GracefulShutdown;
-import io.fizeau.bench.coordinator.runner.RoundRunner;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
-import io.fizeau.bench.coordinator.runner.RunOutcome;
+import io.fizeau.bench.coordinator.runner.SuiteRunner;
 import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -98,14 +99,14 @@ public final class SelfTestRunner {
             final SlicePlan slices) {
         final List<ConfiguredTransport> transports = rows.stream()
                 .filter(row -> row.params().containsKey("transport"))
-                .map(row -> Transports.installed().resolve(row.transport()))
+                .map(row -> Transports.installed().resolve(TransportRows.transport(row)))
                 .toList();
         final Duration forkTime = jmh.forkTime(Suites.ROUND_TRIP).plus(RunPlanner.FORK_OVERHEAD);
         final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime, jmh).withSlices(slices, forkTime);
         final Map<PlannedRow, List<SelfTestForkResult>> forks = new HashMap<>();
         final RunFolder folder = RunFolder.create(runsDirectory, Instant.now(), label);
         progress.onSeriesStart(plan.forkCount());
-        final RunOutcome outcome = new RoundRunner(plan, UnimpairedRunLink.LOOPBACK, progress, shutdown)
+        final RunOutcome outcome = new SuiteRunner(plan, UnimpairedRunLink.LOOPBACK, progress, shutdown)
                 .run(
                         folder,
                         metadataFactory.apply(label, transports),

@@ -2,7 +2,7 @@ package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.transports.link.impair.Impairment;
@@ -189,9 +189,9 @@ public final class SelfTests {
                     SelfTestOutcome.categorical(
                             name(),
                             "latency reported",
-                            "none",
-                            evaluatedResults.reportsLatency() ? "some" : "none",
-                            !evaluatedResults.reportsLatency(),
+                            "lower bounds",
+                            evaluatedResults.reportsExactLatency() ? "exact values" : "lower bounds",
+                            !evaluatedResults.reportsExactLatency(),
                             counts));
         }
     }

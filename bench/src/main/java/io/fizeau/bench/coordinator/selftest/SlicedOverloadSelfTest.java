@@ -1,8 +1,8 @@
 package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.selftest.fault.FaultPlugin;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;

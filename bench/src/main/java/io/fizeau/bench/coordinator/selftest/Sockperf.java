@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.coordinator.runner.ChildProcesses;
+import io.fizeau.bench.engine.ChildProcesses;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.namespace.SystemCommand;

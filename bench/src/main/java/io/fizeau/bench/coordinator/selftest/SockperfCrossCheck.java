@@ -2,7 +2,7 @@ package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.transports.link.namespace.SystemCommand;

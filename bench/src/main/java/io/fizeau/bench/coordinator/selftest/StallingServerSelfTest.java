@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.jmh.IterationMetrics;
 import java.time.Duration;
 import java.util.List;

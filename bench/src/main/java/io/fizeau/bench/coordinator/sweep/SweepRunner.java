@@ -2,19 +2,20 @@ package io.fizeau.bench.coordinator.sweep;
 
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.BracketEntry;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.SweepEntry;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.ForkOutcome;
 import io.fizeau.bench.coordinator.runner.ForkRunner;
-import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
-import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.RunRecorder;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -86,15 +87,17 @@ public final class SweepRunner {
      * @return the outcome; a transport that sustained no rate counts as failed.
      */
     public RunOutcome run(final RunFolder folder) {
-        final RunRecorder recorder = new RunRecorder(folder, plan.runPlan(), metadata);
+        final RunRecorder recorder = new RunRecorder(
+                folder, plan.runPlan().schedule(), "", plan.runPlan().skipped(), metadata);
         recorder.onSweep(toManifestEntry());
         int step = 0;
         for (List<PlannedRow> unfinished = unfinishedRows();
                 !unfinished.isEmpty() && !isStopped(recorder);
                 unfinished = unfinishedRows()) {
-            final List<PlannedRow> order = plan.runPlan().withRows(unfinished, 1).executionOrder(step).stream()
-                    .flatMap(List::stream)
-                    .toList();
+            final List<PlannedRow> order =
+                    plan.runPlan().withRows(unfinished, 1).schedule().executionOrder(step).stream()
+                            .flatMap(List::stream)
+                            .toList();
             for (int position = 0; position < order.size() && !isStopped(recorder); position++) {
                 runProbe(folder, recorder, order.get(position), step, position);
             }
@@ -107,7 +110,7 @@ public final class SweepRunner {
         recorder.onSweep(toManifestEntry());
         recorder.finish(
                 isComplete,
-                isComplete ? "" : RunRecorder.stopReason(recorder.forkCount() + " forks", recorder.writeError()));
+                isComplete ? "" : RunOutcome.stopReason(recorder.forkCount() + " forks", recorder.writeError()));
         final long failedRowCount = rowSweeps.values().stream()
                 .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
                 .count();
@@ -226,7 +229,7 @@ public final class SweepRunner {
 
     private SustainedRateCriterion criterion(final PlannedRow row) {
         final ConfiguredTransport transport = plan.runPlan().transports().stream()
-                .filter(candidate -> candidate.spec().text().equals(row.transport()))
+                .filter(candidate -> candidate.spec().text().equals(TransportRows.transport(row)))
                 .findFirst()
                 .orElseThrow();
         return new SustainedRateCriterion(
@@ -277,7 +280,7 @@ public final class SweepRunner {
         PlannedRow rowAt(final double ratePerSecond) {
             final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.put(RATE, SweepFormat.plain(ratePerSecond));
-            return new PlannedRow(
+            return TransportRows.of(
                     baseRow.benchmark(),
                     params,
                     WorkloadLabel.of(params) + " at " + SweepFormat.plain(ratePerSecond) + "/s"

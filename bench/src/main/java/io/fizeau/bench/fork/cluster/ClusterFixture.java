@@ -18,6 +18,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
@@ -218,7 +219,7 @@ public final class ClusterFixture implements AutoCloseable {
 
     /** Records a safety violation, which invalidates the row whatever its other forks show, and returns an exception for it. */
     TransportException violation(final String description) {
-        putNote(ClusterMetrics.VIOLATION_NOTE, description);
+        putNote(ForkEntry.VIOLATION_NOTE, description);
         return new TransportException(RecoveryAction.FAIL_BENCHMARK, "the history is not linearizable: " + description);
     }
 

@@ -65,6 +65,7 @@ class OptionEffectIT {
             Map.entry("noSlices", "true"),
             Map.entry("failOnRegression", "true"),
             Map.entry("spread", "true"),
+            Map.entry("buildCommand", "make"),
             Map.entry("metric", "p99.9"),
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),
@@ -173,7 +174,8 @@ class OptionEffectIT {
         return Stream.of("run", "sweep")
                 .flatMap(command -> keys(command).keySet().stream().map(key -> Arguments.of(command, key)))
                 // A sweep scales a trace to its own rates.
-                .filter(arguments -> !List.of(arguments.get()).equals(List.of("sweep", "speed")));
+                .filter(arguments -> !List.of(arguments.get()).equals(List.of("sweep", "speed")))
+                .filter(arguments -> !arguments.get()[1].equals("buildCommand")); // needs a jar
     }
 
     @ParameterizedTest

@@ -3,10 +3,11 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Plans;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
@@ -65,7 +66,7 @@ class ProfilesTest {
         assertThat(plan(Profiles.OVERVIEW, "", link).rows())
                 .filteredOn(row -> row.params().containsKey("impair"))
                 .allSatisfy(row -> assertThat(row.params()).containsEntry("impair", impairment))
-                .map(PlannedRow::transport)
+                .map(TransportRows::transport)
                 .containsExactly(transports.split(",", -1));
     }
 

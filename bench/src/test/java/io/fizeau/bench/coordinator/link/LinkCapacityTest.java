@@ -3,7 +3,8 @@ package io.fizeau.bench.coordinator.link;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,12 +30,12 @@ class LinkCapacityTest {
         assertThatCode(() -> EmulatedRunLink.LinkCapacity.check("tun", 50_000, row("25k", "256")))
                 .doesNotThrowAnyException();
         assertThatCode(() -> EmulatedRunLink.LinkCapacity.check(
-                        "tun", 1, new PlannedRow("io.fizeau.bench.suite.Some.method", Map.of(), "method", 1)))
+                        "tun", 1, TransportRows.of("io.fizeau.bench.suite.Some.method", Map.of(), "method", 1)))
                 .doesNotThrowAnyException();
     }
 
     private static PlannedRow row(final String rate, final String bytes) {
-        return new PlannedRow(
+        return TransportRows.of(
                 "io.fizeau.bench.suite.Some.method", Map.of("rate", rate, "messageBytes", bytes), "method", 1);
     }
 }

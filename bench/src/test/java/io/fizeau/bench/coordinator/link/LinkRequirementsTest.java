@@ -3,7 +3,8 @@ package io.fizeau.bench.coordinator.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
@@ -69,6 +70,6 @@ class LinkRequirementsTest {
     }
 
     private static PlannedRow row(final Map<String, String> params) {
-        return new PlannedRow("io.fizeau.bench.suite.Some.method", params, "method", 1);
+        return TransportRows.of("io.fizeau.bench.suite.Some.method", params, "method", 1);
     }
 }

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.engine.PlannedRow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ class RoundOrderTest {
     @Test
     void shouldKeepTheOrderOfStoredExperiments() {
         assertThat(rows(plan(5, ROUNDS, ROUNDS, 1, List.of()), 0))
-                .extracting(PlannedRow::transport)
+                .extracting(TransportRows::transport)
                 .containsExactly("t2", "t3", "t4", "t0", "t1");
     }
 
@@ -40,7 +41,7 @@ class RoundOrderTest {
         RunPlan plan = plan(1, rowRounds, rounds, 1, List.of());
 
         assertThat(IntStream.range(0, rounds)
-                        .filter(round -> !plan.executionOrder(round).isEmpty()))
+                        .filter(round -> !plan.schedule().executionOrder(round).isEmpty()))
                 .hasSize(rowRounds)
                 .hasSize(plan.forkCount())
                 .contains(0);
@@ -60,10 +61,10 @@ class RoundOrderTest {
                 for (int start = 0; start < order.size(); start += count) {
                     List<PlannedRow> block = order.subList(start, start + count);
                     assertThat(block)
-                            .extracting(PlannedRow::transport)
-                            .containsOnly(block.get(0).transport());
+                            .extracting(TransportRows::transport)
+                            .containsOnly(TransportRows.transport(block.get(0)));
                     firstByScenario
-                            .computeIfAbsent(block.get(0).transport(), any -> new ArrayList<>())
+                            .computeIfAbsent(TransportRows.transport(block.get(0)), any -> new ArrayList<>())
                             .add(block.get(0).variant());
                 }
             }
@@ -82,7 +83,7 @@ class RoundOrderTest {
                 : names.stream().map(PlannedVariant::named).toList();
         List<PlannedRow> rows = variants.stream()
                 .flatMap(variant -> IntStream.range(0, scenarios)
-                        .mapToObj(i -> new PlannedRow(
+                        .mapToObj(i -> TransportRows.of(
                                 "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
                 .toList();
         return new RunPlan(
@@ -90,6 +91,8 @@ class RoundOrderTest {
     }
 
     private static List<PlannedRow> rows(RunPlan plan, int round) {
-        return plan.executionOrder(round).stream().flatMap(List::stream).toList();
+        return plan.schedule().executionOrder(round).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 }

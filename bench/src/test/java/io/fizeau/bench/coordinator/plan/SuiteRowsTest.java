@@ -4,6 +4,7 @@ import static io.fizeau.bench.coordinator.plan.Plans.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.engine.PlannedRow;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rows that depend on the traits of a suite, with the installed benchmarks and transports. */
@@ -29,7 +30,7 @@ class SuiteRowsTest {
         RunPlan plan = plan("losses,goodput", settings("udp,tcp-nio", "", "", "loss=2%:delay=1ms"));
 
         assertThat(plan.rows())
-                .filteredOn(row -> row.transport().equals("udp"))
+                .filteredOn(row -> TransportRows.transport(row).equals("udp"))
                 .singleElement()
                 .satisfies(row -> assertThat(row.scenarioLabel()).startsWith("offered"));
         assertThat(plan.skipped().get("udp")).contains("max message size");
@@ -46,7 +47,7 @@ class SuiteRowsTest {
     void shouldUseSelectedConnectionCount() {
         assertThat(plan("ConnectionBenchmark.echoed", settings("tcp-nio", "", "", "", "-p", "connections=7"))
                         .rows())
-                .extracting(PlannedRow::connections)
+                .extracting(TransportRows::connections)
                 .containsExactly(7);
     }
 
@@ -55,7 +56,7 @@ class SuiteRowsTest {
         RunPlan plan = plan("connections,roundtrip", settings("tcp-nio,udp", "", "", ""));
 
         assertThat(plan.rows())
-                .filteredOn(row -> row.transport().equals("udp"))
+                .filteredOn(row -> TransportRows.transport(row).equals("udp"))
                 .extracting(PlannedRow::benchmark)
                 .containsOnly("io.fizeau.bench.suite.RoundTripBenchmark.closed");
         assertThat(plan.skipped().get("udp")).contains("needs guaranteed delivery");
@@ -67,7 +68,7 @@ class SuiteRowsTest {
 
         assertThat(plan("SecurityBenchmark.closed", settings(transports, "32", "", ""))
                         .rows())
-                .extracting(PlannedRow::transport)
+                .extracting(TransportRows::transport)
                 .containsExactly(
                         "tcp-nio",
                         "tcp-nio+crc32c",

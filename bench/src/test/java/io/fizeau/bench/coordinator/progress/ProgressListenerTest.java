@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.suite.Metrics;
 import java.io.ByteArrayOutputStream;
@@ -30,7 +32,7 @@ class ProgressListenerTest {
 
     @Test
     void shouldPrintCurrentForkAndRemainingTime() {
-        try (ProgressListener progress = new PlainProgress(out, PLAN, nowNs::get)) {
+        try (ProgressListener progress = new PlainProgress(out, PLAN.schedule(), nowNs::get)) {
             progress.onForkStart(0, 0, TCP);
             nowNs.addAndGet(Duration.ofSeconds(4).toNanos());
             progress.onResult(TCP, MetricValue.of(Metrics.P50, 8_120));
@@ -64,7 +66,8 @@ class ProgressListenerTest {
     @Test
     void shouldShowEachVariantInItsOwnLine() {
         List<PlannedRow> rows = Stream.of("base", "candidate")
-                .map(name -> new PlannedRow("a.B.closed", Map.of("transport", "tcp-nio", "variant", name), "closed", 3))
+                .map(name ->
+                        TransportRows.of("a.B.closed", Map.of("transport", "tcp-nio", "variant", name), "closed", 3))
                 .toList();
         InterimTable table = new InterimTable(rows);
         table.add(rows.get(1), MetricValue.of(Metrics.P50, 9_000));
@@ -76,7 +79,7 @@ class ProgressListenerTest {
 
     @Test
     void shouldRedrawInPlaceOnTerminal() {
-        try (ProgressListener progress = new LiveProgress(new Terminal(out, true, 60), PLAN)) {
+        try (ProgressListener progress = new LiveProgress(new Terminal(out, true, 60), PLAN.schedule())) {
             progress.onForkStart(0, 0, TCP);
             progress.onResult(TCP, MetricValue.of(Metrics.P50, 8_120));
             progress.onMessage("a note that stays");
@@ -91,7 +94,7 @@ class ProgressListenerTest {
 
     @Test
     void shouldAdaptEstimateToMeasuredForkDurations() {
-        EtaEstimator eta = new EtaEstimator(PLAN, nowNs::get);
+        EtaEstimator eta = new EtaEstimator(PLAN.schedule(), nowNs::get);
         assertThat(eta.remaining()).isEqualTo(Duration.ofSeconds(24));
         for (int i = 0; i < 5; i++) {
             eta.onForkStart();
@@ -112,7 +115,7 @@ class ProgressListenerTest {
     }
 
     private static PlannedRow fork(String transport) {
-        return new PlannedRow("a.B.closed", Map.of("transport", transport), "closed 32 B", 3);
+        return TransportRows.of("a.B.closed", Map.of("transport", transport), "closed 32 B", 3);
     }
 
     private String text() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.engine.MemoizedResults;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -69,7 +70,7 @@ class JmhJsonIT {
     void shouldFormatMemoizedResultIdentically() throws RunnerException {
         RunResult result = run("TinyBenchmark.sampled");
 
-        assertThat(JmhJson.format(JmhJson.memoize(result))).isEqualTo(JmhJson.format(result));
+        assertThat(JmhJson.format(MemoizedResults.memoize(result))).isEqualTo(JmhJson.format(result));
     }
 
     private static RunResult run(String benchmark) throws RunnerException {

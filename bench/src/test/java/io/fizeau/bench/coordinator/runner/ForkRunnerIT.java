@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.PlannedRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class ForkRunnerIT {
     void shouldMapClassesFromCdsArchive() throws IOException {
         RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "classes");
         JmhArguments jmh = JmhArguments.parse(List.of("-wi", "0", "-i", "1", "-r", "50ms"));
-        PlannedRow row = new PlannedRow(
+        PlannedRow row = TransportRows.of(
                 "io.fizeau.bench.suite.RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio", "messageBytes", "32"),
                 "closed",

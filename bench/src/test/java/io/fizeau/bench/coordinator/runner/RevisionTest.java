@@ -7,22 +7,21 @@ import static org.awaitility.Awaitility.await;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.file.ScratchDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests revisions of a repository whose build is a one-line shell script. */
 class RevisionTest {
@@ -54,7 +53,6 @@ class RevisionTest {
     void shouldBuildCommitOnceRegardlessOfWorkingTree() throws IOException, InterruptedException {
         Files.writeString(tree.resolve("mvnw"), "exit 9\n");
         Path cacheDirectory = cache.resolve(GitCommand.run(tree, "rev-parse", "HEAD"));
-        createStaleSources(cacheDirectory);
 
         ExternalBuild build = Revision.find("HEAD", tree, cache).build(terminal);
 
@@ -65,7 +63,6 @@ class RevisionTest {
         assertOnlyJarAndLog(cacheDirectory);
         assertThat(text()).contains("Building HEAD (");
         output.reset();
-        createStaleSources(cacheDirectory);
 
         assertThat(Revision.find("HEAD^{commit}", tree, cache).build(terminal)).satisfies(again -> {
             assertThat(again.buildInfo()).isEqualTo(build.buildInfo());
@@ -118,10 +115,26 @@ class RevisionTest {
                 .hasLineCount(1);
         assertThatThrownBy(() -> Revision.find("HEAD~2", tree, cache).build(terminal))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("has no mvnw or no bench/pom.xml");
+                .hasMessageContainingAll("cannot be built", "mvnw");
         try (Stream<Path> all = Files.walk(cache)) {
             assertThat(all).isNotEmpty().noneMatch(file -> file.endsWith("benchmarks.jar") || file.endsWith("mvnw"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pom.xml, mvnw, ''", "build.gradle.kts, gradlew, ''", "README.md, build.sh, cd perf && sh build.sh"})
+    void shouldBuildTheProjectOfAUsersJar(String project, String script, String command)
+            throws IOException, InterruptedException {
+        Path jar = Files.createDirectories(tree.resolve("perf/out")).resolve("perf-2.0-SNAPSHOT-jmh.jar");
+        commit("project", "perf/" + project, "");
+        commit("script", "perf/" + script, "mkdir out; echo old > out/perf-1.9-jmh.jar; echo thin > out/perf-1.9.jar");
+        Files.writeString(jar, "new");
+
+        assertThat(Revision.ofJar("HEAD", jar, command, cache).buildJar(terminal))
+                .hasContent("old");
+        assertThat(jar).hasContent("new");
+        assertThatThrownBy(() -> Revision.ofJar("HEAD~2", jar, "", cache).buildJar(terminal))
+                .hasMessageContaining("--build-command");
     }
 
     @Test
@@ -137,12 +150,6 @@ class RevisionTest {
         assertThatThrownBy(() -> Revision.find("HEAD", directory, cache))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("is not a git working tree");
-    }
-
-    /** Simulates a killed build. */
-    private static void createStaleSources(Path cacheDirectory) throws IOException {
-        Path source = ScratchDirectory.create(Files.createDirectories(cacheDirectory), "source");
-        Files.setLastModifiedTime(source, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
     }
 
     private static void assertOnlyJarAndLog(Path cacheDirectory) throws IOException {

@@ -1,0 +1,104 @@
+package io.fizeau.bench.agent;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.BenchmarkException;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+/**
+ * Runs one fork of one benchmark, with the JMH on the class path. Unlike JMH's own main class, it takes parameters and JVM
+ * options that contain commas or spaces, and reports the cause of a failure in {@link ForkFile#FAILURE}.
+ */
+public final class JmhMain {
+    /** The prefix of the settings with JMH's command line, which are numbered from 0. */
+    public static final String ARGUMENT = "argument.";
+
+    /** The prefix of the settings with the fork's JVM options, which are numbered from 0. */
+    public static final String JVM_OPTION = "jvm.";
+
+    /** The prefix of a benchmark parameter's name. */
+    public static final String PARAM = "param.";
+
+    private JmhMain() {}
+
+    /** Takes the fork's directory. */
+    public static void main(final String[] arguments) throws IOException {
+        final Path directory = Path.of(arguments[0]);
+        final Properties settings = new Properties();
+        try (Reader reader = Files.newBufferedReader(ForkFile.SETTINGS.in(directory))) {
+            settings.load(reader);
+        }
+        try {
+            final ChainedOptionsBuilder options = new OptionsBuilder()
+                    .parent(new CommandLineOptions(numbered(settings, ARGUMENT)))
+                    .jvmArgsPrepend()
+                    .jvmArgs(numbered(settings, JVM_OPTION))
+                    .jvmArgsAppend()
+                    .forks(1)
+                    .warmupForks(0)
+                    .shouldFailOnError(true)
+                    .resultFormat(ResultFormatType.JSON)
+                    .result(ForkFile.RESULT.in(directory).toString());
+            for (final String key : settings.stringPropertyNames()) {
+                if (key.startsWith(PARAM)) {
+                    options.param(key.substring(PARAM.length()), settings.getProperty(key));
+                }
+            }
+            new Runner(options.build()).run();
+        } catch (final RunnerException | CommandLineOptionException | RuntimeException | LinkageError e) {
+            Files.writeString(ForkFile.FAILURE.in(directory), describe(rootCause(e)));
+            System.exit(1);
+        }
+    }
+
+    private static String[] numbered(final Properties settings, final String prefix) {
+        final List<String> values = new ArrayList<>();
+        while (settings.containsKey(prefix + values.size())) {
+            values.add(settings.getProperty(prefix + values.size()));
+        }
+        return values.toArray(new String[0]);
+    }
+
+    /** JMH wraps a benchmark's exception several times, partly as a suppressed exception. */
+    private static Throwable rootCause(final Throwable thrown) {
+        final Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        Throwable current = thrown;
+        while (visited.add(current)) {
+            if (current.getCause() != null) {
+                current = current.getCause();
+            } else if (current instanceof BenchmarkException && current.getSuppressed().length > 0) {
+                current = current.getSuppressed()[0];
+            }
+        }
+        return current;
+    }
+
+    /** The message of a linkage error names the missing member. */
+    private static String describe(final Throwable cause) {
+        final String message = Objects.requireNonNullElse(cause.getMessage(), "")
+                .lines()
+                .findFirst()
+                .orElse("");
+        final StackTraceElement[] trace = cause.getStackTrace();
+        return cause.getClass().getSimpleName()
+                + (message.isEmpty() ? "" : ": " + message)
+                + (trace.length == 0 || trace[0].getFileName() == null
+                        ? ""
+                        : " (" + trace[0].getFileName() + ':' + trace[0].getLineNumber() + ')');
+    }
+}

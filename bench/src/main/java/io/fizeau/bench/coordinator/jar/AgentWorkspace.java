@@ -1,0 +1,105 @@
+package io.fizeau.bench.coordinator.jar;
+
+import io.fizeau.bench.agent.BenchmarkListMain;
+import io.fizeau.bench.agent.ForkFile;
+import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.SliceChannel;
+import io.fizeau.bench.agent.SliceGate;
+import io.fizeau.bench.agent.SliceReady;
+import io.fizeau.bench.agent.SliceTurn;
+import io.fizeau.bench.coordinator.runner.TemporaryWorkspace;
+import io.fizeau.results.file.ScratchDirectory;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+
+/** A temporary directory with the agent's jar, and a directory for each process that uses it. Used by one thread. */
+public final class AgentWorkspace implements AutoCloseable {
+    private static final List<Class<?>> AGENT_CLASSES = List.of(
+            BenchmarkListMain.class,
+            ForkFile.class,
+            JmhMain.class,
+            SliceChannel.class,
+            SliceGate.class,
+            SliceReady.class,
+            SliceTurn.class);
+
+    private final TemporaryWorkspace workspace;
+    private final Path agentJar;
+    private int directoryCount;
+
+    /** Creates the directory. */
+    public AgentWorkspace() throws IOException {
+        workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-jar"));
+        agentJar = workspace.root().resolve("agent.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(agentJar))) {
+            for (final Class<?> type : AGENT_CLASSES) {
+                final String name = type.getName().replace('.', '/') + ".class";
+                out.putNextEntry(new JarEntry(name));
+                try (InputStream in = Objects.requireNonNull(type.getResourceAsStream('/' + name))) {
+                    in.transferTo(out);
+                }
+            }
+        }
+    }
+
+    /** Creates an empty directory. */
+    Path newDirectory() throws IOException {
+        return Files.createDirectory(workspace.root().resolve(Integer.toString(directoryCount++)));
+    }
+
+    /** Returns the file with the output of the process that {@link #start} started for a directory. */
+    static Path log(final Path directory) {
+        return directory.resolve("log");
+    }
+
+    /** Starts a main class of the agent with a variant's JDK and class path. It gets the directory as its argument. */
+    Process start(final JarVariant variant, final Class<?> mainClass, final Path directory) throws IOException {
+        final StringJoiner classPath = new StringJoiner(File.pathSeparator);
+        variant.classPath().forEach(entry -> classPath.add(entry.toString()));
+        classPath.add(agentJar.toString());
+        // This JVM only supervises a fork. It should start quickly, and keep no compiler or collector thread busy.
+        final List<String> command = List.of(
+                variant.executable(),
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:TieredStopAtLevel=1",
+                "-Djmh.ignoreLock=true",
+                "-cp",
+                classPath.toString(),
+                mainClass.getName(),
+                directory.toString());
+        return start(command, directory);
+    }
+
+    /** Starts a command whose output goes to the {@link #log} of a directory. It is terminated with this workspace. */
+    Process start(final List<String> command, final Path directory) throws IOException {
+        return workspace.start(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log(directory).toFile()));
+    }
+
+    /** Returns the lines of a file, with malformed characters replaced; none if it cannot be read. */
+    static List<String> lines(final Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (final IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Terminates the remaining processes, and deletes the directory. */
+    @Override
+    public void close() throws IOException {
+        workspace.close();
+    }
+}

@@ -1,0 +1,140 @@
+package io.fizeau.bench.coordinator.jar;
+
+import io.fizeau.bench.agent.ForkFile;
+import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.SliceGate;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.engine.ForkLauncher;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.GroupMember;
+import io.fizeau.bench.engine.JobControl;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.SlicedFork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+/** Starts the forks of a {@link JarPlan}, each with its own JMH runner. Used by one thread. */
+public final class JarLauncher implements ForkLauncher {
+    /** The engine enforces the timeouts, because JMH's only interrupts a benchmark. */
+    private static final String NO_TIMEOUT = "1day";
+
+    /** The factor by which a warm-up may exceed its planned duration, in addition to the timeout of an iteration. */
+    private static final int WARM_UP_MARGIN_FACTOR = 4;
+
+    private final JarPlan plan;
+    private final AgentWorkspace workspace;
+    private final RunFolder folder;
+
+    /**
+     * Creates a launcher.
+     *
+     * @param folder receives JMH's output.
+     */
+    public JarLauncher(final JarPlan plan, final AgentWorkspace workspace, final RunFolder folder) {
+        this.plan = plan;
+        this.workspace = workspace;
+        this.folder = folder;
+    }
+
+    @Override
+    public ForkOutcome run(final PlannedRow row, final int index, final int round) {
+        return JobControl.repeatIfSuspended(() -> run(plan.fork(row)), () -> {});
+    }
+
+    private ForkOutcome run(final JarFork fork) {
+        final JarProcess process = start(fork, newDirectory(), false);
+        final boolean hasExited;
+        try (process) {
+            hasExited = awaitExit(process, fork.timeout());
+        }
+        final ForkOutcome outcome = process.outcome();
+        return hasExited
+                ? outcome
+                : outcome.withResult(null, ForkOutcome.timeoutReason("an iteration", fork.timeout()));
+    }
+
+    /** Waits while JMH reports a new iteration within the timeout. */
+    private static boolean awaitExit(final JarProcess process, final Duration timeout) {
+        long iterationCount = 0;
+        while (!process.awaitExit(timeout)) {
+            final long newCount = process.iterationCount();
+            if (newCount == iterationCount) {
+                return false;
+            }
+            iterationCount = newCount;
+        }
+        return true;
+    }
+
+    @Override
+    public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
+        final JarFork fork = plan.fork(row).sliced();
+        final Path directory = newDirectory();
+        return new SlicedFork(
+                ForkFile.SOCKET.in(directory),
+                () -> start(fork, directory, true),
+                fork.timeout().plus(fork.warmUp().total().multipliedBy(WARM_UP_MARGIN_FACTOR)),
+                fork.timeout());
+    }
+
+    private Path newDirectory() {
+        try {
+            return workspace.newDirectory();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot create a temporary directory: " + e.getMessage(), e);
+        }
+    }
+
+    private JarProcess start(final JarFork fork, final Path directory, final boolean isSliced) {
+        try {
+            try (Writer writer = Files.newBufferedWriter(ForkFile.SETTINGS.in(directory))) {
+                settings(fork, directory, isSliced).store(writer, null);
+            }
+            return new JarProcess(
+                    workspace.start(fork.variant(), JmhMain.class, directory),
+                    directory,
+                    fork.variant(),
+                    isSliced,
+                    folder);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot start a fork: " + e.getMessage(), e);
+        }
+    }
+
+    private Properties settings(final JarFork fork, final Path directory, final boolean isSliced) {
+        final JarBenchmark benchmark = fork.benchmark();
+        final List<String> arguments = new ArrayList<>();
+        arguments.add('^' + Pattern.quote(benchmark.entry().getUsername()) + '$');
+        arguments.addAll(List.of(
+                "-bm", benchmark.mode().shortLabel(), "-to", NO_TIMEOUT, "-jvm", benchmark.java(fork.variant())));
+        arguments.addAll(fork.warmUp().arguments("-wi", "-w"));
+        arguments.addAll(fork.measurement().arguments("-i", "-r"));
+        arguments.addAll(plan.arguments().passedOn());
+        if (isSliced) {
+            arguments.addAll(List.of("-prof", SliceGate.class.getName() + ':' + directory));
+        }
+        final List<String> jvmArgs = new ArrayList<>(benchmark.jvmArgs(fork.variant()));
+        if (!fork.variant().libraries().isEmpty()) {
+            jvmArgs.add(LoadedClasses.jvmOption(directory));
+        }
+        final Properties settings = new Properties();
+        putNumbered(settings, JmhMain.ARGUMENT, arguments);
+        putNumbered(settings, JmhMain.JVM_OPTION, jvmArgs);
+        benchmark.params().forEach((name, value) -> settings.setProperty(JmhMain.PARAM + name, value));
+        return settings;
+    }
+
+    private static void putNumbered(final Properties settings, final String prefix, final List<String> values) {
+        for (int i = 0; i < values.size(); i++) {
+            settings.setProperty(prefix + i, values.get(i));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.fizeau.bench.coordinator.jar;
+
+import io.fizeau.bench.agent.ForkFile;
+import io.fizeau.core.error.TransportException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Resolves artifacts by running Maven, so that the user's mirrors, proxies and credentials apply. Stateless. */
+public final class MavenArtifacts {
+    private static final String COORDINATES = "[\\w.-]+:[\\w.-]+:[\\w.+-]+(:[\\w.-]+)?";
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+
+    private MavenArtifacts() {}
+
+    /** Returns whether a text is a comma-separated list of {@code GROUP:ARTIFACT:VERSION[:CLASSIFIER]}. */
+    public static boolean isCoordinates(final String text) {
+        return text.matches(COORDINATES + "(," + COORDINATES + ")*");
+    }
+
+    /**
+     * Returns the jars of the artifacts and of their dependencies. Blocks while Maven downloads them.
+     *
+     * @param coordinates satisfies {@link #isCoordinates}.
+     * @param home Fizeau's directory, whose Maven wrapper is used if {@code mvn} is not on the path.
+     * @throws TransportException if Maven is missing or fails.
+     */
+    public static List<Path> resolve(final String coordinates, final Path home, final AgentWorkspace workspace)
+            throws IOException, InterruptedException {
+        final Path directory = workspace.newDirectory();
+        final Path pom = Files.writeString(directory.resolve("pom.xml"), pom(coordinates));
+        final Path output = ForkFile.RESULT.in(directory);
+        final List<String> arguments = List.of(
+                "-B", "-q", "-f", pom.toString(), GOAL, "-Dmdep.outputFile=" + output, "-DincludeScope=runtime");
+        if (start(arguments, home, workspace, directory).waitFor() != 0) {
+            throw TransportException.badRequest(coordinates + " cannot be resolved: "
+                    + reason(AgentWorkspace.lines(AgentWorkspace.log(directory))));
+        }
+        return Stream.of(Files.readString(output).strip().split(File.pathSeparator, -1))
+                .filter(entry -> entry.endsWith(".jar"))
+                .map(Path::of)
+                .toList();
+    }
+
+    private static Process start(
+            final List<String> arguments, final Path home, final AgentWorkspace workspace, final Path directory)
+            throws IOException {
+        try {
+            return workspace.start(
+                    Stream.concat(Stream.of("mvn"), arguments.stream()).toList(), directory);
+        } catch (final IOException e) {
+            final Path wrapper = home.resolve("mvnw");
+            if (!Files.exists(wrapper)) {
+                throw TransportException.badRequest("resolving a dependency needs Maven: put mvn on the PATH", e);
+            }
+            return workspace.start(
+                    Stream.concat(Stream.of("sh", wrapper.toString()), arguments.stream())
+                            .toList(),
+                    directory);
+        }
+    }
+
+    private static String reason(final List<String> log) {
+        return log.stream()
+                .filter(line -> line.contains("[ERROR] "))
+                .map(line -> line.replaceFirst(".*?\\[ERROR] (Failed to execute goal.*? on project \\S+ )?", ""))
+                .map(line -> line.replaceAll("Could not resolve dependencies for project \\S+ | -> \\[Help 1]", ""))
+                .limit(2)
+                .collect(Collectors.joining(" "))
+                .strip();
+    }
+
+    private static String pom(final String coordinates) {
+        final StringBuilder pom = new StringBuilder("<project><modelVersion>4.0.0</modelVersion>"
+                + "<groupId>io.fizeau</groupId><artifactId>baseline</artifactId><version>1</version><dependencies>");
+        for (final String artifact : coordinates.split(",", -1)) {
+            final String[] parts = artifact.split(":", -1);
+            final List<String> elements = List.of("groupId", "artifactId", "version", "classifier");
+            pom.append("<dependency>");
+            for (int i = 0; i < parts.length; i++) {
+                pom.append('<')
+                        .append(elements.get(i))
+                        .append('>')
+                        .append(parts[i])
+                        .append("</")
+                        .append(elements.get(i))
+                        .append('>');
+            }
+            pom.append("</dependency>");
+        }
+        return pom.append("</dependencies></project>").toString();
+    }
+}

@@ -1,0 +1,186 @@
+package io.fizeau.bench.engine;
+
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.suite.Metric;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * Runs a schedule, round by round. A failure affects only its own fork, and each result is written as soon as its fork or slice
+ * group has ended. An instance runs once, on one thread.
+ */
+public final class Engine {
+    /** A row is abandoned after this many consecutive failures. */
+    private static final int MAX_CONSECUTIVE_FAILURES = 2;
+
+    private static final MetricValue NO_VALUE = MetricValue.of(Metric.descriptive("no value", ""));
+
+    private final Schedule schedule;
+    private final RunWriter writer;
+    private final ProgressListener progress;
+    private final BooleanSupplier isInterrupted;
+    private final ScenarioRunner scenarioRunner;
+    private final Map<PlannedRow, Integer> consecutiveFailures = new HashMap<>();
+    private int failedForkCount; // written by report
+
+    /**
+     * Creates an engine.
+     *
+     * @param launchers the launcher of each variant, by variant name; the caller keeps ownership.
+     * @param isInterrupted returns whether the run must end now.
+     */
+    public Engine(
+            final Schedule schedule,
+            final Map<String, ? extends ForkLauncher> launchers,
+            final RunWriter writer,
+            final ProgressListener progress,
+            final BooleanSupplier isInterrupted) {
+        this(
+                schedule,
+                launchers,
+                writer,
+                progress,
+                isInterrupted,
+                new HostMemory(HostFiles.ofThisHost())::availableBytes);
+    }
+
+    Engine(
+            final Schedule schedule,
+            final Map<String, ? extends ForkLauncher> launchers,
+            final RunWriter writer,
+            final ProgressListener progress,
+            final BooleanSupplier isInterrupted,
+            final LongSupplier availableBytes) {
+        this.schedule = schedule;
+        this.writer = writer;
+        this.progress = progress;
+        this.isInterrupted = isInterrupted;
+        this.scenarioRunner =
+                new ScenarioRunner(schedule, writer, launchers, availableBytes, progress, this::isStopped);
+    }
+
+    /**
+     * Runs all rounds. Stops early if the run is interrupted or a file cannot be written.
+     *
+     * @param sequentialStop adds rounds for the rows that have no verdict yet; empty to run exactly the scheduled rounds.
+     * @param onResult receives each successful fork's complete result, on the calling thread.
+     */
+    public RunOutcome run(
+            final Optional<SequentialStop> sequentialStop, final BiConsumer<PlannedRow, RunResult> onResult) {
+        final Predicate<PlannedRow> isNeeded = row -> !isAbandoned(row)
+                && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
+        int rounds = schedule.rounds();
+        int plannedForks = schedule.forkCount();
+        sequentialStop.ifPresent(stop -> writer.onStoppingStatus(stop.status(), schedule.rounds()));
+        for (int round = 0; round < rounds && !isStopped() && !areAllAbandoned(); round++) {
+            final Duration roundTime = runRound(round, isNeeded, onResult);
+            if (sequentialStop.isPresent() && !isStopped()) {
+                final SequentialStop stop = sequentialStop.get();
+                final List<String> estimates = stop.onRoundEnd(writer.path(), round + 1, roundTime);
+                rounds = stop.plannedRounds(round + 1);
+                writer.onStoppingStatus(stop.status(), rounds);
+                final int forksPerRound =
+                        (int) schedule.rows().stream().filter(isNeeded).count();
+                plannedForks = writer.forkCount() + (rounds - round - 1) * forksPerRound;
+                progress.onEstimates(estimates, rounds, plannedForks);
+            }
+        }
+        final boolean isComplete = !isStopped();
+        final String forkCountText = writer.forkCount() + " of " + plannedForks + " forks";
+        writer.finish(isComplete, isComplete ? "" : RunOutcome.stopReason(forkCountText, writer.writeError()));
+        return new RunOutcome(!isStopped(), writer.writeError(), failedForkCount);
+    }
+
+    private boolean isStopped() {
+        return isInterrupted.getAsBoolean() || !writer.writeError().isEmpty();
+    }
+
+    private boolean areAllAbandoned() {
+        return schedule.rows().stream().allMatch(this::isAbandoned);
+    }
+
+    private boolean isAbandoned(final PlannedRow row) {
+        return consecutiveFailures.getOrDefault(row, 0) >= MAX_CONSECUTIVE_FAILURES;
+    }
+
+    /** Returns the time spent on the recorded forks, which excludes the time for which the run was suspended. */
+    private Duration runRound(
+            final int round, final Predicate<PlannedRow> isNeeded, final BiConsumer<PlannedRow, RunResult> onResult) {
+        final int firstIndex = writer.forkCount();
+        Duration elapsedTime = Duration.ZERO;
+        for (final List<PlannedRow> scenario : schedule.executionOrder(round)) {
+            final List<ForkOutcome> outcomes = new ArrayList<>();
+            scenarioRunner.run(
+                    scenario.stream().filter(isNeeded).toList(), writer.forkCount(), round, (row, outcome) -> {
+                        outcomes.add(outcome);
+                        final int orderInRound = writer.forkCount() - firstIndex;
+                        if (isInterrupted.getAsBoolean() && !outcome.isOk()) {
+                            writer.add(row, round, orderInRound, outcome.asInterrupted());
+                            return;
+                        }
+                        writer.add(row, round, orderInRound, outcome);
+                        report(row, outcome);
+                        if (outcome.result() != null) {
+                            onResult.accept(row, outcome.result());
+                        }
+                    });
+            if (isStopped()) {
+                return elapsedTime;
+            }
+            elapsedTime = elapsedTime.plus(wallClockTime(outcomes));
+        }
+        writer.onRoundEnd();
+        progress.onRoundEnd(round);
+        return elapsedTime;
+    }
+
+    /** Returns the time during which at least one of the forks was running. The forks must be sorted by start time. */
+    private static Duration wallClockTime(final List<ForkOutcome> forks) {
+        Duration elapsedTime = Duration.ZERO;
+        Instant coveredEnd = Instant.MIN;
+        for (final ForkOutcome fork : forks) {
+            final Instant coveredStart = Collections.max(List.of(coveredEnd, fork.startedAt()));
+            coveredEnd = Collections.max(List.of(coveredStart, fork.endedAt()));
+            elapsedTime = elapsedTime.plus(Duration.between(coveredStart, coveredEnd));
+        }
+        return elapsedTime;
+    }
+
+    /** Reads the fork back from the run folder, so that the progress and the tables show the same value. */
+    private MetricValue lastValue() {
+        return writer.writeError().isEmpty()
+                ? RunResults.lastForkValue(writer.path()).orElse(NO_VALUE)
+                : NO_VALUE;
+    }
+
+    private void report(final PlannedRow row, final ForkOutcome outcome) {
+        if (outcome.isOk()) {
+            consecutiveFailures.put(row, 0);
+            progress.onResult(row, lastValue());
+            return;
+        }
+        failedForkCount++;
+        progress.onFailure(row, outcome.reason());
+        if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
+            progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures"
+                    + (outcome.notes().containsKey(Slices.GROUP_NOTE)
+                            ? "; --no-slices shows whether SIGSTOP causes them"
+                            : ""));
+            writer.abandon(row, outcome.reason());
+        }
+    }
+}

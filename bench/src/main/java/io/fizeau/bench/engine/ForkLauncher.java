@@ -1,0 +1,24 @@
+package io.fizeau.bench.engine;
+
+import java.io.IOException;
+
+/** Starts the forks of one variant. Called by one thread. */
+public interface ForkLauncher {
+    /**
+     * Runs a row in one fork, without slices. Blocks until the fork has ended or has been killed at its time limit.
+     *
+     * @param index the fork's position in execution order, which names its files.
+     * @param round the zero-based round.
+     * @return the outcome. A failed fork does not throw.
+     */
+    ForkOutcome run(PlannedRow row, int index, int round);
+
+    /**
+     * Starts a row's fork, which warms up and then waits for its first slice. The caller closes it.
+     *
+     * @param index the fork's position in execution order, which names its files.
+     * @param idleTask must run periodically if this method blocks.
+     * @throws IOException if the fork's control socket cannot be created.
+     */
+    GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) throws IOException;
+}

@@ -1,0 +1,60 @@
+package io.fizeau.bench.engine;
+
+import io.fizeau.results.run.ForkEntry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * The outcome of one fork.
+ *
+ * @param result the result, or null if the fork failed.
+ * @param reason the cause of the failure in one line, or empty.
+ * @param notes metadata about its setup.
+ * @param serverMetadata the JVM metadata of a server that the fork started, or an empty map.
+ * @param startedAt the start time.
+ * @param endedAt the end time.
+ */
+public record ForkOutcome(
+        @Nullable RunResult result,
+        String reason,
+        Map<String, String> notes,
+        Map<String, String> serverMetadata,
+        Instant startedAt,
+        Instant endedAt) {
+    /** Returns whether the fork produced a result. */
+    public boolean isOk() {
+        return result != null;
+    }
+
+    /** Returns whether the fork saw corruption, loss or a safety violation. Such a fork is never discarded. */
+    public boolean hasViolation() {
+        return notes.containsKey(ForkEntry.DELIVERY_FAULT_NOTE) || notes.containsKey(ForkEntry.VIOLATION_NOTE);
+    }
+
+    /** Returns a copy with additional notes. */
+    public ForkOutcome withNotes(final Map<String, String> extraNotes) {
+        final Map<String, String> merged = new TreeMap<>(notes);
+        merged.putAll(extraNotes);
+        return new ForkOutcome(result, reason, merged, serverMetadata, startedAt, endedAt);
+    }
+
+    /** Returns a copy with another result, or else with the reason why there is none. */
+    public ForkOutcome withResult(final @Nullable RunResult newResult, final String failure) {
+        return new ForkOutcome(newResult, failure, notes, serverMetadata, startedAt, endedAt);
+    }
+
+    /** Returns the reason for the failure of a fork, iteration or slice that exceeded its timeout. */
+    public static String timeoutReason(final String subject, final Duration timeout) {
+        return subject + " was killed at its time limit of " + timeout.toSeconds()
+                + " s: jmh.log in the run folder has its output; '-- -to TIME' sets the limit of an iteration";
+    }
+
+    /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
+    public ForkOutcome asInterrupted() {
+        return new ForkOutcome(null, "interrupted", notes, serverMetadata, startedAt, Instant.now());
+    }
+}

@@ -1,0 +1,97 @@
+package io.fizeau.bench.engine;
+
+import io.fizeau.results.RunResults;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.run.StoppingStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The progress of a sequential run: which rows need more rounds, and when to stop. Not thread-safe. */
+public final class SequentialStop {
+    private final SequentialStoppingRule rule;
+    private final Duration timeLimit;
+    private StoppingStatus status;
+    private Optional<Set<RowKey>> unresolvedRows = Optional.empty();
+    private Duration elapsed = Duration.ZERO;
+
+    /**
+     * Creates the stopping state. Only time spent in forks counts towards the time limit. The first interim analysis
+     * takes place even if the limit has been exceeded.
+     */
+    public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit) {
+        this.rule = rule;
+        this.timeLimit = timeLimit;
+        this.status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), StoppingState.RUNNING);
+    }
+
+    /** Returns the time after which no more rounds are added. */
+    public Duration timeLimit() {
+        return timeLimit;
+    }
+
+    StoppingStatus status() {
+        return status;
+    }
+
+    /**
+     * Returns the total number of rounds at the next interim analysis, or the finished rounds if the run has stopped.
+     */
+    int plannedRounds(final int finishedRounds) {
+        return status.state() == StoppingState.RUNNING ? rule.roundsAtNextLook(finishedRounds) : finishedRounds;
+    }
+
+    /**
+     * Returns whether a row takes part in the next round. A resolved scenario is resumed if a later interim analysis
+     * finds it unresolved again.
+     */
+    boolean needsMoreRounds(final PlannedRow row) {
+        return unresolvedRows
+                .map(rows -> rows.contains(new RowKey(row.benchmark(), row.params())))
+                .orElse(true);
+    }
+
+    /** Evaluates the run folder after a round, and returns the current estimates, one line each. */
+    List<String> onRoundEnd(final Path folder, final int finishedRounds, final Duration roundTime) {
+        elapsed = elapsed.plus(roundTime);
+        final RunEvaluation evaluation;
+        try {
+            evaluation = RunResults.evaluateInterim(folder);
+        } catch (final ResultsException e) {
+            // The folder is unreadable. The final report explains that.
+            update(finishedRounds, roundTime, Set.of(), false);
+            return List.of();
+        }
+        final List<String> estimates = rule.estimates(evaluation);
+        update(finishedRounds, roundTime, rule.unresolvedRows(evaluation), !estimates.isEmpty());
+        return estimates;
+    }
+
+    private void update(
+            final int finishedRounds,
+            final Duration roundTime,
+            final Set<RowKey> newUnresolvedRows,
+            final boolean isTestable) {
+        final boolean isOutOfTime = finishedRounds >= rule.roundsAtNextLook(0)
+                && elapsed.plus(roundTime).compareTo(timeLimit) > 0;
+        // The analysis at the time limit replaces all remaining analyses, so it does not increase the type I error
+        // rate.
+        if (rule.roundsAtNextLook(finishedRounds - 1) != finishedRounds && !isOutOfTime) {
+            return;
+        }
+        unresolvedRows = Optional.of(newUnresolvedRows);
+        if (newUnresolvedRows.isEmpty()) {
+            status = status.withState(isTestable ? StoppingState.RESOLVED : StoppingState.NOTHING_TESTABLE);
+        } else if (isOutOfTime) {
+            status = status.withState(StoppingState.TIME_LIMIT);
+        } else if (rule.roundsAtNextLook(finishedRounds) == 0) {
+            status = status.withState(StoppingState.MAX_ROUNDS);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.results.run.RunReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Compares JMH jars that know nothing of Fizeau. */
+class JarRunIT {
+    private static final String SHORT_FORKS = " -wi 1 -w 100ms -i 1 -r 150ms";
+    private static final String BENCHMARKS = """
+            @State(Scope.Thread) public static class Opaque { @Param("a,b c") public String transport; @Param("7") public int variant; }
+            @State(Scope.Thread) public static class Fresh { @Setup(Level.Iteration) public void reset() {} }
+            public static class Library { public static long work() { return WORK; } }
+
+            @Benchmark @BenchmarkMode(Mode.AverageTime) @Fork(jvmArgsAppend = "-Ddeclared=yes")
+            public void planted(Opaque params) throws Exception {
+                if (!params.transport.equals("a,b c") || params.variant != 7 || System.getProperty("declared") == null
+                        || Demo.class.getResource("/com/fasterxml/jackson/databind/JsonNode.class") != null) {
+                    throw new AssertionError();
+                }
+                Thread.sleep(Library.work());
+            }
+            @Benchmark @BenchmarkMode(Mode.SampleTime) @Threads(2) public void sampled() throws Exception { Thread.sleep(1); }
+            @Benchmark @Warmup(iterations = 2, time = 3) @Measurement(iterations = 4, time = 1) public void annotated() {}
+            @Benchmark public void fixture(Fresh state) {}
+            @Benchmark @BenchmarkMode(Mode.SingleShotTime) public void once() {}
+            @Benchmark public void slow() throws Exception { Thread.sleep(250); }
+            @Benchmark public void throwing() { if (WORK > 1) throw new NoSuchMethodError("int demo.Gone.size()"); }
+            @Benchmark public void exiting() { if (WORK > 1) Runtime.getRuntime().halt(9); }
+            @Benchmark public void hanging() { while (WORK > 1 && System.nanoTime() != 0) {} }
+            """;
+
+    @TempDir
+    static Path jars;
+
+    @TempDir
+    Path home;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        JmhJar.write(jars.resolve("old.jar"), BENCHMARKS.replace("WORK", "1") + "@Benchmark public void removed() {}");
+        JmhJar.write(jars.resolve("new.jar"), BENCHMARKS.replace("WORK", "10"));
+        Files.writeString(jars.resolve("text.jar"), "text");
+        PluginJar.withoutServices(jars);
+    }
+
+    private static String[] arguments(String text) {
+        return text.replace("JARS", jars.toString()).split(" ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "run JARS/new.jar | needs either one --against",
+                "run JARS/none.jar --against self | does not exist",
+                "run JARS/text.jar --against self | is not a jar",
+                "run JARS/new.jar --against JARS/bare.jar | is not a JMH jar",
+                "run JARS/new.jar JARS/old.jar | name a second jar with --against",
+                "run JARS/new.jar --against main | is not in a git working tree",
+                "run JARS/new.jar --against self --build-command make | has no effect",
+                "run JARS/new.jar --against self --jvm-args=-Xbad -- once | does not start",
+                "run JARS/new.jar --against self -- nothing | no benchmark matches",
+                "run JARS/new.jar --against self -- -p size=1 | no selected benchmark has that parameter",
+                "run JARS/new.jar --against self -- -f 2 | use --rounds",
+                "sweep JARS/new.jar | takes no jar"
+            })
+    void shouldRejectBeforeMeasuring(String command, String reason) {
+        assertThat(DryRun.of(home, arguments(command)).error()).contains(reason);
+    }
+
+    @Test
+    void shouldRejectEveryOptionOfTheTransportSuites() {
+        Map<String, OptionSpec> keys =
+                ExperimentFile.keys(CommandSpec.forAnnotatedObject(new RunCommand(LaunchSettings.fromSystem())));
+        assertThat(keys).containsKeys(JarRun.KEYS.toArray(new String[0]));
+        keys.keySet().removeAll(JarRun.KEYS);
+        keys.forEach((key, option) -> {
+            String value = option.arity().max() == 0 ? "" : key.equals("via") ? "=ssh" : "=2";
+            assertThat(DryRun.of(home, arguments("run JARS/new.jar --against self " + option.longestName() + value))
+                            .error())
+                    .contains(option.longestName() + " does not apply to a jar");
+        });
+    }
+
+    @Test
+    void shouldPlanFromTheAnnotations() {
+        assertThat(DryRun.of(home, arguments("run JARS/new.jar --against JARS/old.jar"))
+                        .plan())
+                .contains(
+                        "Not measured: Demo.removed: only in base",
+                        "Demo.annotated: warm-up 2 x 3000 ms, measurement 4 x 1000 ms, in slices of 50 ms",
+                        "Demo.sampled (2 threads)",
+                        "Demo.planted transport=a,b c variant=7",
+                        "not sliced: a single shot")
+                .containsPattern("Demo.fixture: .*not sliced: .*Level.Iteration")
+                .doesNotContain("A/A");
+    }
+
+    @Test
+    void shouldFailTheGateOnAPlantedRegression() throws Exception {
+        String output = run("run JARS/new.jar --against JARS/old.jar --fail-on-regression -- planted" + SHORT_FORKS, 1);
+
+        assertThat(output)
+                .containsPattern("Demo.planted transport=a,b c variant=7 +time .* worse")
+                .contains("in alternating time slices", "REGRESSED");
+        assertThat(output.toLowerCase(Locale.ROOT)).doesNotContain("server", "loopback");
+        assertThat(runFolder().resolve("report.html")).isNotEmptyFile();
+        assertThat(RunReader.read(runFolder().resolve("jmh.json")).rows()).hasSize(2);
+        assertThat(DryRun.of(home, arguments("run JARS/new.jar " + runFolder().resolve("experiment.yaml")))
+                        .plan())
+                .contains("1 benchmark, ", "old.jar");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldKeepTheOtherResultsIfBenchmarksFail() throws Exception {
+        String output = run(
+                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e planted -e annotated -e fixture -to 8s"
+                        + SHORT_FORKS,
+                1);
+
+        assertThat(output.replaceAll("\\s+", " "))
+                .contains(
+                        "Demo.throwing [candidate]: 1 of 1 fork failed: NoSuchMethodError: int demo.Gone.size() (Demo.java:",
+                        "Demo.exiting [candidate]: 1 of 1 fork failed: the fork's JVM ended with exit status 9",
+                        "Demo.hanging [candidate]: 1 of 1 fork failed: the fork was killed at its time limit",
+                        "Demo.slow: not time-sliced, because its operations are too slow");
+        assertThat(RunReader.read(runFolder()).rows())
+                .filteredOn(row -> !row.successfulForks().isEmpty())
+                .hasSize(9);
+        assertThat(output).containsPattern("Demo.sampled \\(2 threads\\) +p50 +[\\d.]+ ms");
+    }
+
+    /** A script stands in for Maven, and resolves every artifact to one of the jars. */
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"old.jar, base used old.jar", "bare.jar, this is an A/A test"})
+    void shouldStateWhetherAReplacedLibraryRan(String library, String statement) throws Exception {
+        Path maven = Files.writeString(
+                home.resolve("mvn"),
+                "#!/bin/sh\nfor a; do case $a in -Dmdep.outputFile=*) echo '" + jars.resolve(library)
+                        + "' > \"${a#*=}\";; esac; done\n");
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+
+        assertThat(run("run JARS/new.jar --against demo:library:1 --rounds 1 -- planted" + SHORT_FORKS, 0))
+                .contains(statement);
+    }
+
+    private String run(String command, int status) throws Exception {
+        Function<List<String>, ProcessBuilder> withHomeOnPath = words -> {
+            ProcessBuilder builder = new ProcessBuilder(words);
+            builder.environment().put("PATH", home + File.pathSeparator + System.getenv("PATH"));
+            return builder;
+        };
+        try (FizeauProcess fizeau = FizeauProcess.start(home, withHomeOnPath, arguments(command))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(status);
+            return fizeau.out();
+        }
+    }
+
+    private Path runFolder() throws IOException {
+        try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {
+            return runs.findFirst().orElseThrow();
+        }
+    }
+}

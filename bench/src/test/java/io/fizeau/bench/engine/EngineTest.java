@@ -1,0 +1,222 @@
+package io.fizeau.bench.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.fizeau.bench.HostRequirements;
+import io.fizeau.bench.coordinator.progress.PlainProgress;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
+import io.fizeau.bench.coordinator.runner.RunRecorder;
+import io.fizeau.bench.engine.FakeForks.Fate;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingState;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the engine on fake forks, and reads the run folder that it writes. */
+class EngineTest {
+    private final FakeForks forks = new FakeForks();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private List<String> variants = List.of("a", "b");
+    private List<String> benchmarks = List.of("x.Bench.one");
+    private BooleanSupplier isInterrupted = () -> false;
+    private LongSupplier availableBytes = () -> Long.MAX_VALUE;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void requireJobControl() {
+        HostRequirements.assumeLinux();
+    }
+
+    @AfterEach
+    void checkThatNothingIsLeftRunning() {
+        assertThat(forks.liveCount).isZero();
+    }
+
+    @Test
+    void shouldGiveEachForkOneSliceInEachCycle() {
+        Run run = run(2);
+
+        assertThat(forks.events).hasSize(2 * 2 * FakeForks.SLICES);
+        for (int i = 0; i < forks.events.size(); i += 2) {
+            assertThat(forks.events.subList(i, i + 2)).containsExactlyInAnyOrder("slice a", "slice b");
+        }
+        assertThat(run.manifest().complete()).isTrue();
+        assertThat(run.rows()).hasSize(2).allMatch(row -> row.successfulForks().size() == 2);
+    }
+
+    @Test
+    void shouldKeepAStoppedForkAliveWhileAnotherWarmsUp() {
+        forks.warmUp = Duration.ofSeconds(5);
+        run(1);
+
+        assertThat(forks.events)
+                .filteredOn(event -> event.startsWith("keep-alive"))
+                .hasSizeBetween(5, 8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRASHES, CRASHES", "HANGS, killed at its time limit of 60 s", "CORRUPTS, CORRUPTS"})
+    void shouldKeepAFailedForkAndTheResultOfItsPartner(Fate fate, String reason) {
+        forks.script("b", fate);
+        Run run = run(2);
+
+        assertThat(entries(run, "a")).hasSize(2).allMatch(ForkEntry::ok);
+        assertThat(entries(run, "b")).extracting(ForkEntry::ok).containsExactly(false, true);
+        assertThat(entries(run, "b").get(0).reason()).contains(reason);
+    }
+
+    @Test
+    void shouldAbandonARowAfterTwoConsecutiveFailures() {
+        forks.script("b", Fate.CRASHES, Fate.CRASHES);
+        Run run = run(4);
+
+        assertThat(entries(run, "a")).hasSize(4);
+        assertThat(entries(run, "b")).hasSize(2);
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains("giving up b");
+    }
+
+    @Test
+    void shouldRepeatADistortedGroupOnceBeforeItGivesUpSlices() {
+        forks.script("b", Fate.IS_DISTORTED, Fate.SUCCEEDS, Fate.IS_DISTORTED, Fate.IS_DISTORTED);
+        Run run = run(3);
+
+        assertThat(run.manifest().forks()).hasSize(6).allMatch(ForkEntry::ok);
+        assertThat(entries(run, "b"))
+                .extracting(entry -> entry.notes().get(Slices.UNSLICED_NOTE))
+                .containsExactly(null, "IS_DISTORTED", "IS_DISTORTED");
+    }
+
+    @Test
+    void shouldRunAForkThatRefusesSlicesOnItsOwn() {
+        forks.script("a", Fate.REFUSES_SLICES);
+
+        assertThat(run(1).manifest().forks()).hasSize(2).allMatch(ForkEntry::ok);
+        assertThat(forks.events).contains("unsliced a", "unsliced b");
+    }
+
+    @Test
+    void shouldShrinkTheGroupWhenMemoryIsShort() {
+        variants = List.of("a", "b", "c");
+        availableBytes = () -> forks.liveCount < 2 && forks.events.isEmpty() ? Long.MAX_VALUE : 0;
+        List<ForkEntry> entries = run(1).manifest().forks();
+
+        assertThat(entries)
+                .extracting(entry -> entry.notes().get(Slices.GROUP_NOTE))
+                .containsExactly("0", "0", null);
+        assertThat(entries.get(2).notes().get(Slices.UNSLICED_NOTE)).contains("memory");
+    }
+
+    @Test
+    void shouldKeepTheFinishedForksOfAnInterruptedRun() {
+        isInterrupted = () -> forks.events.size() > 2 * FakeForks.SLICES;
+        Run run = run(3);
+
+        assertThat(run.manifest().incompleteReason()).isEqualTo("interrupted after 4 of 6 forks");
+        assertThat(run.manifest().forks())
+                .extracting(ForkEntry::reason)
+                .containsExactly("", "", "interrupted", "interrupted");
+    }
+
+    @Test
+    void shouldStopEachBenchmarkOnItsOwnAndTheRestAtTheTimeLimit() {
+        benchmarks = List.of("x.Bench.clear", "x.Bench.noisy");
+        forks.warmUp = Duration.ofSeconds(10);
+        int[] count = {0};
+        forks.timeNs = row ->
+                row.name().equals("a") ? 100 : row.benchmark().endsWith("clear") ? 120 : count[0]++ % 2 == 0 ? 50 : 200;
+        Run run = run(
+                4,
+                Optional.of(
+                        new SequentialStop(new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250))));
+
+        // Four rounds take about 165 s, and each further one about 21 s.
+        assertThat(RunEvaluation.of(run).comparisons())
+                .extracting(comparison -> comparison.ratio().pairs(), MetricComparison::verdict)
+                .containsExactlyInAnyOrder(tuple(4, Verdict.WORSE), tuple(8, Verdict.INCONCLUSIVE));
+        assertThat(run.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
+    }
+
+    private static List<ForkEntry> entries(Run run, String variant) {
+        return run.manifest().forks().stream()
+                .filter(entry -> entry.key().variant().equals(variant))
+                .toList();
+    }
+
+    private Run run(int rounds) {
+        return run(rounds, Optional.empty());
+    }
+
+    private Run run(int rounds, Optional<SequentialStop> stop) {
+        List<List<PlannedRow>> scenarios = new ArrayList<>();
+        for (String benchmark : benchmarks) {
+            scenarios.add(variants.stream()
+                    .map(name ->
+                            new PlannedRow(benchmark, Map.of("variant", name, "mode", "avgt"), name, benchmark, rounds))
+                    .toList());
+        }
+        Set<PlannedRow> rows = scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
+        Schedule schedule = new Schedule(scenarios, rounds, 1, Duration.ZERO, rows, Map.of());
+        BuildInfo build = new BuildInfo("", "", "", "", Map.of());
+        List<VariantEntry> entries = variants.stream()
+                .map(name -> new VariantEntry(
+                        name, "", name, List.of(), "", List.of(), "", build, Map.of(), Map.of(), List.of()))
+                .toList();
+        RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "fake");
+        RunMetadata metadata = new RunMetadata(
+                "fake",
+                Instant.EPOCH,
+                "",
+                JarRows.TOPOLOGY,
+                "none",
+                List.of(),
+                build,
+                Map.of(),
+                List.of(),
+                List.of(),
+                entries,
+                RunChecks.DEFAULT);
+        new Engine(
+                        schedule,
+                        variants.stream().collect(Collectors.toMap(name -> name, name -> forks)),
+                        new RunRecorder(folder, schedule, "", Map.of(), metadata),
+                        new PlainProgress(
+                                new PrintStream(output, true, StandardCharsets.UTF_8), schedule, () -> forks.nowNs),
+                        isInterrupted,
+                        availableBytes)
+                .run(stop, (row, result) -> {});
+        return RunReader.read(folder.path());
+    }
+}

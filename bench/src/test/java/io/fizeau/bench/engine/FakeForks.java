@@ -1,0 +1,206 @@
+package io.fizeau.bench.engine;
+
+import io.fizeau.bench.agent.SliceTurn;
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.Slices;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.results.AverageTimeResult;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.ResultRole;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.IterationType;
+import org.openjdk.jmh.runner.WorkloadParams;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+/** A launcher of scripted forks, with a clock that advances only while they run. */
+final class FakeForks implements ForkLauncher {
+    static final Duration TURN_TIMEOUT = Duration.ofSeconds(60);
+    static final int SLICES = 3;
+
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** How a fork ends. */
+    enum Fate {
+        SUCCEEDS,
+        CRASHES,
+        HANGS,
+        CORRUPTS,
+        IS_DISTORTED,
+        REFUSES_SLICES
+    }
+
+    /** The name of the row for each slice, keep-alive and unsliced fork, in order. */
+    final List<String> events = new ArrayList<>();
+
+    /** The fates of each row's next sliced forks, by name. Other forks succeed. */
+    final Map<String, Deque<Fate>> fates = new HashMap<>();
+
+    ToDoubleFunction<PlannedRow> timeNs = row -> 100;
+    Duration warmUp = Duration.ofMillis(100);
+    long nowNs;
+    int liveCount;
+
+    void script(String name, Fate... rowFates) {
+        fates.put(name, new ArrayDeque<>(List.of(rowFates)));
+    }
+
+    @Override
+    public ForkOutcome run(PlannedRow row, int index, int round) {
+        events.add("unsliced " + row.name());
+        long startNs = nowNs;
+        nowNs += warmUp.toNanos();
+        return outcome(result(row), "", Map.of(), startNs);
+    }
+
+    @Override
+    public GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) {
+        Fate fate = fates.getOrDefault(row.name(), new ArrayDeque<>()).poll();
+        return new FakeMember(row, fate == null ? Fate.SUCCEEDS : fate);
+    }
+
+    private ForkOutcome outcome(@Nullable RunResult result, String reason, Map<String, String> notes, long startNs) {
+        return new ForkOutcome(
+                result, reason, notes, Map.of(), Instant.EPOCH.plusNanos(startNs), Instant.EPOCH.plusNanos(nowNs));
+    }
+
+    private RunResult result(PlannedRow row) {
+        IterationParams once = new IterationParams(IterationType.MEASUREMENT, 1, TimeValue.seconds(1), 1);
+        BenchmarkParams params = new BenchmarkParams(
+                row.benchmark(),
+                "",
+                true,
+                1,
+                new int[] {1},
+                List.of(),
+                1,
+                0,
+                once,
+                once,
+                Mode.AverageTime,
+                new WorkloadParams(),
+                TimeUnit.NANOSECONDS,
+                1,
+                "no-such-java",
+                List.of(),
+                "17",
+                "VM",
+                "17",
+                "1.37",
+                TimeValue.NONE);
+        IterationResult iteration = new IterationResult(params, once, null);
+        iteration.addResult(new AverageTimeResult(
+                ResultRole.PRIMARY, "", 1_000, Math.round(1_000 * timeNs.applyAsDouble(row)), TimeUnit.NANOSECONDS));
+        return new RunResult(params, List.of(new BenchmarkResult(params, List.of(iteration))));
+    }
+
+    private final class FakeMember implements GroupMember {
+        private final PlannedRow row;
+        private final Fate fate;
+        private final long startNs = nowNs;
+        private long stateEnteredNs = nowNs;
+        private long turnEndNs = nowNs + warmUp.toNanos();
+        private int sliceCount;
+        private boolean isStopped;
+        private boolean isEnded;
+        private boolean hasExited;
+        private String abortReason = "";
+
+        FakeMember(PlannedRow row, Fate fate) {
+            this.row = row;
+            this.fate = fate;
+            liveCount++;
+        }
+
+        @Override
+        public void resume(SliceTurn turn, long previousSliceEndNs) {
+            events.add((turn == SliceTurn.PROCEED ? "slice " : "keep-alive ") + row.name());
+            sliceCount += turn == SliceTurn.PROCEED ? 1 : 0;
+            isStopped = false;
+            stateEnteredNs = nowNs;
+            turnEndNs = fate == Fate.HANGS && sliceCount == 2 ? Long.MAX_VALUE : nowNs;
+        }
+
+        @Override
+        public boolean poll() {
+            nowNs += POLL_NS;
+            if (nowNs >= turnEndNs) {
+                isStopped = true;
+                stateEnteredNs = nowNs;
+                if (sliceCount == (fate == Fate.SUCCEEDS ? SLICES : 2)) {
+                    hasExited = true;
+                    close();
+                }
+            }
+            return isStopped || isEnded;
+        }
+
+        @Override
+        public boolean isStopped() {
+            return isStopped && !isEnded;
+        }
+
+        @Override
+        public long timeInStateNs() {
+            return nowNs - stateEnteredNs;
+        }
+
+        @Override
+        public Duration turnTimeout() {
+            return TURN_TIMEOUT;
+        }
+
+        @Override
+        public void abort(String reason) {
+            abortReason = reason;
+            close();
+        }
+
+        @Override
+        public long sliceEndNs() {
+            return stateEnteredNs;
+        }
+
+        @Override
+        public long residentBytes() {
+            return 0;
+        }
+
+        @Override
+        public boolean hasExitedByItself() {
+            return hasExited;
+        }
+
+        @Override
+        public ForkOutcome outcome() {
+            Map<String, String> notes = switch (fate) {
+                case CORRUPTS -> Map.of(ForkEntry.DELIVERY_FAULT_NOTE, "corrupt", Slices.DISTORTION_NOTE, "true");
+                case IS_DISTORTED -> Map.of(Slices.DISTORTION_NOTE, "true");
+                case REFUSES_SLICES -> Map.of(Slices.UNSLICED_NOTE, "refused");
+                default -> Map.of();
+            };
+            return fate == Fate.SUCCEEDS && hasExited
+                    ? FakeForks.this.outcome(result(row), "", notes, startNs)
+                    : FakeForks.this.outcome(null, abortReason.isEmpty() ? fate.name() : abortReason, notes, startNs);
+        }
+
+        @Override
+        public void close() {
+            liveCount -= isEnded ? 0 : 1;
+            isEnded = true;
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.fizeau.results.run;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/**
+ * Creates and names the rows of a run that compares JMH jars. The names of a benchmark's own parameters get the prefix
+ * {@code @}, so that none of them can be taken for one of Fizeau's. Immutable.
+ */
+public final class JarRows {
+    /** The topology of such a run: the benchmarks have no client and server that Fizeau knows. */
+    public static final String TOPOLOGY = "JAR";
+
+    /** The parameter with JMH's short name of the benchmark mode. */
+    public static final String MODE = "mode";
+
+    /**
+     * The note of a fork with replaced libraries. It has the file names of those that the fork used and that differ
+     * from the jar's own, separated by spaces.
+     */
+    public static final String LIBRARIES_NOTE = "libraries";
+
+    private static final String THREADS = "threads";
+    private static final String PARAM_PREFIX = "@";
+
+    private final Map<String, Set<String>> benchmarksBySimpleName = new HashMap<>();
+    private final Map<String, Set<String>> modesByBenchmark = new HashMap<>();
+
+    /** Creates the names for the rows of one run. */
+    public JarRows(final Collection<RowKey> keys) {
+        for (final RowKey key : keys) {
+            benchmarksBySimpleName
+                    .computeIfAbsent(key.simpleName(), any -> new HashSet<>())
+                    .add(key.benchmark());
+            modesByBenchmark
+                    .computeIfAbsent(key.benchmark(), any -> new HashSet<>())
+                    .add(key.param(MODE));
+        }
+    }
+
+    /** Returns the key of a benchmark, without a variant. */
+    public static RowKey key(
+            final String benchmark, final String mode, final String threads, final Map<String, String> params) {
+        final Map<String, String> rowParams = new HashMap<>(Map.of(MODE, mode, THREADS, threads));
+        params.forEach((name, value) -> rowParams.put(PARAM_PREFIX + name, value));
+        return new RowKey(benchmark, rowParams);
+    }
+
+    /** Returns a short name without the variant. It has the package and the mode only if they distinguish it. */
+    public String name(final RowKey key) {
+        final StringJoiner name = new StringJoiner(" ");
+        name.add(
+                benchmarksBySimpleName.getOrDefault(key.simpleName(), Set.of()).size() > 1
+                        ? key.benchmark()
+                        : key.simpleName());
+        key.params().forEach((param, value) -> {
+            if (param.startsWith(PARAM_PREFIX)) {
+                name.add(param.substring(PARAM_PREFIX.length()) + '=' + value);
+            }
+        });
+        if (modesByBenchmark.getOrDefault(key.benchmark(), Set.of()).size() > 1) {
+            name.add('(' + key.param(MODE) + ')');
+        }
+        if (!key.param(THREADS).equals("1")) {
+            name.add('(' + key.param(THREADS) + " threads)");
+        }
+        return name.toString();
+    }
+}

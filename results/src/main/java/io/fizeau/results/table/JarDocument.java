@@ -1,0 +1,192 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Variant;
+import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The result of a run that compared JMH jars: one line per comparison, the largest changes first. Not thread-safe. */
+final class JarDocument {
+    private final RunEvaluation evaluation;
+    private final Run run;
+    private final JarRows names;
+    private final List<MetricComparison> comparisons;
+
+    JarDocument(final RunEvaluation evaluation) {
+        this.evaluation = evaluation;
+        this.run = evaluation.run();
+        this.names = new JarRows(run.rows().stream().map(Row::key).toList());
+        this.comparisons = evaluation.comparisons().stream()
+                .sorted(Comparator.comparing((MetricComparison comparison) ->
+                                !comparison.verdict().isDifference())
+                        .thenComparingDouble(comparison -> -Math.abs(comparison.logRegression())))
+                .toList();
+    }
+
+    Document document() {
+        final List<LabeledText> header = new ArrayList<>();
+        header.add(new LabeledText(Document.SUMMARY_LABEL, summary()));
+        LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(header::add);
+        LabeledText.of("loaded", libraries()).forEach(header::add);
+        final List<LabeledText> footer = new ArrayList<>();
+        footer.addAll(findings("invalid", true));
+        footer.addAll(findings("warning", false));
+        footer.addAll(LabeledText.byReason(
+                "skipped",
+                run.manifest().skipped().stream()
+                        .filter(skipped -> run.manifest()
+                                .comparison()
+                                .variant(skipped.spec())
+                                .isEmpty())
+                        .map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
+        LabeledText.of("errors", run.problems()).forEach(footer::add);
+        LabeledText.of("method", List.of(method())).forEach(footer::add);
+        LabeledText.of("machine", List.of(new RunHeader(run).machine())).forEach(footer::add);
+        footer.add(new LabeledText("more", "./fizeau show " + run.location() + " --full"));
+        final String title = (run.manifest().complete()
+                        ? ""
+                        : "*** INCOMPLETE: " + run.manifest().incompleteReason() + " *** ")
+                + run.manifest().label() + ": "
+                + NumberFormats.pluralize(evaluation.scenarios().size(), "benchmark");
+        return new Document(
+                Document.NARROW_WIDTH, title, header, List.of(new DocumentTable(grid())), List.of(), footer);
+    }
+
+    private String summary() {
+        final Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
+        comparisons.forEach(comparison -> counts.merge(comparison.verdict(), 1, Integer::sum));
+        if (counts.isEmpty()) {
+            return "Nothing was compared.";
+        }
+        final StringJoiner text = new StringJoiner(", ", "", ".");
+        counts.forEach((verdict, count) -> text.add(count + " " + verdict.label()));
+        final MetricComparison largest = comparisons.get(0);
+        return largest.verdict().isDifference()
+                ? text + " Largest change: " + name(largest) + ", " + largest.valuesText() + '.'
+                : text.toString();
+    }
+
+    private Grid grid() {
+        final Grid grid = new Grid(
+                GridColumn.left("benchmark"),
+                GridColumn.left("metric"),
+                GridColumn.right("baseline"),
+                GridColumn.right("candidate"),
+                GridColumn.right("ratio"),
+                GridColumn.leftJoined(evaluation.design().intervalHeading()),
+                GridColumn.left("verdict"));
+        for (final MetricComparison comparison : comparisons) {
+            grid.add(List.of(
+                    name(comparison),
+                    comparison.metric().id(),
+                    comparison.baselineValue().text(),
+                    comparison.value().text(),
+                    comparison.ratioText(),
+                    comparison.intervalText(),
+                    comparison.verdict().label()));
+        }
+        return grid;
+    }
+
+    private String name(final MetricComparison comparison) {
+        final boolean hasSeveralCandidates =
+                run.manifest().comparison().variants().size() > 2;
+        return names.name(comparison.row())
+                + (hasSeveralCandidates ? " [" + comparison.row().variant() + ']' : "");
+    }
+
+    /** States, for each variant with replaced libraries, which of them ran. */
+    private List<String> libraries() {
+        final List<String> lines = new ArrayList<>();
+        for (final Variant variant : run.manifest().comparison().variants()) {
+            final Set<String> libraries = new TreeSet<>();
+            final List<String> unaffected = new ArrayList<>();
+            for (final Row row : run.rows()) {
+                final List<String> notes = row.successfulForks().stream()
+                        .filter(fork -> row.key().variant().equals(variant.name()))
+                        .flatMap(fork -> Stream.ofNullable(fork.entry().notes().get(JarRows.LIBRARIES_NOTE)))
+                        .toList();
+                notes.stream()
+                        .filter(note -> !note.isEmpty())
+                        .forEach(note -> libraries.addAll(List.of(note.split(" ", -1))));
+                if (!notes.isEmpty() && notes.stream().allMatch(String::isEmpty)) {
+                    unaffected.add(names.name(row.key()));
+                }
+            }
+            if (!libraries.isEmpty()) {
+                lines.add(variant.name() + " used " + String.join(", ", libraries) + '.');
+            }
+            if (!unaffected.isEmpty()) {
+                lines.add(variant.name() + " loaded no library that differs from the jar's own, so this is an A/A test"
+                        + (libraries.isEmpty() ? "." : " for " + String.join(", ", unaffected) + '.'));
+            }
+        }
+        return lines;
+    }
+
+    /** Returns a line for each text of a finding, with the affected benchmarks. An invalid row has only its first reason. */
+    private List<LabeledText> findings(final String label, final boolean invalidates) {
+        final Set<Map.Entry<String, String>> entries = new LinkedHashSet<>();
+        for (final Scenario scenario : evaluation.scenarios()) {
+            for (final ScenarioMember member : scenario.members()) {
+                final Validity validity = evaluation.validity(member);
+                final List<Finding> findings = invalidates
+                        ? validity.firstReason().stream().toList()
+                        : validity.findings().stream()
+                                .filter(finding -> !finding.invalidates())
+                                .toList();
+                for (final Finding finding : findings) {
+                    final String name = names.name(member.key());
+                    entries.add(
+                            finding.kind() == FindingKind.NOT_SLICED
+                                    ? Map.entry(
+                                            name,
+                                            "not time-sliced, because "
+                                                    + finding.values().get("reason"))
+                                    : Map.entry(name + " [" + member.name() + ']', finding.text()));
+                }
+            }
+        }
+        return LabeledText.byReason(label, entries.stream());
+    }
+
+    private String method() {
+        final IntSummaryStatistics forks =
+                run.rows().stream().mapToInt(row -> row.forks().size()).summaryStatistics();
+        final boolean isSliced =
+                run.rows().stream().flatMap(row -> row.forks().stream()).anyMatch(Slices::isSliced);
+        return Document.joinNonEmpty(
+                " ",
+                (forks.getMin() == forks.getMax() ? "" : forks.getMin() + " to ")
+                        + NumberFormats.pluralize(forks.getMax(), "fork") + " per side, "
+                        + (isSliced ? "in alternating time slices." : "one at a time."),
+                "Values are geometric means.",
+                run.manifest().stopping().map(MethodSummary::describeStopping).orElse(""));
+    }
+}
