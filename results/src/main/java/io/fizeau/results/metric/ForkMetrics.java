@@ -67,7 +67,7 @@ public final class ForkMetrics {
     }
 
     /**
-     * Returns the time per operation in nanoseconds: the median of the iterations, or of the samples in SampleTime
+     * Returns the time per operation in nanoseconds: the {@link #score}, or the median of the samples in SampleTime
      * mode.
      *
      * @return NaN if the score is not a time, or in SampleTime mode without a histogram.
@@ -80,7 +80,7 @@ public final class ForkMetrics {
     }
 
     /**
-     * Returns the median of the iteration means of a SampleTime fork without a histogram, in nanoseconds.
+     * Returns the mean of the iterations of a SampleTime fork without a histogram, in nanoseconds.
      *
      * @return NaN if the fork has a histogram.
      */
@@ -96,15 +96,20 @@ public final class ForkMetrics {
     }
 
     /**
-     * Returns the primary score in JMH's unit: the median of the iterations. For a time-sliced fork it is the quotient
-     * of the totals, because a median of slices would hide rare pauses.
+     * Returns the primary score in JMH's unit: the mean of the iterations, as in JMH. Time slices are weighted by their
+     * duration. A median would hide periodic costs.
      *
      * @return NaN if the fork failed.
      */
     public static double score(final ForkResult fork) {
         final double[] durationsNs = Slices.values(fork, Slices.DURATION);
         if (durationsNs.length == 0 || durationsNs.length != fork.iterationCount()) {
-            return fork.primary().map(ForkData::median).orElse(Double.NaN);
+            return fork.primary().stream()
+                    .flatMap(data -> data.iterations().stream())
+                    .filter(Double::isFinite)
+                    .mapToDouble(Double::doubleValue)
+                    .average()
+                    .orElse(Double.NaN);
         }
         final List<Double> scores = fork.primary().orElseThrow().iterations();
         final boolean isRate = Double.isNaN(nsPerUnit(fork));

@@ -212,7 +212,7 @@ class CompareCommandTest {
         assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us +1.00 .*uncertain");
         assertThat(err.toString()).contains("p99: the percentile is uncertain").hasLineCount(2);
         assertThat(execute("compare", runs, "--fail-on-regression")).isZero();
-        assertThat(err.toString()).contains("PASSED", "required only with --metric: p99");
+        assertThat(err.toString()).contains("PASSED", "required only if --metric names them: p99");
     }
 
     /** Writes a six-fork result file in the format of JMH before 1.36. */

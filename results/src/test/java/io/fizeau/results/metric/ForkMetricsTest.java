@@ -33,9 +33,9 @@ class ForkMetricsTest {
 
     @Test
     void shouldConvertUnits() {
-        assertThat(ForkMetrics.timeNs(withUnit("us/op"))).isCloseTo(2500, within(1e-9));
+        assertThat(ForkMetrics.timeNs(withUnit("us/op"))).isCloseTo(4500, within(1e-9));
         assertThat(ForkMetrics.throughputPerSecond(withUnit("us/op"))).isNaN();
-        assertThat(ForkMetrics.throughputPerSecond(withUnit("ops/ms"))).isCloseTo(2500, within(1e-9));
+        assertThat(ForkMetrics.throughputPerSecond(withUnit("ops/ms"))).isCloseTo(4500, within(1e-9));
         assertThat(ForkMetrics.timeNs(withUnit("ops/ms"))).isNaN();
         assertThat(ForkMetrics.timeNs(withUnit("bananas"))).isNaN();
     }
