@@ -93,6 +93,7 @@ class ArchitectureTest {
                         "ListenerDirectory",
                         "PackedRun",
                         "PartFiles",
+                        "Revision",
                         "RunFolder");
     }
 

@@ -39,6 +39,10 @@ public final class JmhMain {
     /** Takes the fork's directory. */
     public static void main(final String[] arguments) throws IOException {
         final Path directory = Path.of(arguments[0]);
+        // The coordinator's reaper may know only this process, and JMH would leave its fork running.
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         final Properties settings = new Properties();
         try (Reader reader = Files.newBufferedReader(ForkFile.SETTINGS.in(directory))) {
             settings.load(reader);

@@ -168,6 +168,9 @@ final class JarRun {
             }
             final JarPlan plan = new JarPlan(
                     catalogs, arguments, method.rounds(), Objects.requireNonNull(options.seed), method.isSliced());
+            if (method.checks().failOnRegression()) {
+                plan.requireAllCompared();
+            }
             final List<VariantEntry> entries = new ArrayList<>();
             for (final JarCatalog catalog : catalogs) {
                 entries.add(entry(catalog));

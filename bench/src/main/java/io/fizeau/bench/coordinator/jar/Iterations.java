@@ -3,8 +3,8 @@ package io.fizeau.bench.coordinator.jar;
 import java.time.Duration;
 import java.util.List;
 
-/** The number and the duration of a fork's warm-up or measurement iterations. Immutable. */
-record Iterations(int count, Duration time) {
+/** A fork's warm-up or measurement iterations. Immutable. */
+record Iterations(int count, Duration time, int batchSize) {
     /** Shorter slices spend too much of their time in JMH's work between iterations. */
     private static final Duration MIN_SLICE_TIME = Duration.ofMillis(50);
 
@@ -23,12 +23,14 @@ record Iterations(int count, Duration time) {
     /** Returns iterations of another duration that take at least as long in total. */
     Iterations dividedInto(final Duration sliceTime, final int minCount) {
         final long sliceCount = -Math.floorDiv(-total().toNanos(), sliceTime.toNanos());
-        return new Iterations((int) Math.max(minCount, sliceCount), sliceTime);
+        return new Iterations((int) Math.max(minCount, sliceCount), sliceTime, batchSize);
     }
 
     /** Returns the arguments for JMH. */
-    List<String> arguments(final String countOption, final String timeOption) {
+    List<String> arguments(final String countOption, final String timeOption, final String batchOption) {
         return List.of(
+                batchOption,
+                Integer.toString(batchSize),
                 countOption,
                 Integer.toString(count),
                 timeOption,

@@ -25,10 +25,10 @@ import org.openjdk.jmh.runner.options.Options;
  */
 public record JarArguments(Options options, List<String> passedOn, List<String> jvmArgs, Set<String> paramNames) {
     /** The options from which Fizeau derives the rows and their iterations. */
-    private static final List<String> INTERPRETED = List.of("-e", "-p", "-bm", "-i", "-r", "-wi", "-w", "-to");
+    private static final List<String> INTERPRETED =
+            List.of("-e", "-p", "-bm", "-i", "-r", "-wi", "-w", "-bs", "-wbs", "-to");
 
-    private static final List<String> PASSED_ON =
-            List.of("-t", "-tg", "-tu", "-bs", "-wbs", "-opi", "-si", "-gc", "-prof");
+    private static final List<String> PASSED_ON = List.of("-t", "-tg", "-tu", "-opi", "-si", "-gc", "-prof");
     private static final List<String> JVM_OPTIONS = List.of("-jvmArgs", "-jvmArgsAppend", "-jvmArgsPrepend");
     private static final Map<String, String> REPLACEMENTS =
             Map.of("-f", "--rounds", "-jvm", "--java", "-l", "--dry-run");

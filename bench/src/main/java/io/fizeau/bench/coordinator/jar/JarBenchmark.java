@@ -7,10 +7,10 @@ import io.fizeau.results.run.RowKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +33,6 @@ record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<Str
 
     private static final int DEFAULT_WARM_UP_COUNT = 4;
     private static final int DEFAULT_MEASUREMENT_COUNT = 3;
-
-    /** The time by which an iteration may exceed its planned duration. The first one includes the trial's setup. */
-    private static final Duration TIMEOUT_MARGIN = Duration.ofMinutes(1);
 
     /** Returns the entry in each of its modes, with each combination of its parameters. */
     static List<JarBenchmark> expand(final BenchmarkListEntry entry, final Options options) {
@@ -92,7 +89,9 @@ record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<Str
                 mode == Mode.SingleShotTime ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : DEFAULT_WARM_UP_COUNT;
         return new Iterations(
                 options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(defaultCount)),
-                duration(options.getWarmupTime().orAnother(entry.getWarmupTime()), DEFAULT_TIME));
+                duration(options.getWarmupTime().orAnother(entry.getWarmupTime()))
+                        .orElse(DEFAULT_TIME),
+                options.getWarmupBatchSize().orElse(entry.getWarmupBatchSize().orElse(1)));
     }
 
     Iterations measurement(final Options options) {
@@ -101,14 +100,14 @@ record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<Str
         return new Iterations(
                 options.getMeasurementIterations()
                         .orElse(entry.getMeasurementIterations().orElse(defaultCount)),
-                duration(options.getMeasurementTime().orAnother(entry.getMeasurementTime()), DEFAULT_TIME));
+                duration(options.getMeasurementTime().orAnother(entry.getMeasurementTime()))
+                        .orElse(DEFAULT_TIME),
+                options.getMeasurementBatchSize()
+                        .orElse(entry.getMeasurementBatchSize().orElse(1)));
     }
 
-    /** Returns the time after which an iteration counts as hung. */
-    Duration timeout(final Options options) {
-        final Duration longest = Collections.max(
-                List.of(warmUp(options).time(), measurement(options).time()));
-        return duration(options.getTimeout().orAnother(entry.getTimeout()), longest.plus(TIMEOUT_MARGIN));
+    Optional<Duration> timeout(final Options options) {
+        return duration(options.getTimeout().orAnother(entry.getTimeout()));
     }
 
     /** Returns the JVM options of the annotations, overridden by those of a variant. */
@@ -126,7 +125,9 @@ record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<Str
                 : variant.executable();
     }
 
-    private static Duration duration(final org.openjdk.jmh.util.Optional<TimeValue> value, final Duration fallback) {
-        return value.hasValue() ? Duration.ofNanos(value.get().convertTo(TimeUnit.NANOSECONDS)) : fallback;
+    private static Optional<Duration> duration(final org.openjdk.jmh.util.Optional<TimeValue> value) {
+        return value.hasValue()
+                ? Optional.of(Duration.ofNanos(value.get().convertTo(TimeUnit.NANOSECONDS)))
+                : Optional.empty();
     }
 }

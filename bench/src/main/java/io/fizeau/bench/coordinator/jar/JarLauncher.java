@@ -23,9 +23,6 @@ import java.util.regex.Pattern;
 
 /** Starts the forks of a {@link JarPlan}, each with its own JMH runner. Used by one thread. */
 public final class JarLauncher implements ForkLauncher {
-    /** The engine enforces the timeouts, because JMH's only interrupts a benchmark. */
-    private static final String NO_TIMEOUT = "1day";
-
     /** The factor by which a warm-up may exceed its planned duration, in addition to the timeout of an iteration. */
     private static final int WARM_UP_MARGIN_FACTOR = 4;
 
@@ -113,10 +110,10 @@ public final class JarLauncher implements ForkLauncher {
         final JarBenchmark benchmark = fork.benchmark();
         final List<String> arguments = new ArrayList<>();
         arguments.add('^' + Pattern.quote(benchmark.entry().getUsername()) + '$');
-        arguments.addAll(List.of(
-                "-bm", benchmark.mode().shortLabel(), "-to", NO_TIMEOUT, "-jvm", benchmark.java(fork.variant())));
-        arguments.addAll(fork.warmUp().arguments("-wi", "-w"));
-        arguments.addAll(fork.measurement().arguments("-i", "-r"));
+        arguments.addAll(List.of("-bm", benchmark.mode().shortLabel(), "-jvm", benchmark.java(fork.variant())));
+        arguments.addAll(fork.warmUp().arguments("-wi", "-w", "-wbs"));
+        arguments.addAll(fork.measurement().arguments("-i", "-r", "-bs"));
+        fork.declaredTimeout().ifPresent(time -> arguments.addAll(List.of("-to", time.toMillis() + "ms")));
         arguments.addAll(plan.arguments().passedOn());
         if (isSliced) {
             arguments.addAll(List.of("-prof", SliceGate.class.getName() + ':' + directory));

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -33,6 +34,7 @@ public final class JarPlan {
     private final JarArguments arguments;
     private final Map<PlannedRow, JarFork> forks = new LinkedHashMap<>();
     private final Map<String, String> omissions = new LinkedHashMap<>();
+    private final Set<String> uncompared = new TreeSet<>();
     private final Schedule schedule;
 
     /**
@@ -73,6 +75,11 @@ public final class JarPlan {
                                 () -> slicedRows.addAll(rows));
             }
         });
+        benchmarks.keySet().stream()
+                .map(RowKey::benchmark)
+                .filter(name -> isInAll(name, catalogs))
+                .forEach(uncompared::add);
+        forks.keySet().forEach(row -> uncompared.remove(row.benchmark()));
         validate();
         schedule = new Schedule(scenarios, rounds, seed, meanForkTime(), slicedRows, unslicedReasons);
     }
@@ -131,6 +138,21 @@ public final class JarPlan {
         final boolean actsOnIterations = !arguments.options().getProfilers().isEmpty()
                 || arguments.options().shouldDoGC().orElse(false);
         return actsOnIterations ? Optional.of("-prof and -gc act on every iteration") : Optional.empty();
+    }
+
+    private static boolean isInAll(final String benchmark, final List<JarCatalog> catalogs) {
+        return catalogs.stream()
+                .allMatch(catalog -> catalog.entries().stream()
+                        .anyMatch(entry -> entry.getUsername().equals(benchmark)));
+    }
+
+    /** Throws a {@link TransportException} if a benchmark that all variants have would escape a regression gate. */
+    public void requireAllCompared() {
+        if (!uncompared.isEmpty()) {
+            throw TransportException.badRequest(
+                    "the gate cannot compare " + String.join(", ", uncompared)
+                            + ", whose mode, threads or parameters changed: after '--', set them with -bm, -t or -p, or exclude it with -e");
+        }
     }
 
     private void validate() {

@@ -28,21 +28,22 @@ class JarRunIT {
     private static final String BENCHMARKS = """
             @State(Scope.Thread) public static class Opaque { @Param("a,b c") public String transport; @Param("7") public int variant; }
             @State(Scope.Thread) public static class Fresh { @Setup(Level.Iteration) public void reset() {} }
+            static void spin(long ms) { for (long t = System.nanoTime(); System.nanoTime() - t < ms * 1_000_000; ) {} }
             public static class Library { public static long work() { return WORK; } }
 
             @Benchmark @BenchmarkMode(Mode.AverageTime) @Fork(jvmArgsAppend = "-Ddeclared=yes")
-            public void planted(Opaque params) throws Exception {
+            public void planted(Opaque params) {
                 if (!params.transport.equals("a,b c") || params.variant != 7 || System.getProperty("declared") == null
                         || Demo.class.getResource("/com/fasterxml/jackson/databind/JsonNode.class") != null) {
                     throw new AssertionError();
                 }
-                Thread.sleep(Library.work());
+                spin(Library.work());
             }
-            @Benchmark @BenchmarkMode(Mode.SampleTime) @Threads(2) public void sampled() throws Exception { Thread.sleep(1); }
+            @Benchmark @BenchmarkMode(Mode.SampleTime) @Threads(2) public void sampled() { spin(1); }
             @Benchmark @Warmup(iterations = 2, time = 3) @Measurement(iterations = 4, time = 1) public void annotated() {}
             @Benchmark public void fixture(Fresh state) {}
             @Benchmark @BenchmarkMode(Mode.SingleShotTime) public void once() {}
-            @Benchmark public void slow() throws Exception { Thread.sleep(250); }
+            @Benchmark public void slow() { spin(250); }
             @Benchmark public void throwing() { if (WORK > 1) throw new NoSuchMethodError("int demo.Gone.size()"); }
             @Benchmark public void exiting() { if (WORK > 1) Runtime.getRuntime().halt(9); }
             @Benchmark public void hanging() { while (WORK > 1 && System.nanoTime() != 0) {} }
@@ -56,8 +57,13 @@ class JarRunIT {
 
     @BeforeAll
     static void compile() throws IOException {
-        JmhJar.write(jars.resolve("old.jar"), BENCHMARKS.replace("WORK", "1") + "@Benchmark public void removed() {}");
-        JmhJar.write(jars.resolve("new.jar"), BENCHMARKS.replace("WORK", "10"));
+        JmhJar.write(
+                jars.resolve("old.jar"),
+                BENCHMARKS.replace("WORK", "1")
+                        + "@Benchmark public void removed() {} @Benchmark public void changed() {}");
+        JmhJar.write(
+                jars.resolve("new.jar"),
+                BENCHMARKS.replace("WORK", "10") + "@Benchmark @Threads(2) public void changed() {}");
         Files.writeString(jars.resolve("text.jar"), "text");
         PluginJar.withoutServices(jars);
     }
@@ -81,6 +87,7 @@ class JarRunIT {
                 "run JARS/new.jar --against self -- nothing | no benchmark matches",
                 "run JARS/new.jar --against self -- -p size=1 | no selected benchmark has that parameter",
                 "run JARS/new.jar --against self -- -f 2 | use --rounds",
+                "run JARS/new.jar --against JARS/old.jar --fail-on-regression | cannot compare demo.Demo.changed,",
                 "sweep JARS/new.jar | takes no jar"
             })
     void shouldRejectBeforeMeasuring(String command, String reason) {
@@ -106,7 +113,7 @@ class JarRunIT {
         assertThat(DryRun.of(home, arguments("run JARS/new.jar --against JARS/old.jar"))
                         .plan())
                 .contains(
-                        "Not measured: Demo.removed: only in base",
+                        "Demo.removed: only in base",
                         "Demo.annotated: warm-up 2 x 3000 ms, measurement 4 x 1000 ms, in slices of 50 ms",
                         "Demo.sampled (2 threads)",
                         "Demo.planted transport=a,b c variant=7",
@@ -134,7 +141,7 @@ class JarRunIT {
     @Test
     void shouldKeepTheOtherResultsIfBenchmarksFail() throws Exception {
         String output = run(
-                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e planted -e annotated -e fixture -to 8s"
+                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e planted -e annotated -e fixture -to 1s"
                         + SHORT_FORKS,
                 1);
 
@@ -148,6 +155,23 @@ class JarRunIT {
                 .filteredOn(row -> !row.successfulForks().isEmpty())
                 .hasSize(9);
         assertThat(output).containsPattern("Demo.sampled \\(2 threads\\) +p50 +[\\d.]+ ms");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldLeaveNoForkRunningIfTheCoordinatorIsKilled() throws Exception {
+        try (FizeauProcess fizeau =
+                FizeauProcess.start(home, arguments("run JARS/new.jar --against self --no-slices -- hanging"))) {
+            fizeau.whileRunning()
+                    .until(() -> fizeau.handle()
+                            .descendants()
+                            .anyMatch(process ->
+                                    process.info().commandLine().orElse("").contains("ForkedMain")));
+            List<ProcessHandle> processes = fizeau.handle().descendants().toList();
+            fizeau.signal("KILL");
+
+            FizeauProcess.assertExited(processes);
+        }
     }
 
     /** A script stands in for Maven, and resolves every artifact to one of the jars. */
