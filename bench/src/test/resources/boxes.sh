@@ -103,13 +103,15 @@ EOF
     hurry)
         # Skips two delays: SlurmdTimeout for box $3 once its job has ended, and the start delay of a requeued job.
         export SLURM_CONF="$dir/slurm.conf"
-        if nsenter --net="/run/netns/$name-0" sinfo --noheader --nodes="box$3" --format=%T | grep -q completing; then
-            nsenter --net="/run/netns/$name-0" scontrol update "node=box$3" State=DOWN Reason=killed || true
-        fi
         # slurmd refuses a job that is launched in the second of its requeue, because the job's credential counts as
-        # revoked, and the job then ends for good. The task IDs of %i keep an update from reaching the whole array.
+        # revoked, and the job then ends for good. Either update can launch it, so both act on a state that is 2 s old.
+        # The task IDs of %i keep an update from reaching the whole array.
+        state=$(nsenter --net="/run/netns/$name-0" sinfo --noheader --nodes="box$3" --format=%T)
         pending=$(nsenter --net="/run/netns/$name-0" squeue --noheader --array --states=PENDING --format=%i)
         sleep 2
+        case $state in
+            *completing*) nsenter --net="/run/netns/$name-0" scontrol update "node=box$3" State=DOWN Reason=killed || true ;;
+        esac
         for job in $pending; do
             nsenter --net="/run/netns/$name-0" scontrol update "job=$job" StartTime=now || true
         done
