@@ -121,12 +121,13 @@ class ClusterSuitesIT {
 
     @Test
     void shouldExposeALeaderThatAnswersReadsWithoutAQuorum() throws Exception {
+        assumeTun();
         Path classPath = home.resolve("mutant");
         Files.writeString(
                 Files.createDirectories(classPath.resolve("META-INF/services")).resolve(Layer.class.getName()),
                 LocalReadRaft.class.getName());
         String arguments = "run --skip-tck --rounds 1 --suites failover --transports tcp-nio+local-read-raft"
-                + " -- -wi 1 -w 200ms -i 1 -r 4s -p fault=leader-paused";
+                + " -- -wi 1 -w 200ms -i 1 -r 4s -p fault=leader-isolated";
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home,
                 command -> {
