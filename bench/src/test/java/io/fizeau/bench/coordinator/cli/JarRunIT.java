@@ -154,7 +154,8 @@ class JarRunIT {
         assertThat(RunReader.read(runFolder()).rows())
                 .filteredOn(row -> !row.successfulForks().isEmpty())
                 .hasSize(9);
-        assertThat(output).containsPattern("Demo.sampled \\(2 threads\\) +p50 +[\\d.]+ ms");
+        // JMH's SampleBuffer rounds down to 10 bits, so a spin of 1 ms can read as 999,424 ns.
+        assertThat(output).containsPattern("Demo.sampled \\(2 threads\\) +p50 +(999 us|[\\d.]+ ms)");
     }
 
     @Tag("full")
