@@ -71,6 +71,7 @@
     <jackson.version>2.22.4</jackson.version>
     <jcstress.version>0.16</jcstress.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <auto-service.version>1.1.1</auto-service.version>
     <nullaway.version>0.14.3</nullaway.version>
     <surefire.version>3.6.1</surefire.version>
   </properties>
@@ -285,6 +286,16 @@
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_core</artifactId>
         <version>${errorprone.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.auto.service</groupId>
+        <artifactId>auto-service</artifactId>
+        <version>${auto-service.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.auto.service</groupId>
+        <artifactId>auto-service-annotations</artifactId>
+        <version>${auto-service.version}</version>
       </dependency>
       <dependency>
         <groupId>com.uber.nullaway</groupId>
@@ -734,6 +745,7 @@
               <!-- Excludes the sources that annotation processors generate. -->
               <sourceDirectories>
                 <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
+                <sourceDirectory>${project.basedir}/studies</sourceDirectory>
               </sourceDirectories>
               <testSourceDirectories>
                 <testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>
@@ -759,6 +771,7 @@
               <java>
                 <includes>
                   <include>src/*/java/**/*.java</include>
+                  <include>studies/*/src/*/java/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
                   <version>2.103.0</version>

@@ -7,7 +7,7 @@ warmup: 1s # the adaptive warm-up adds up to ten times this
 jmh: -r 1s
 timeLimit: 10m # for the additional rounds of a run with variants or --precision
 
-# What is not set here comes from the benchmark's @Param annotations.
+# What is not set here comes from the quick.yaml of a study, or else from the benchmark's @Param annotations.
 perSuite:
   roundtrip: {transports: &transports [tcp-nio, aeron-udp, aeron-ipc], sizes: 32}
   batch: {transports: *transports, sizes: 32}
@@ -17,21 +17,9 @@ perSuite:
     sizes: 32
     jmh: -r 2s -p sends=batched # host stalls affect mean throughput more than median latency
   baseline: {sizes: 32, rounds: 4}
-  connections: {rounds: 4}
-  ConnectionBenchmark.echoed:
-    jmh: -p connections=1,100,1000 # 10,000 connections take too long to open
   security:
     rounds: 4
     warmup: 4s # most of the JDK's TLS code is not yet compiled after one second
-  fanout: {jmh: -r 5s} # a slow subscriber must first fill its buffers
-  consensus: {rounds: 4, jmh: -r 2s}
-  failover: {rounds: 4, jmh: -r 4s} # two faults with the default election timeout
-  balancing: {jmh: -r 5s}
-  caching: {jmh: -r 5s}
-  compression:
-    impair: rate=10gbit # the benchmark lowers the rate until it finds the break-even
-    rounds: 4
-    jmh: -p congestion=cubic
 
   # A fork of less than 5 s sees too few losses. TCP gets Linux's default settings, whatever the host uses.
   losses:

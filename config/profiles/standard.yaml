@@ -12,6 +12,4 @@ perSuite:
   throughput:
     transports: *transports
     jmh: -p sends=each,batched
-  ConnectionBenchmark.echoed:
-    jmh: -p connections=1,100,1000,10000
   security: {warmup: 4s}

@@ -15,5 +15,3 @@ perSuite:
     sizes: *sizes
     jmh: -p sends=each,batched
   baseline: {sizes: *sizes}
-  ConnectionBenchmark.echoed:
-    jmh: -p connections=1,100,1000,10000

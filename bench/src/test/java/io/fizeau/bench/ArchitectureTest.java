@@ -62,7 +62,7 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("/test-classes-fast/"))
             .withImportOption(location -> !location.contains("/core/tck/"))
             .withImportOption(location -> !location.contains("/jmh_generated/"))
-            .importPackages("io.fizeau.core", "io.fizeau.transports", "io.fizeau.bench");
+            .importPackages("io.fizeau.core", "io.fizeau.transports", "io.fizeau.bench", "io.fizeau.studies");
 
     private static final JavaClasses RESULTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -183,6 +183,22 @@ class ArchitectureTest {
                 .allMatch(name ->
                         name.matches("io.fizeau.(bench.(engine|agent)|core.(host|random)|results.(run|compare)).*"
                                 + "|.*[.](RunResults|Metric|MetricValue)"));
+    }
+
+    @Test
+    void shouldLetNothingDependOnAStudy() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.fizeau.studies..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.fizeau.studies..")
+                .check(CLASSES);
+        slices().matching("io.fizeau.studies.(*)..")
+                .should()
+                .notDependOnEachOther()
+                .allowEmptyShould(true)
+                .check(CLASSES);
     }
 
     @Test

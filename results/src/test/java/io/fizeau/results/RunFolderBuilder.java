@@ -3,6 +3,8 @@ package io.fizeau.results;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.JarRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ public final class RunFolderBuilder {
 
     public RunFolderBuilder(final Path folder) {
         this.folder = folder;
-        manifest.put("schema", "fizeau.manifest/2")
+        manifest.put("schema", "fizeau.manifest/3")
                 .put("label", "test")
                 .put("complete", true)
                 .put("incompleteReason", "")
@@ -333,8 +335,19 @@ public final class RunFolderBuilder {
         return this;
     }
 
+    /** Adds a finding to the most recent fork. */
+    public RunFolderBuilder finding(final ForkFinding finding) {
+        ((ObjectNode) manifest.get("forks").get(index - 1))
+                .withArray("findings")
+                .addPOJO(finding);
+        return this;
+    }
+
     /** Writes the manifest and returns the run folder. */
     public Path write() {
+        if (!manifest.has("suites") && !manifest.path("topology").asText().equals(JarRows.TOPOLOGY)) {
+            manifest.set("suites", JSON.valueToTree(StoredSuites.ALL));
+        }
         manifest.putObject("rounds")
                 .put("planned", planned)
                 .put("finished", finished)

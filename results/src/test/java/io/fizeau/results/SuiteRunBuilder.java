@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class SuiteRunBuilder {
     }
 
     /** Adds a row whose primary metrics are their typical values times a factor. */
-    public SuiteRunBuilder row(Suite suite, Map<String, String> params, ToDoubleFunction<Metric> factor) {
+    public SuiteRunBuilder row(SuiteDescriptor suite, Map<String, String> params, ToDoubleFunction<Metric> factor) {
         Map<String, String> all = new HashMap<>(Map.of("transport", "tcp-nio", "messageBytes", "32"));
         all.putAll(params);
         String transport = all.getOrDefault("transport", "");
@@ -64,11 +64,11 @@ public final class SuiteRunBuilder {
         return this;
     }
 
-    public SuiteRunBuilder row(Suite suite, Map<String, String> params, double factor) {
+    public SuiteRunBuilder row(SuiteDescriptor suite, Map<String, String> params, double factor) {
         return row(suite, params, metric -> factor);
     }
 
-    private void fork(Suite suite, Map<String, String> params, int round, ToDoubleFunction<Metric> factor) {
+    private void fork(SuiteDescriptor suite, Map<String, String> params, int round, ToDoubleFunction<Metric> factor) {
         ObjectNode secondary = JsonNodeFactory.instance.objectNode();
         ObjectNode primary = result(1000, "ops/s");
         String distribution = suite.loop() == LoadModel.OPEN ? "response:" : "service:";

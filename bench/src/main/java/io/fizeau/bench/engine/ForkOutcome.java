@@ -1,8 +1,9 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param result the result, or null if the fork failed.
  * @param reason the cause of the failure in one line, or empty.
  * @param notes metadata about its setup.
+ * @param findings what the fork reported about itself.
  * @param serverMetadata the JVM metadata of a server that the fork started, or an empty map.
  * @param startedAt the start time.
  * @param endedAt the end time.
@@ -22,6 +24,7 @@ public record ForkOutcome(
         @Nullable RunResult result,
         String reason,
         Map<String, String> notes,
+        List<ForkFinding> findings,
         Map<String, String> serverMetadata,
         Instant startedAt,
         Instant endedAt) {
@@ -32,19 +35,19 @@ public record ForkOutcome(
 
     /** Returns whether the fork saw corruption, loss or a safety violation. Such a fork is never discarded. */
     public boolean hasViolation() {
-        return notes.containsKey(ForkEntry.DELIVERY_FAULT_NOTE) || notes.containsKey(ForkEntry.VIOLATION_NOTE);
+        return findings.stream().anyMatch(ForkFinding::violates);
     }
 
     /** Returns a copy with additional notes. */
     public ForkOutcome withNotes(final Map<String, String> extraNotes) {
         final Map<String, String> merged = new TreeMap<>(notes);
         merged.putAll(extraNotes);
-        return new ForkOutcome(result, reason, merged, serverMetadata, startedAt, endedAt);
+        return new ForkOutcome(result, reason, merged, findings, serverMetadata, startedAt, endedAt);
     }
 
     /** Returns a copy with another result, or else with the reason why there is none. */
     public ForkOutcome withResult(final @Nullable RunResult newResult, final String failure) {
-        return new ForkOutcome(newResult, failure, notes, serverMetadata, startedAt, endedAt);
+        return new ForkOutcome(newResult, failure, notes, findings, serverMetadata, startedAt, endedAt);
     }
 
     /** Returns the reason for the failure of a fork, iteration or slice that exceeded its timeout. */
@@ -55,6 +58,6 @@ public record ForkOutcome(
 
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
     public ForkOutcome asInterrupted() {
-        return new ForkOutcome(null, "interrupted", notes, serverMetadata, startedAt, Instant.now());
+        return new ForkOutcome(null, "interrupted", notes, findings, serverMetadata, startedAt, Instant.now());
     }
 }

@@ -11,7 +11,6 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
-import io.fizeau.transports.link.LaunchRole;
 import io.fizeau.transports.link.LinkClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -94,7 +93,8 @@ public final class ServerProcess implements BenchmarkServer {
             final LinkClient linkClient, final String spec, final String cpu, final ServerSettings settings) {
         final List<String> parameters = List.of(settings.idleMode().name(), settings.serviceTime(), cpu);
         return new ServerProcess(
-                linkClient.start(new LaunchRequest(LaunchRole.SERVER, 1, spec, parameters)), Optional.of(linkClient));
+                linkClient.start(new LaunchRequest(ServerLaunchRole.NAME, 1, spec, parameters)),
+                Optional.of(linkClient));
     }
 
     /**

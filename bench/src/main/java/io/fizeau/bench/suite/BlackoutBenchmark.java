@@ -10,7 +10,6 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.run.DisturbanceKind;
-import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
@@ -116,8 +115,8 @@ public class BlackoutBenchmark extends ImpairedParams {
                         "blackout:duration",
                         (double) (blackoutInterval.endNs() - blackoutInterval.startNs()) / NS_PER_MS,
                         "ms"),
-                SecondaryMetric.mean(Metrics.FIRST_DELIVERY, toMillis(recovery.firstDeliveryNs())),
-                SecondaryMetric.mean(Metrics.RECOVERY_TIME, toMillis(recovery.recoveryNs())),
+                SecondaryMetric.mean(TransportSuites.FIRST_DELIVERY, toMillis(recovery.firstDeliveryNs())),
+                SecondaryMetric.mean(TransportSuites.RECOVERY_TIME, toMillis(recovery.recoveryNs())),
                 SecondaryMetric.mean("blackout:priorRate", recovery.baselinePerSecond(), "1/s"),
                 SecondaryMetric.count(
                         "blackout:unrecovered", recovery.recoveryNs().isEmpty() ? 1 : 0))));

@@ -13,7 +13,8 @@ public abstract class ClientServerBenchmark extends PinnedBenchmark {
     @Param("process")
     public String server;
 
-    final TrialSettings settings(final String transport, final SendMode sendMode, final int messageBytes) {
+    /** Returns the settings of a trial with this benchmark's server and CPUs. */
+    protected final TrialSettings settings(final String transport, final SendMode sendMode, final int messageBytes) {
         return new TrialSettings(transport, sendMode, messageBytes, server, clientCpu, serverCpu);
     }
 }

@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.State;
  *
  * <p>It uses the same loops as {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
  * transport without security. {@code fizeau run} measures both in each round and reports the overhead, paired by round.
- * For the handshake cost, see {@link ConnectionBenchmark#setUp}.
+ * For the handshake cost, see the suite {@code connections}.
  */
 public class SecurityBenchmark extends BaseBenchmark {
     private static final int BATCH_SIZE = 100;

@@ -15,7 +15,8 @@ import org.openjdk.jmh.annotations.TearDown;
  */
 @State(Scope.Thread)
 public abstract class TrialBenchmark<T extends Trial> extends ClientServerBenchmark {
-    T trial;
+    /** The trial of this fork. */
+    public T trial;
 
     /** Resets the counters. */
     @Setup(Level.Iteration)

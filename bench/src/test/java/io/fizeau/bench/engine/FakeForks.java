@@ -1,7 +1,7 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.bench.agent.SliceTurn;
-import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Slices;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ final class FakeForks implements ForkLauncher {
         events.add("unsliced " + row.name());
         long startNs = nowNs;
         nowNs += warmUp.toNanos();
-        return outcome(result(row), "", Map.of(), startNs);
+        return outcome(result(row), "", Map.of(), List.of(), startNs);
     }
 
     @Override
@@ -72,9 +72,20 @@ final class FakeForks implements ForkLauncher {
         return new FakeMember(row, fate == null ? Fate.SUCCEEDS : fate);
     }
 
-    private ForkOutcome outcome(@Nullable RunResult result, String reason, Map<String, String> notes, long startNs) {
+    private ForkOutcome outcome(
+            @Nullable RunResult result,
+            String reason,
+            Map<String, String> notes,
+            List<ForkFinding> findings,
+            long startNs) {
         return new ForkOutcome(
-                result, reason, notes, Map.of(), Instant.EPOCH.plusNanos(startNs), Instant.EPOCH.plusNanos(nowNs));
+                result,
+                reason,
+                notes,
+                findings,
+                Map.of(),
+                Instant.EPOCH.plusNanos(startNs),
+                Instant.EPOCH.plusNanos(nowNs));
     }
 
     private RunResult result(PlannedRow row) {
@@ -187,14 +198,16 @@ final class FakeForks implements ForkLauncher {
         @Override
         public ForkOutcome outcome() {
             Map<String, String> notes = switch (fate) {
-                case CORRUPTS -> Map.of(ForkEntry.DELIVERY_FAULT_NOTE, "corrupt", Slices.DISTORTION_NOTE, "true");
-                case IS_DISTORTED -> Map.of(Slices.DISTORTION_NOTE, "true");
+                case CORRUPTS, IS_DISTORTED -> Map.of(Slices.DISTORTION_NOTE, "true");
                 case REFUSES_SLICES -> Map.of(Slices.UNSLICED_NOTE, "refused");
                 default -> Map.of();
             };
+            List<ForkFinding> findings =
+                    fate == Fate.CORRUPTS ? List.of(ForkFinding.deliveryFault("corrupt")) : List.of();
             return fate == Fate.SUCCEEDS && hasExited
-                    ? FakeForks.this.outcome(result(row), "", notes, startNs)
-                    : FakeForks.this.outcome(null, abortReason.isEmpty() ? fate.name() : abortReason, notes, startNs);
+                    ? FakeForks.this.outcome(result(row), "", notes, findings, startNs)
+                    : FakeForks.this.outcome(
+                            null, abortReason.isEmpty() ? fate.name() : abortReason, notes, findings, startNs);
         }
 
         @Override

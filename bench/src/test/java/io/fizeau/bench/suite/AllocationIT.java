@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -34,10 +31,17 @@ class AllocationIT {
     }
 
     static Stream<String> benchmarks() {
-        return Suites.builtIn().stream()
-                .map(Suite::benchmark)
+        return BuiltInSuites.all().stream()
+                .map(suite -> suite.descriptor().benchmark())
                 .distinct()
                 .filter(EXCLUDED.asPredicate().negate());
+    }
+
+    /** Returns the benchmarks in which client and server each send once per message. */
+    static Stream<String> echoBenchmarks() {
+        return benchmarks()
+                .filter(Pattern.compile("RoundTripBenchmark.closed$|OpenLoop|echoed|published")
+                        .asPredicate());
     }
 
     @ParameterizedTest
@@ -50,13 +54,7 @@ class AllocationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "RoundTripBenchmark.closed",
-                "OpenLoopBenchmark.offered",
-                "ConnectionBenchmark.echoed",
-                "FanOutBenchmark.published"
-            })
+    @MethodSource("echoBenchmarks")
     void shouldReportLayerAllocation(final String benchmark) throws RunnerException {
         final RunResult result = run(benchmark, "faulty?allocate=" + BYTES);
 

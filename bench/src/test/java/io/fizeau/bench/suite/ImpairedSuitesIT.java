@@ -1,43 +1,15 @@
 package io.fizeau.bench.suite;
 
-import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.suite.Metrics;
-import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
-@Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("full")
-class ImpairedSuitesIT {
-    private static final String LINK = "tun";
-
-    @TempDir
-    private Path directory;
-
-    private Map<String, Double> rows = new LinkedHashMap<>();
-    private Map<String, String> notes = new LinkedHashMap<>();
-
-    @BeforeAll
-    static void assumeLinkAvailable() {
-        assumeTun();
-    }
+class ImpairedSuitesIT extends ImpairedJmhRuns {
 
     @Test
     void shouldMeasureTcpLossRecovery() throws Exception {
@@ -121,31 +93,6 @@ class ImpairedSuitesIT {
 
     @Tag("alone")
     @Test
-    void shouldFindCompressionBreakEvenBandwidth() throws Exception {
-        run(
-                "CompressionBenchmark.oneWay",
-                500,
-                "transport=tcp-nio+zstd?level=19",
-                "data=text",
-                "impair=rate=100mbit",
-                "congestion=cubic");
-
-        assertThat(rows.get("compression:ratio")).isBetween(2.0, 3.5);
-        final double computed = rows.get("compression:predictedBreakEven");
-        assertThat(rows.get("compression:latencyBreakEven")).isLessThan(computed);
-        assertThat(rows.get("compression:breakEven")).isBetween(computed / 3, computed * 3);
-    }
-
-    @Test
-    void shouldNeverBreakEvenWithIncompressibleData() throws Exception {
-        run("CompressionBenchmark.oneWay", 200, "transport=tcp-nio+lz4", "data=1", "impair=rate=100mbit");
-
-        assertThat(rows.get("compression:breakEven")).isZero();
-        assertThat(MetricValue.of(Metrics.BREAK_EVEN, 0).text()).isEqualTo("never");
-    }
-
-    @Tag("alone")
-    @Test
     void shouldMeasureRecoveryTimeAfterBlackout() throws Exception {
         // After a thread was preempted, its backlog is delivered in a burst, which distorts the rate before the
         // blackout. Retry such runs.
@@ -179,42 +126,5 @@ class ImpairedSuitesIT {
         final JsonNode all =
                 new ObjectMapper().readTree(directory.resolve("notes.json").toFile());
         return all.path(name).asText();
-    }
-
-    private void run(final String benchmark, final int milliseconds, final String... params) throws Exception {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                // Another JMH may run on this machine.
-                "-Djmh.ignoreLock=true",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ImpairedRun.class.getName(),
-                LINK,
-                benchmark,
-                directory.resolve("notes.json").toString(),
-                Integer.toString(milliseconds)));
-        command.addAll(List.of(params));
-        final Path out = directory.resolve("out.txt");
-        final Process process = NetworkNamespace.start(
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(out.toFile()));
-        try {
-            assertThat(process.waitFor(150, TimeUnit.SECONDS))
-                    .as("terminates in time")
-                    .isTrue();
-        } finally {
-            process.destroyForcibly();
-        }
-        final String text = Files.readString(out);
-        assertThat(process.exitValue()).as(text).isZero();
-        for (final String line : text.lines().toList()) {
-            final String[] tokens = line.split(" ", 3);
-            if (tokens.length == 3 && tokens[0].equals("row")) {
-                rows.put(tokens[1], Double.valueOf(tokens[2]));
-            } else if (tokens.length == 3 && tokens[0].equals("note")) {
-                notes.put(tokens[1], tokens[2]);
-            }
-        }
-        System.out.println(benchmark + ' ' + List.of(params) + '\n' + text);
     }
 }

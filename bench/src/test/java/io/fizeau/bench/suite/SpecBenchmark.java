@@ -3,10 +3,8 @@ package io.fizeau.bench.suite;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
-import io.fizeau.results.suite.SuitePlan;
-import io.fizeau.results.suite.SuiteProvider;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
@@ -43,13 +41,13 @@ public class SpecBenchmark {
     public static final class Provider implements SuiteProvider {
         @Override
         public List<Suite> suites() {
-            return List.of(Suite.builder("specs", "SpecBenchmark.parse", "Reading a spec string", SuitePlan.STANDARD)
+            return List.of(new Suite(SuiteDescriptor.builder("specs", "SpecBenchmark.parse", "Reading a spec string")
                     .primary(Metrics.TIME)
                     .table(
                             "to read: the mean time for one spec string.",
                             SuiteColumn.of("to read", Metrics.TIME),
                             SuiteColumn.of(Metric.descriptive("characters", "#")))
-                    .build());
+                    .build()));
         }
     }
 }

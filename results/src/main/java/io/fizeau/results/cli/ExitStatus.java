@@ -65,10 +65,10 @@ public final class ExitStatus {
         };
     }
 
-    /** A sweep ends at failing rates by design, so its failed forks count only if they saw a delivery fault. */
+    /** A sweep ends at failing rates by design, so its failed forks count only if they saw a violation. */
     private static Optional<String> failure(final Manifest manifest) {
-        if (manifest.forks().stream().anyMatch(fork -> fork.notes().containsKey(ForkEntry.DELIVERY_FAULT_NOTE))) {
-            return Optional.of("a transport violated its guarantees of delivery");
+        if (manifest.forks().stream().anyMatch(ForkEntry::hasViolation)) {
+            return Optional.of("a transport or protocol violated its guarantees");
         }
         if (manifest.sweep().isPresent()) {
             return manifest.sweep().get().brackets().stream().anyMatch(bracket -> bracket.sustainedPerSecond() == 0)

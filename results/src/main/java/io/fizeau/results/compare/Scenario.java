@@ -2,7 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.RowKey;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,11 @@ import java.util.stream.Collectors;
  * @param members the rows in planned order.
  */
 public record Scenario(
-        Suite suite, RowKey key, Map<String, String> labels, String comparedParameter, List<ScenarioMember> members) {
+        SuiteDescriptor suite,
+        RowKey key,
+        Map<String, String> labels,
+        String comparedParameter,
+        List<ScenarioMember> members) {
 
     /** Returns the shared parameters that a reader needs, such as {@code 32 B, link delay=20ms}; may be empty. */
     public String title() {

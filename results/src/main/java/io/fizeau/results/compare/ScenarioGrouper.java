@@ -14,9 +14,8 @@ import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
-import io.fizeau.results.suite.SuitePlan;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,14 +58,14 @@ final class ScenarioGrouper {
      */
     static List<Scenario> group(final Run run, final String baseline) {
         final ScenarioGrouper grouper = new ScenarioGrouper(run, baseline);
-        final Map<Suite, Map<RowKey, List<Row>>> bySuite = new LinkedHashMap<>();
+        final Map<SuiteDescriptor, Map<RowKey, List<Row>>> bySuite = new LinkedHashMap<>();
         for (final Row row : run.rows()) {
-            final Suite suite = grouper.suite(row);
+            final SuiteDescriptor suite = grouper.suite(row);
             bySuite.computeIfAbsent(suite, key -> new LinkedHashMap<>())
                     .computeIfAbsent(grouper.scenarioKey(suite, row), key -> new ArrayList<>())
                     .add(row);
         }
-        final List<Suite> order = run.suites();
+        final List<SuiteDescriptor> order = run.manifest().suites();
         final List<Scenario> allScenarios = bySuite.entrySet().stream()
                 .sorted(Comparator.comparingInt(
                         suite -> order.contains(suite.getKey()) ? order.indexOf(suite.getKey()) : order.size()))
@@ -88,13 +87,13 @@ final class ScenarioGrouper {
     }
 
     /** Returns the row's suite, or a descriptor that is derived from JMH's mode and unit. */
-    private Suite suite(final Row row) {
+    private SuiteDescriptor suite(final Row row) {
         return row.suite().orElseGet(() -> {
             final boolean isCompared = run.hasManifest()
                     && !(row.key().variant().isEmpty() && row.key().transport().isEmpty());
             final String name = isCompared ? row.key().simpleName() : "";
-            return Suite.builder(name, name, name, SuitePlan.STANDARD)
-                    .compares(isCompared ? Suite.TRANSPORT : "")
+            return SuiteDescriptor.builder(name, name, name)
+                    .compares(isCompared ? SuiteDescriptor.TRANSPORT : "")
                     .primary(RowMetrics.primaryMetrics(row).toArray(Metric[]::new))
                     .table(
                             "",
@@ -104,16 +103,16 @@ final class ScenarioGrouper {
         });
     }
 
-    private String comparedParameter(final Suite suite) {
+    private String comparedParameter(final SuiteDescriptor suite) {
         return plan.variants().isEmpty() ? suite.comparedParameter() : Variant.PARAMETER;
     }
 
-    private String comparedValue(final Suite suite, final Row row) {
+    private String comparedValue(final SuiteDescriptor suite, final Row row) {
         return row.key().param(comparedParameter(suite));
     }
 
     /** Returns the benchmark and parameters that a row has in common with all other rows of its scenario. */
-    private RowKey scenarioKey(final Suite suite, final Row row) {
+    private RowKey scenarioKey(final SuiteDescriptor suite, final Row row) {
         if (comparedValue(suite, row).isEmpty()) {
             return new RowKey("", Map.of());
         }
@@ -123,7 +122,7 @@ final class ScenarioGrouper {
         final String variantTransport =
                 plan.variant(row.key().variant()).map(Variant::transport).orElse("");
         if (!variantTransport.isEmpty() && row.key().transport().startsWith(variantTransport)) {
-            params.put(Suite.TRANSPORT, row.key().transport().substring(variantTransport.length()));
+            params.put(SuiteDescriptor.TRANSPORT, row.key().transport().substring(variantTransport.length()));
         }
         params.values().removeIf(String::isEmpty);
         return new RowKey(row.key().benchmark(), params);
@@ -133,20 +132,20 @@ final class ScenarioGrouper {
      * Returns the qualifiers: parameters such as the congestion control, which refine the compared parameter. They
      * apply only if that parameter differs between the compared rows.
      */
-    private List<String> qualifiers(final Suite suite) {
+    private List<String> qualifiers(final SuiteDescriptor suite) {
         final boolean transportsDiffer =
                 plan.variants().stream().map(Variant::transport).distinct().count() > 1;
         return plan.variants().isEmpty()
                         || (transportsDiffer
-                                && suite.comparedParameter().equals(Suite.TRANSPORT)
+                                && suite.comparedParameter().equals(SuiteDescriptor.TRANSPORT)
                                 && suite.effectParameters().isEmpty())
                 ? suite.qualifiers()
                 : List.of();
     }
 
-    private Stream<Scenario> scenariosOfSuite(final Suite suite, final Map<RowKey, List<Row>> groups) {
+    private Stream<Scenario> scenariosOfSuite(final SuiteDescriptor suite, final Map<RowKey, List<Row>> groups) {
         final Set<String> titleParameters =
-                new LinkedHashSet<>(List.of(SIZE_PARAM, RATE_PARAM, IMPAIR_PARAM, Suite.TRANSPORT));
+                new LinkedHashSet<>(List.of(SIZE_PARAM, RATE_PARAM, IMPAIR_PARAM, SuiteDescriptor.TRANSPORT));
         titleParameters.addAll(suite.scenarioParameters());
         titleParameters.addAll(RowNames.differingParams(
                 groups.keySet().stream().map(RowKey::params).toList()));
@@ -178,12 +177,12 @@ final class ScenarioGrouper {
             case RATE_PARAM ->
                 (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value) + " msg/s";
             case IMPAIR_PARAM -> "link " + value;
-            case Suite.TRANSPORT -> value;
+            case SuiteDescriptor.TRANSPORT -> value;
             default -> name + '=' + value;
         };
     }
 
-    private List<Row> sorted(final Suite suite, final List<Row> rows) {
+    private List<Row> sorted(final SuiteDescriptor suite, final List<Row> rows) {
         Comparator<Row> order =
                 Comparator.comparing(row -> comparedValue(suite, row), valueOrder(comparedParameter(suite)));
         for (final String qualifier : qualifiers(suite)) {
@@ -197,7 +196,7 @@ final class ScenarioGrouper {
         final List<String> plannedValues = switch (parameter) {
             case Variant.PARAMETER ->
                 plan.variants().stream().map(Variant::name).toList();
-            case Suite.TRANSPORT ->
+            case SuiteDescriptor.TRANSPORT ->
                 run.manifest().transports().stream()
                         .map(ManifestTransport::spec)
                         .toList();
@@ -209,7 +208,7 @@ final class ScenarioGrouper {
                 .thenComparing(RowNames::compareNaturally);
     }
 
-    private String memberName(final Suite suite, final Row row) {
+    private String memberName(final SuiteDescriptor suite, final Row row) {
         final String value = comparedValue(suite, row);
         if (value.isEmpty()) {
             return rowNames.fullName(row.key());
@@ -226,15 +225,15 @@ final class ScenarioGrouper {
     }
 
     /** Returns what a qualifier adds to a row's name; nothing for its neutral value. */
-    private static String qualifierText(final Suite suite, final String name, final String value) {
+    private static String qualifierText(final SuiteDescriptor suite, final String name, final String value) {
         if (suite.effectParameters().contains(name)) {
-            return value.equals(Suite.NONE) ? "" : name + '=' + value;
+            return value.equals(SuiteDescriptor.NONE) ? "" : name + '=' + value;
         }
         return value.equals(HOST_DEFAULT) ? "" : value;
     }
 
     /** Returns the row's baseline, or empty if it has none or is itself the baseline. */
-    private Optional<Row> baseline(final Suite suite, final Row row, final List<Row> scenario) {
+    private Optional<Row> baseline(final SuiteDescriptor suite, final Row row, final List<Row> scenario) {
         // Without a manifest it is unknown which forks belong to one round.
         if (!run.hasManifest() || comparedValue(suite, row).isEmpty()) {
             return Optional.empty();
@@ -265,12 +264,12 @@ final class ScenarioGrouper {
     }
 
     /** Returns whether a row is compared with the same row without its qualifiers. */
-    private boolean showsEffect(final Suite suite, final Row row) {
+    private boolean showsEffect(final SuiteDescriptor suite, final Row row) {
         return plan.variants().isEmpty() && suite.hasEffect(row.key().params());
     }
 
     /** Returns the rules that select baseline rows, in order of priority. */
-    private Stream<Predicate<Row>> baselineRules(final Suite suite, final Row row, final Row firstRow) {
+    private Stream<Predicate<Row>> baselineRules(final SuiteDescriptor suite, final Row row, final Row firstRow) {
         final List<Predicate<Row>> rules = new ArrayList<>();
         rules.add(other -> comparedValue(suite, other).equals(selectedBaseline));
         rules.add(other -> memberName(suite, other).equals(selectedBaseline));

@@ -140,7 +140,7 @@ public final class ForkMetrics {
      * {@link #JVM_ALLOCATION}.
      */
     static boolean hasLoadGenerator(final ForkResult fork) {
-        return Stream.of("client:cpu.norm", "server:messages", "balancing:mean")
+        return Stream.of("client:cpu.norm", "server:messages", "service:max")
                 .anyMatch(label -> fork.secondary(label).isPresent());
     }
 

@@ -7,7 +7,6 @@ import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.Metrics;
 import java.util.Arrays;
 import java.util.List;
 
@@ -75,8 +74,8 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         if (!isPresent()) {
             return NumberFormats.NONE;
         }
-        if ((value == 0 || forks.max() == 0) && metric.id().equals(Metrics.BREAK_EVEN.id())) {
-            return "never";
+        if ((value == 0 || forks.max() == 0) && !metric.zeroText().isEmpty()) {
+            return metric.zeroText();
         }
         // A comparison raises smaller values to the metric's floor.
         final boolean isRaised = value == metric.floor() && forks.max() < value;

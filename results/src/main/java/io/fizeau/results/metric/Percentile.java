@@ -4,7 +4,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.suite.FanOutMetrics;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
 import java.util.Optional;
 
@@ -79,8 +79,7 @@ public record Percentile(String latencyName, String percentileName) implements F
                             > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100
                     || isUnbounded(fork);
         }
-        final boolean isFromIntendedTime =
-                latencyName.equals(RESPONSE) || latencyName.equals(FanOutMetrics.ANY_SUBSCRIBER);
+        final boolean isFromIntendedTime = latencyName.equals(RESPONSE) || latencyName.equals(Metrics.RECEIVER);
         return isFromIntendedTime && (OpenLoopMetrics.isCensored(fork, percentileName) || isUnbounded(fork));
     }
 

@@ -1,40 +1,36 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.suite.FanOutMetrics;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 
 /**
- * Reads whether the subscribers of a fan-out kept up with the publisher. The send rate does not show this, because
- * buffers accept messages for seconds. Every method returns false for a fork of another benchmark. Stateless.
+ * Reads whether the receivers of an open loop kept up with the sender. Every method returns false for a fork that
+ * reports no {@link Metrics#STANDING_QUEUE}. Stateless.
  */
 public final class Saturation {
+
+    /** The longest standing queue of a sustainable load, as a fraction of the iteration time. */
+    public static final double MAX_STANDING_QUEUE = 0.01;
+
     private Saturation() {}
 
-    /** Returns whether the measured subscribers fell behind, so that their latency grows with the fork's duration. */
+    /** Returns whether the measured receivers fell behind, so that their latency grows with the fork's duration. */
     public static boolean isSaturated(final ForkResult fork) {
-        return hasQueue(fork, FanOutMetrics.STANDING_QUEUE);
+        return hasQueue(fork, Metrics.STANDING_QUEUE);
     }
 
-    /** Returns whether the fork is saturated and its server waits for a slow subscriber. Saturation is then a result, not an error. */
+    /** Returns whether the fork is saturated and its server waits for a slow receiver. That is a result, not an error. */
     public static boolean isHeldBack(final ForkResult fork) {
-        return isSaturated(fork)
-                && fork.secondary(FanOutMetrics.SLOW_LOSSLESS_QUEUE.id()).isPresent();
-    }
-
-    /** Returns whether the slow subscriber fell behind, but buffers absorbed its whole backlog. */
-    public static boolean isSlowSubscriberHidden(final ForkResult fork) {
-        return (hasQueue(fork, FanOutMetrics.SLOW_LOSSLESS_QUEUE) || hasQueue(fork, FanOutMetrics.SLOW_LOSSY_QUEUE))
-                && !isSaturated(fork)
-                && ForkMetrics.count(fork, FanOutMetrics.SLOW_LOST.id()) == 0;
+        return isSaturated(fork) && fork.secondary(Metrics.BLOCKING_QUEUE.id()).isPresent();
     }
 
     /** Returns whether a longer fork would have higher latencies, because a queue that cannot drop was growing. */
     static boolean isLatencyUnbounded(final ForkResult fork) {
-        return isSaturated(fork) || hasQueue(fork, FanOutMetrics.SLOW_LOSSLESS_QUEUE);
+        return isSaturated(fork) || hasQueue(fork, Metrics.BLOCKING_QUEUE);
     }
 
     private static boolean hasQueue(final ForkResult fork, final Metric queue) {
-        return ForkMetrics.secondary(fork, queue.id()) > FanOutMetrics.MAX_STANDING_QUEUE;
+        return ForkMetrics.secondary(fork, queue.id()) > MAX_STANDING_QUEUE;
     }
 }

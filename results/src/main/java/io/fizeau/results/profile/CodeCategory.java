@@ -32,7 +32,9 @@ public enum CodeCategory {
         if (stack.stream().noneMatch(StackFrames::isJava)) {
             return JVM;
         }
-        if (owner.startsWith("io.fizeau.bench.") || owner.startsWith("org.openjdk.jmh.")) {
+        if (owner.startsWith("io.fizeau.bench.")
+                || owner.startsWith("io.fizeau.studies.")
+                || owner.startsWith("org.openjdk.jmh.")) {
             return HARNESS;
         }
         if (!StackFrames.isJava(stack.get(stack.size() - 1))) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** The report section with the manifest, except for the forks, which {@link OrderSection} shows. Stateless. */
 final class ManifestSection {
-    private static final Set<String> OMITTED_FIELDS = Set.of("forks", "schema");
+    private static final Set<String> OMITTED_FIELDS = Set.of("forks", "schema", "suites");
 
     private ManifestSection() {}
 

@@ -6,7 +6,7 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.ClusterMetrics;
+import io.fizeau.results.suite.EventTimeline;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepTable;
@@ -91,8 +91,8 @@ public final class RunReport {
                     }
                     table.summary(suite).forEach(page::paragraph);
                     TrendCharts.of(evaluation, scenarios, palette).forEach(page::chart);
-                    if (suite.metrics().contains(ClusterMetrics.AVAILABILITY)) {
-                        AvailabilityCharts.of(evaluation, scenarios, palette).forEach(page::chart);
+                    for (final EventTimeline timeline : suite.timelines()) {
+                        EventCharts.of(timeline, evaluation, scenarios, palette).forEach(page::chart);
                     }
                     final String plot = RatioPlot.svg(table, scenarios, palette, "");
                     if (!plot.isEmpty()) {

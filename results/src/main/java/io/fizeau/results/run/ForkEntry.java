@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,12 +13,20 @@ import java.util.Map;
  * @param ok false if the fork failed.
  * @param reason the failure reason, otherwise empty.
  * @param notes additional metadata, such as the CPU affinity.
+ * @param findings what the fork reported about itself, also if it failed.
  */
 public record ForkEntry(
-        int index, int round, String file, RowKey key, boolean ok, String reason, Map<String, String> notes) {
-    /** The note of a fork in which the transport corrupted a message, or violated its guarantees of delivery. */
-    public static final String DELIVERY_FAULT_NOTE = "deliveryFault";
+        int index,
+        int round,
+        String file,
+        RowKey key,
+        boolean ok,
+        String reason,
+        Map<String, String> notes,
+        List<ForkFinding> findings) {
 
-    /** The name of the fork note that describes a violation of linearizability. */
-    public static final String VIOLATION_NOTE = "linearizabilityViolation";
+    /** Returns whether the fork saw corruption, loss or a safety violation. */
+    public boolean hasViolation() {
+        return findings.stream().anyMatch(ForkFinding::violates);
+    }
 }

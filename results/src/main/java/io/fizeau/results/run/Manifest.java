@@ -1,6 +1,6 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param forks the forks in execution order.
  * @param stopping the stopping rule of a sequential run; empty for a fixed number of rounds.
  * @param sweep the goal and result of a sweep; empty for any other run.
- * @param suites the suites of plug-ins, excluding the built-in suites.
+ * @param suites the descriptors of the benchmarks, in display order.
  * @param server the server's JVM, in the same form as {@code jvm}.
  * @param impairment the emulated links and the emulation method; {@code none} or empty if there were none.
  * @param comparison the baseline and the variants that the run compares.
@@ -51,12 +51,12 @@ public record Manifest(
         List<ForkEntry> forks,
         Optional<StoppingStatus> stopping,
         Optional<SweepResult> sweep,
-        List<Suite> suites,
+        List<SuiteDescriptor> suites,
         Map<String, String> server,
         String impairment,
         ComparisonPlan comparison) {
     /** The only supported schema. */
-    public static final String SCHEMA = "fizeau.manifest/2";
+    public static final String SCHEMA = "fizeau.manifest/3";
 
     /**
      * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local
@@ -75,5 +75,12 @@ public record Manifest(
     /** Returns whether the run compared the benchmarks of a user's jars, none of which belongs to a suite. */
     public boolean isJarRun() {
         return topology.equals(JarRows.TOPOLOGY);
+    }
+
+    /** Returns the descriptor of a row's benchmark; empty for a benchmark of another project. */
+    public Optional<SuiteDescriptor> suite(final RowKey key) {
+        return suites.stream()
+                .filter(suite -> suite.containsBenchmark(key.benchmark()))
+                .findFirst();
     }
 }

@@ -11,7 +11,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fizeau.results.document.Json;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.DescriptorCatalog;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ final class ManifestReader {
 
     /** Returns a placeholder for a run without a manifest. */
     static Manifest placeholder(final String label, final String reason) {
-        return manifest(MissingNode.getInstance(), label, reason.isEmpty(), reason, List.of());
+        return manifest(MissingNode.getInstance(), label, reason.isEmpty(), reason, DescriptorCatalog.installed());
     }
 
     private static Manifest manifest(
@@ -44,7 +45,7 @@ final class ManifestReader {
             final String label,
             final boolean complete,
             final String incompleteReason,
-            final List<Suite> suites) {
+            final List<SuiteDescriptor> suites) {
         return new Manifest(
                 label,
                 complete,
@@ -134,14 +135,14 @@ final class ManifestReader {
     }
 
     /** Skips suites that cannot be parsed. Their rows are treated as having no suite. */
-    private static List<Suite> suites(final JsonNode array, final RunFiles files) {
-        final List<Suite> suites = new ArrayList<>();
+    private static List<SuiteDescriptor> suites(final JsonNode array, final RunFiles files) {
+        final List<SuiteDescriptor> suites = new ArrayList<>();
         for (final JsonNode node : array) {
             if (!node.isObject()) {
                 throw files.file("manifest.json").invalid("is damaged: each entry of \"suites\" must be an object");
             }
             try {
-                suites.add(Json.MAPPER.treeToValue(node, Suite.class));
+                suites.add(Json.MAPPER.treeToValue(node, SuiteDescriptor.class));
             } catch (final JsonProcessingException e) {
                 files.ignored().add("suite '" + text(node, "label") + "'", "invalid definition");
             }
@@ -189,8 +190,21 @@ final class ManifestReader {
                     new RowKey(text(node, "benchmark"), textMap(node.path("params"))),
                     text(node, "status").equals("OK"),
                     text(node, "reason"),
-                    textMap(node.path("notes"))));
+                    textMap(node.path("notes")),
+                    node.path("findings")
+                            .valueStream()
+                            .map(ManifestReader::finding)
+                            .toList()));
         }
         return List.copyOf(entries);
+    }
+
+    /** Reads an unknown impact as a violation, so that a damaged finding cannot leave its row valid. */
+    private static ForkFinding finding(final JsonNode node) {
+        final ForkImpact impact = Stream.of(ForkImpact.values())
+                .filter(each -> each.name().equals(text(node, "impact")))
+                .findFirst()
+                .orElse(ForkImpact.VIOLATION);
+        return new ForkFinding(text(node, "kind"), impact, text(node, "label"), text(node, "text"));
     }
 }

@@ -1,7 +1,6 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +14,7 @@ import java.util.function.Function;
  * @param forks in execution order, including failed ones.
  * @param suite the descriptor of the benchmark; empty for a benchmark of another project.
  */
-public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
-    /** Creates a row of a built-in suite, or of a benchmark without a suite. */
-    public Row(final RowKey key, final List<ForkResult> forks) {
-        this(
-                key,
-                forks,
-                Suites.builtIn().stream()
-                        .filter(suite -> suite.containsBenchmark(key.benchmark()))
-                        .findFirst());
-    }
+public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> suite) {
 
     /** Returns the successful forks in execution order. */
     public List<ForkResult> successfulForks() {

@@ -1,11 +1,8 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A parsed run: a run folder, a packed run, or a JMH JSON file of any project.
@@ -36,21 +33,6 @@ public record Run(
                 .filter(transport -> transport.spec().equals(key.transport()))
                 .findFirst()
                 .or(() -> manifest.transport(key.transport()));
-    }
-
-    /** Returns the built-in suites, followed by the plug-in suites of the manifest. */
-    public List<Suite> suites() {
-        return manifest.suites().isEmpty()
-                ? Suites.builtIn()
-                : Stream.concat(Suites.builtIn().stream(), manifest.suites().stream())
-                        .toList();
-    }
-
-    /** Returns the suite of a benchmark; empty for a benchmark of another project. */
-    public Optional<Suite> suite(final RowKey key) {
-        return suites().stream()
-                .filter(suite -> !manifest.isJarRun() && suite.containsBenchmark(key.benchmark()))
-                .findFirst();
     }
 
     /** Returns a key that is equal only for a run and its copies. A JMH JSON file is identified by its path. */

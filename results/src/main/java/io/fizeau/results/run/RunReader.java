@@ -2,7 +2,6 @@ package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Reads a run folder, a packed run or a JMH JSON file, tolerating partial data. A fork with a missing or corrupt file
@@ -137,7 +135,14 @@ public final class RunReader {
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());
             final ForkEntry failedEntry = new ForkEntry(
-                    entry.index(), entry.round(), entry.file(), entry.key(), false, problem, entry.notes());
+                    entry.index(),
+                    entry.round(),
+                    entry.file(),
+                    entry.key(),
+                    false,
+                    problem,
+                    entry.notes(),
+                    entry.findings());
             return new ForkResult(failedEntry, Optional.empty(), 0);
         }
     }
@@ -180,7 +185,7 @@ public final class RunReader {
                                 * result.primary().forks().size());
                 for (int forkIndex = 0; forkIndex < result.primary().forks().size(); forkIndex++) {
                     final ForkEntry entry =
-                            new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of());
+                            new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of(), List.of());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
                             .add(new ForkResult(entry, Optional.of(result), forkIndex));
                 }
@@ -218,13 +223,7 @@ public final class RunReader {
 
     private static List<Row> rows(final Map<RowKey, List<ForkResult>> forks, final Manifest manifest) {
         return forks.entrySet().stream()
-                .map(e -> new Row(
-                        e.getKey(),
-                        e.getValue(),
-                        Stream.concat(Suites.builtIn().stream(), manifest.suites().stream())
-                                .filter(suite -> !manifest.isJarRun()
-                                        && suite.containsBenchmark(e.getKey().benchmark()))
-                                .findFirst()))
+                .map(e -> new Row(e.getKey(), e.getValue(), manifest.suite(e.getKey())))
                 .toList();
     }
 }

@@ -7,7 +7,7 @@ public enum DefaultBaseline {
     /** The same transport without its layers and without security. */
     WITHOUT_LAYERS,
     /**
-     * The same transport with all qualifiers set to {@link Suite#NONE}, which shows their effect. The rows without
+     * The same transport with all qualifiers set to {@link SuiteDescriptor#NONE}, which shows their effect. The rows without
      * qualifiers are compared as with {@link #FIRST}.
      */
     WITHOUT_QUALIFIERS

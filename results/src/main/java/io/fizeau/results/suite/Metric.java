@@ -1,5 +1,8 @@
 package io.fizeau.results.suite;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Objects;
 
 /**
@@ -14,6 +17,7 @@ import java.util.Objects;
  * @param threshold the default equivalence margin, as a fraction greater than 0 and at most 1.
  * @param floor the value up to which smaller values are raised in a ratio, because they do not differ in practice; 0 for
  *     none.
+ * @param zeroText the word that tables print for a value of 0, such as {@code never}; empty to print the number.
  */
 public record Metric(
         String id,
@@ -23,7 +27,10 @@ public record Metric(
         MetricDirection better,
         Aggregation aggregation,
         double threshold,
-        double floor) {
+        double floor,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        String zeroText) {
     /** The equivalence margin of a metric that declares no other. */
     public static final double DEFAULT_THRESHOLD = 0.03;
 
@@ -35,6 +42,7 @@ public record Metric(
         Objects.requireNonNull(kind, "kind");
         Objects.requireNonNull(better, "better");
         Objects.requireNonNull(aggregation, "aggregation");
+        Objects.requireNonNull(zeroText, "zeroText");
         if (!(threshold > 0 && threshold <= 1)) {
             throw new IllegalArgumentException(
                     "metric " + id + ": threshold " + threshold + " must be greater than 0 and at most 1");
@@ -51,7 +59,8 @@ public record Metric(
                 MetricDirection.LOWER,
                 Aggregation.GEOMETRIC_MEAN,
                 DEFAULT_THRESHOLD,
-                0);
+                0,
+                "");
     }
 
     /** Declares a positive metric for which higher is better. */
@@ -64,32 +73,46 @@ public record Metric(
                 MetricDirection.HIGHER,
                 Aggregation.GEOMETRIC_MEAN,
                 DEFAULT_THRESHOLD,
-                0);
+                0,
+                "");
     }
 
     /** Declares a metric that is reported as the median over forks and never gets a verdict. */
     public static Metric descriptive(final String id, final String unit) {
         return new Metric(
-                id, id, unit, MetricKind.CENTRAL, MetricDirection.NEITHER, Aggregation.MEDIAN, DEFAULT_THRESHOLD, 0);
+                id,
+                id,
+                unit,
+                MetricKind.CENTRAL,
+                MetricDirection.NEITHER,
+                Aggregation.MEDIAN,
+                DEFAULT_THRESHOLD,
+                0,
+                "");
     }
 
     /** Returns a copy with another aggregation. */
     public Metric withAggregation(final Aggregation newAggregation) {
-        return new Metric(id, label, unit, kind, better, newAggregation, threshold, floor);
+        return new Metric(id, label, unit, kind, better, newAggregation, threshold, floor, zeroText);
     }
 
     /** Returns a copy with another default threshold. */
     public Metric withThreshold(final double newThreshold) {
-        return new Metric(id, label, unit, kind, better, aggregation, newThreshold, floor);
+        return new Metric(id, label, unit, kind, better, aggregation, newThreshold, floor, zeroText);
     }
 
     /** Returns a copy of another kind. */
     public Metric withKind(final MetricKind newKind) {
-        return new Metric(id, label, unit, newKind, better, aggregation, threshold, floor);
+        return new Metric(id, label, unit, newKind, better, aggregation, threshold, floor, zeroText);
     }
 
     /** Returns a copy with another floor. */
     public Metric withFloor(final double newFloor) {
-        return new Metric(id, label, unit, kind, better, aggregation, threshold, newFloor);
+        return new Metric(id, label, unit, kind, better, aggregation, threshold, newFloor, zeroText);
+    }
+
+    /** Returns a copy whose value 0 is printed as a word. */
+    public Metric withZeroText(final String text) {
+        return new Metric(id, label, unit, kind, better, aggregation, threshold, floor, text);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The built-in metrics. A derived metric is computed from JMH's primary result or from several secondary results. The
+ * The metrics that any suite may report. A derived metric is computed from JMH's primary result or from several secondary results. The
  * id of any other metric is the label of a secondary result.
  */
 public final class Metrics {
@@ -91,37 +91,6 @@ public final class Metrics {
     /** The payload rate at the receiver. */
     public static final Metric GOODPUT = higherIsBetter("goodput", "goodput", MBIT);
 
-    /** The time from the end of a blackout to the first delivery. */
-    public static final Metric FIRST_DELIVERY = lowerIsBetter("blackout:first", "first delivery", "ms");
-
-    /** The time from the end of a blackout until the delivery rate reaches 90% of the rate before the blackout. */
-    public static final Metric RECOVERY_TIME = lowerIsBetter("blackout:recovered", "recovery time", "ms");
-
-    /** The mean time to encode a message. */
-    public static final Metric ENCODE_TIME = lowerIsBetter("codec:encode", "encode time", NS);
-
-    /** The mean time to decode a message. */
-    public static final Metric DECODE_TIME = lowerIsBetter("codec:decode", "decode time", NS);
-
-    /** The mean time to encode, send, echo and decode a message. */
-    public static final Metric CODEC_ROUND_TRIP = lowerIsBetter("codec:roundTrip", "total time", NS);
-
-    /** The bandwidth below which compression increases goodput; 0 if it never does. */
-    public static final Metric BREAK_EVEN = higherIsBetter("compression:breakEven", "break-even bandwidth", MBIT)
-            .withFloor(1);
-
-    /** Payload bytes per byte on the link. */
-    public static final Metric COMPRESSION_RATIO = higherIsBetter("compression:ratio", "compression ratio", "B/B");
-
-    /** The mean time to compress a message. */
-    public static final Metric COMPRESS_TIME = lowerIsBetter("compression:in", "compression time", NS);
-
-    /** The mean time to decompress a message. */
-    public static final Metric DECOMPRESS_TIME = lowerIsBetter("compression:out", "decompression time", NS);
-
-    /** The mean time from the intended send time of a request to its response. */
-    public static final Metric MEAN_RESPONSE_TIME = lowerIsBetter("balancing:mean", "mean response time", NS);
-
     /** The speed of a replay, where 1 is the recorded speed. */
     public static final Metric REPLAY_SPEED = descriptive("replay:speed", "ratio");
 
@@ -131,18 +100,27 @@ public final class Metrics {
     /** The resolution of a trace's timestamps. It is reported only if that turns the trace into bursts. */
     public static final Metric REPLAY_RESOLUTION = descriptive("replay:resolution", NS);
 
-    static final Metric CLIENT_HEAP = cost("client:memory.heap", "client heap", "B/connection");
-    static final Metric CLIENT_OFF_HEAP = cost("client:memory.offHeap", "client off-heap memory", "B/connection");
-    static final Metric SERVER_HEAP = cost("server:memory.heap", "server heap", "B/connection");
-    static final Metric SERVER_OFF_HEAP = cost("server:memory.offHeap", "server off-heap memory", "B/connection");
-    static final Metric WIRE_BYTES = lowerIsBetter("wire:perPayloadByte", "wire bytes per payload byte", "B/B");
+    /**
+     * The queueing delay that every message in the last quarter of an iteration had, as a fraction of the iteration
+     * time. A benchmark reports it if buffers can hide an overload from the send rate.
+     */
+    public static final Metric STANDING_QUEUE = fraction("queue:standing");
+
+    /** The standing queue of a receiver that is not measured, and for which the server waits once its buffers are full. */
+    public static final Metric BLOCKING_QUEUE = fraction("queue:blocking");
+
+    /** The name of the distribution of the latency to each of several receivers, from the intended send time. */
+    public static final String RECEIVER = "receiver";
+
+    /** The bytes on the link per payload byte. */
+    public static final Metric WIRE_BYTES = lowerIsBetter("wire:perPayloadByte", "wire bytes per payload byte", "B/B");
 
     /** The percentiles of a latency distribution that are reported as metrics, in ascending order. */
     public static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9", "p99.99", "max");
 
     /** The latency distributions that benchmarks write as {@code distribution:percentile}. */
     private static final List<String> DISTRIBUTIONS =
-            List.of("response", "service", "send", "flight", "opened", "copy", "affected.estimated");
+            List.of("response", "service", "send", "flight", "affected.estimated");
 
     private static final List<Metric> COMMON = Stream.concat(
                     Stream.of(
@@ -192,24 +170,28 @@ public final class Metrics {
         return name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
     }
 
-    static Metric tail(final Metric metric) {
+    /** Returns a copy of a metric that describes the tail of a distribution. */
+    public static Metric tail(final Metric metric) {
         return metric.withKind(MetricKind.TAIL).withThreshold(TAIL_THRESHOLD);
     }
 
-    static Metric duration(final String id) {
+    /** Declares a time in nanoseconds for which lower is better. */
+    public static Metric duration(final String id) {
         return lowerIsBetter(id, id, NS);
     }
 
-    static Metric fraction(final String id) {
+    /** Declares a fraction that gets no verdict. */
+    public static Metric fraction(final String id) {
         return descriptive(id, FRACTION);
     }
 
-    static Metric total(final String id) {
+    /** Declares a count that is summed over forks. */
+    public static Metric total(final String id) {
         return lowerIsBetter(id, id, "#").withAggregation(Aggregation.SUM);
     }
 
     /** Declares a number of bytes. Less than one byte per message or connection is background noise. */
-    private static Metric cost(final String id, final String label, final String unit) {
+    public static Metric cost(final String id, final String label, final String unit) {
         return lowerIsBetter(id, label, unit)
                 .withKind(MetricKind.COST)
                 .withAggregation(Aggregation.MEDIAN)

@@ -1,4 +1,4 @@
-/** Suite descriptors: how each benchmark is planned, and its metrics and table columns. */
+/** The types that describe a suite to a reader of results: its metrics and table columns. */
 @NullMarked
 package io.fizeau.results.suite;
 

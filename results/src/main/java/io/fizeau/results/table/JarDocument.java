@@ -164,7 +164,7 @@ final class JarDocument {
                 for (final Finding finding : findings) {
                     final String name = names.name(member.key());
                     entries.add(
-                            finding.kind() == FindingKind.NOT_SLICED
+                            finding.kind().equals(FindingKind.NOT_SLICED)
                                     ? Map.entry(
                                             name,
                                             "not time-sliced, because "

@@ -7,7 +7,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.Summary;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +39,7 @@ final class MethodSummary {
                 .forEach(row -> row.successfulForks()
                         .forEach(fork -> (Slices.isSliced(fork) ? slicedSuites : unslicedSuites)
                                 .add(row.suite()
-                                        .map(Suite::label)
+                                        .map(SuiteDescriptor::label)
                                         .orElse(row.key().simpleName()))));
         if (slicedSuites.isEmpty()) {
             return "Not time-sliced: one fork at a time.";

@@ -20,8 +20,8 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -99,13 +99,13 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     }
 
     /** Returns whether no primary metric is a message latency, a time per operation or a throughput. */
-    private static boolean hasOwnMetrics(final Suite suite) {
+    private static boolean hasOwnMetrics(final SuiteDescriptor suite) {
         return Collections.disjoint(
                 suite.primaryMetrics(), List.of(Metrics.P50, Metrics.P99, Metrics.TIME, Metrics.THROUGHPUT));
     }
 
     /** Returns each fork's values of the suite's primary metrics. */
-    private static Grid suiteGrid(final Row row, final Suite suite) {
+    private static Grid suiteGrid(final Row row, final SuiteDescriptor suite) {
         final List<SuiteColumn> columns =
                 suite.primaryMetrics().stream().map(SuiteColumn::of).toList();
         final List<GridColumn> headings = new ArrayList<>(List.of(GridColumn.right("round")));

@@ -15,15 +15,17 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
-import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.suite.SuiteTotal;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,7 +78,7 @@ final class RunDocument {
         final ProfileTables profileTables = new ProfileTables(evaluation, isFull);
         final List<LabeledText> footerLines = new ArrayList<>();
         LabeledText.of("replay", replayCoverage()).forEach(footerLines::add);
-        LabeledText.of("history", checkedHistories()).forEach(footerLines::add);
+        footerLines.addAll(totals());
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
         if (isFull) {
             headerLines.addAll(header.lines());
@@ -141,28 +143,27 @@ final class RunDocument {
                 .toList();
     }
 
-    /** Returns the result of the linearizability checks, unless there were none or one has invalidated a row. */
-    private List<String> checkedHistories() {
-        final List<ForkResult> forks =
-                run.rows().stream().flatMap(row -> row.forks().stream()).toList();
-        final double commandCount = forks.stream()
-                .mapToDouble(fork -> ForkMetrics.count(fork, ClusterMetrics.CHECKED_COMMANDS.id()))
-                .sum();
-        final String unprobedTransports = forks.stream()
-                .filter(fork -> !fork.note(ClusterMetrics.NO_PROBE_NOTE).isEmpty())
-                .map(fork -> fork.entry().key().transport())
-                .distinct()
-                .collect(Collectors.joining(", "));
-        return commandCount > 0
-                        && forks.stream()
-                                .allMatch(fork ->
-                                        fork.note(ForkEntry.VIOLATION_NOTE).isEmpty())
-                ? List.of(
-                        "Linearizable: " + NumberFormats.count(commandCount) + " commands checked.",
-                        unprobedTransports.isEmpty()
-                                ? ""
-                                : "No client read from a deposed leader of " + unprobedTransports + '.')
-                : List.of();
+    /** Returns the totals of the suites, unless a violation contradicts them. */
+    private List<LabeledText> totals() {
+        if (run.manifest().forks().stream().anyMatch(ForkEntry::hasViolation)) {
+            return List.of();
+        }
+        final Map<SuiteTotal, Double> sums = new LinkedHashMap<>();
+        for (final Row row : run.rows()) {
+            for (final SuiteTotal total :
+                    row.suite().map(SuiteDescriptor::totals).orElse(List.of())) {
+                for (final ForkResult fork : row.successfulForks()) {
+                    sums.merge(total, ForkMetrics.count(fork, total.metric().id()), Double::sum);
+                }
+            }
+        }
+        final List<LabeledText> lines = new ArrayList<>();
+        sums.forEach((total, sum) -> {
+            if (sum > 0) {
+                lines.add(new LabeledText(total.label(), total.sentence().replace("{}", NumberFormats.count(sum))));
+            }
+        });
+        return lines;
     }
 
     private Optional<DocumentTable> testedComparisons() {
@@ -181,12 +182,13 @@ final class RunDocument {
 
     /** Returns one line for each kind of warning, with the text of the first affected row. */
     private List<String> warnings() {
-        final Map<FindingKind, Finding> examples = new EnumMap<>(FindingKind.class);
+        final Map<FindingKind, Finding> examples = new LinkedHashMap<>();
         members()
                 .flatMap(member -> evaluation.validity(member).findings().stream())
                 .filter(finding -> !finding.invalidates())
                 .forEach(finding -> examples.putIfAbsent(finding.kind(), finding));
         return examples.values().stream()
+                .sorted(Comparator.comparing(finding -> finding.kind().category()))
                 .map(finding -> rowNames(member -> evaluation.validity(member).has(finding.kind())) + ": "
                         + finding.text() + '.')
                 .toList();

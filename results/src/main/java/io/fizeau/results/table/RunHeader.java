@@ -10,7 +10,7 @@ import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ final class RunHeader {
         final Map<String, Integer> forksBySuite = new TreeMap<>();
         run.rows()
                 .forEach(row -> forksBySuite.merge(
-                        run.suite(row.key()).map(Suite::label).orElse(row.key().simpleName()),
+                        row.suite().map(SuiteDescriptor::label).orElse(row.key().simpleName()),
                         row.forks().size(),
                         Math::max));
         final int maxRounds = forksBySuite.values().stream().reduce(0, Math::max);

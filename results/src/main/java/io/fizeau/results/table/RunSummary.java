@@ -10,7 +10,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -48,7 +48,7 @@ final class RunSummary {
      * Returns the sentences. Within a suite, scenarios with a regression come first, then valid scenarios, then
      * scenarios with packet loss.
      */
-    List<String> sentences(final Predicate<Suite> suiteFilter) {
+    List<String> sentences(final Predicate<SuiteDescriptor> suiteFilter) {
         final List<String> sentences = new ArrayList<>();
         evaluation.scenarios().stream()
                 .filter(scenario -> !scenario.suite().title().isEmpty() && suiteFilter.test(scenario.suite()))

@@ -17,8 +17,8 @@ import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
     }
 
     /** Returns the sentences of {@link #summary()} that are about one suite. */
-    public List<String> summary(final Suite suite) {
+    public List<String> summary(final SuiteDescriptor suite) {
         return new RunSummary(evaluation).sentences(suite::equals);
     }
 

@@ -77,7 +77,7 @@ public final class SloTable implements CommandOutput {
                             RowMetrics.find(row.member.row(), limit.name()).isEmpty())) {
                 throw new ResultsException(
                         "--slo " + limit.text() + " cannot be checked: it applies to the latency of messages"
-                                + " in suites such as openloop, roundtrip, losses and fanout, and no such row of this run has a "
+                                + " in suites such as openloop, roundtrip and losses, and no such row of this run has a "
                                 + limit.name());
             }
         }

@@ -15,8 +15,8 @@ import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class SuiteTable {
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
-    private final Suite suite;
+    private final SuiteDescriptor suite;
     private final boolean isFull;
     private final List<ScenarioMember> members;
     private final List<GridColumn> gridColumns = new ArrayList<>();

@@ -226,7 +226,8 @@ final class SweepDocument {
             curve.setupValidity().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
             for (final SweepPoint point : curve.points()) {
                 point.validity().findings().stream()
-                        .filter(finding -> finding.invalidates() || finding.kind() == FindingKind.WARM_UP_UNSETTLED)
+                        .filter(finding ->
+                                finding.invalidates() || finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))
                         .forEach(finding -> notes.add(name + ", at " + formatRate(point.ratePerSecond()) + "/s: "
                                 + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
             }

@@ -80,7 +80,7 @@ public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Ob
     /** Returns the JSON form: kind, severity, values and text. */
     public Fields fields() {
         return new Fields()
-                .with("kind", kind)
+                .with("kind", kind.name())
                 .with("severity", severity)
                 .with("values", values)
                 .with("text", text());

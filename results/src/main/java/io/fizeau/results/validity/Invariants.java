@@ -81,8 +81,7 @@ final class Invariants {
     }
 
     private static Stream<Finding> durations(final ForkResult fork) {
-        final List<List<String>> chains = new ArrayList<>(
-                List.of(List.of("copy:max", "service:max"), List.of("failover:gap", "failover:maxGap")));
+        final List<List<String>> chains = new ArrayList<>();
         // Missing messages have no service time, so they shift the ranks of the response times.
         for (final String percentileName :
                 OpenLoopMetrics.missingCount(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {

@@ -36,7 +36,7 @@ public record Validity(List<Finding> findings) {
 
     /** Returns whether there is a finding of this kind, of any severity. */
     public boolean has(final FindingKind kind) {
-        return findings.stream().anyMatch(finding -> finding.kind() == kind);
+        return findings.stream().anyMatch(finding -> finding.kind().equals(kind));
     }
 
     /** Returns the validity that results from the findings of the selected kinds alone. */
@@ -72,7 +72,7 @@ public record Validity(List<Finding> findings) {
     public Fields columns() {
         return new Fields()
                 .with("valid", isValid())
-                .with("findings", kinds())
+                .with("findings", kinds().stream().map(FindingKind::name).toList())
                 .with("reasons", reasons())
                 .with("warnings", warnings());
     }

@@ -1,9 +1,12 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.RoundCounts;
@@ -12,9 +15,12 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TckOutcome;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,8 +34,7 @@ final class ValidityRules {
             ValidityRules::checkAvailability,
             ValidityRules::checkConformance,
             ValidityRules::checkSameJvm,
-            ClusterRules::findings,
-            ValidityRules::checkDelivery,
+            ValidityRules::checkReportedFindings,
             ValidityRules::checkFailedForks,
             ValidityRules::checkMissingForks,
             ValidityRules::checkEmptyForks,
@@ -37,7 +42,7 @@ final class ValidityRules {
             ValidityRules::checkEmptyIterations,
             ValidityRules::checkMessageLoss,
             LinkRules::findings,
-            FanOutRules::findings,
+            ValidityRules::checkSaturation,
             OpenLoopRules::findings,
             HostRules::spinningThreads,
             HostRules::noise,
@@ -51,15 +56,48 @@ final class ValidityRules {
     static List<Finding> findings(final Run run, final Row row) {
         return RULES.stream()
                 .flatMap(rule -> rule.apply(run, row))
-                .sorted(Comparator.comparing(finding -> finding.kind() == FindingKind.TCK_NOT_RUN))
+                .sorted(Comparator.comparing(finding -> finding.kind().equals(FindingKind.TCK_NOT_RUN)))
                 .toList();
     }
 
-    /** Invalidates a row with corruption or loss in any fork. Unlike other failures, a rare one is not the host's fault. */
-    private static Stream<Finding> checkDelivery(final Run run, final Row row) {
-        return notes(row, ForkEntry.DELIVERY_FAULT_NOTE)
-                .limit(1)
-                .map(fault -> Finding.invalid(FindingKind.DELIVERY_FAULT, fault));
+    /** Returns one finding for each kind that forks reported, with the text of the first. Violations come first. */
+    private static Stream<Finding> checkReportedFindings(final Run run, final Row row) {
+        final Map<FindingKind, List<ForkFinding>> reportsByKind = new LinkedHashMap<>();
+        for (final ForkResult fork : row.forks()) {
+            for (final ForkFinding report : fork.entry().findings()) {
+                if (fork.entry().ok() || report.violates()) {
+                    reportsByKind
+                            .computeIfAbsent(FindingKind.of(report), any -> new ArrayList<>())
+                            .add(report);
+                }
+            }
+        }
+        final int forkCount = row.successfulForks().size();
+        final List<Finding> findings = new ArrayList<>();
+        reportsByKind.forEach((kind, reports) -> {
+            final ForkFinding first = reports.get(0);
+            if (first.violates()) {
+                findings.add(0, Finding.invalid(kind, first.text()));
+            } else {
+                final boolean isInvalid = first.impact() == ForkImpact.DISTORTION
+                        && reports.size() > Finding.MAX_AFFECTED_FRACTION * forkCount;
+                findings.add(Finding.of(kind, isInvalid, first.text(), reports.size(), forkCount));
+            }
+        });
+        return findings.stream();
+    }
+
+    private static Stream<Finding> checkSaturation(final Run run, final Row row) {
+        final int forkCount = row.successfulForks().size();
+        final long overloadedCount = row.successfulForks().stream()
+                .filter(fork -> Saturation.isSaturated(fork) && !Saturation.isHeldBack(fork))
+                .count();
+        // Over an impaired link, a backlog is part of the result.
+        final boolean isInvalid =
+                overloadedCount > Finding.MAX_AFFECTED_FRACTION * forkCount && !LinkRules.isImpaired(row);
+        return overloadedCount == 0
+                ? Stream.empty()
+                : Stream.of(Finding.of(FindingKind.SATURATED, isInvalid, overloadedCount, forkCount));
     }
 
     private static Stream<Finding> checkFallbacks(final Run run, final Row row) {

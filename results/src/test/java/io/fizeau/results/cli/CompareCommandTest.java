@@ -311,9 +311,9 @@ class CompareCommandTest {
                 .isEqualTo("fizeau: " + empty
                         + ": is not a run folder: it contains neither manifest.json nor jmh/*.json\n");
         final Path newer = session("newer", 2, 1);
-        Files.writeString(newer.resolve("manifest.json"), "{\"schema\": \"fizeau.manifest/3\"}");
+        Files.writeString(newer.resolve("manifest.json"), "{\"schema\": \"fizeau.manifest/4\"}");
         assertThat(execute("compare", List.of(session("b", 3, 1), newer))).isEqualTo(2);
-        assertThat(err.toString()).contains("has schema \"fizeau.manifest/3\"").hasLineCount(1);
+        assertThat(err.toString()).contains("has schema \"fizeau.manifest/4\"").hasLineCount(1);
     }
 
     @Test

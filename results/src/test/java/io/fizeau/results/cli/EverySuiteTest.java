@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.StoredRuns;
+import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
 import io.fizeau.results.document.DocumentTable;
@@ -19,10 +20,8 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.SuiteColumn;
-import io.fizeau.results.suite.SuitePlan;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.table.RunTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the behaviour that every suite derives from its descriptor. New suites are covered automatically. */
 class EverySuiteTest {
-    private static final Suite PLUG_IN = Suite.builder("locks", "LockBenchmark.contended", "Locks", SuitePlan.STANDARD)
+    private static final SuiteDescriptor PLUG_IN = SuiteDescriptor.builder("locks", "LockBenchmark.contended", "Locks")
             .compares("lock")
             .primary(Metric.higherIsBetter("lock:fairness", "fairness", "points"))
             .build();
@@ -53,8 +52,8 @@ class EverySuiteTest {
     @TempDir
     private Path temp;
 
-    static Stream<Suite> suites() {
-        return Stream.concat(Suites.installed().stream(), Stream.of(PLUG_IN));
+    static Stream<SuiteDescriptor> suites() {
+        return Stream.concat(StoredSuites.ALL.stream(), Stream.of(PLUG_IN));
     }
 
     static Stream<Arguments> primaryMetrics() {
@@ -63,7 +62,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("primaryMetrics")
-    void shouldFailTheGateIfAVariantIsTenTimesWorse(Suite suite, Metric metric) {
+    void shouldFailTheGateIfAVariantIsTenTimesWorse(SuiteDescriptor suite, Metric metric) {
         Path run = variants(suite, tenTimesWorse(metric));
 
         CliOutcome outcome = execute("show", run, "--fail-on-regression");
@@ -88,7 +87,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("primaryMetrics")
-    void shouldFailTheGateIfARunIsTenTimesWorse(Suite suite, Metric metric) {
+    void shouldFailTheGateIfARunIsTenTimesWorse(SuiteDescriptor suite, Metric metric) {
         CliOutcome outcome = execute(
                 "compare",
                 run("base0", suite).row(suite, Map.of(), 1).write(),
@@ -111,7 +110,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("primaryMetrics")
-    void shouldFailTheGateIfAValueOfTheComparedParameterIsTenTimesWorse(Suite suite, Metric metric) {
+    void shouldFailTheGateIfAValueOfTheComparedParameterIsTenTimesWorse(SuiteDescriptor suite, Metric metric) {
         SuiteRunBuilder run = run("run", suite)
                 .row(suite, Map.of(suite.comparedParameter(), "a"), 1)
                 .row(suite, Map.of(suite.comparedParameter(), "b"), tenTimesWorse(metric));
@@ -127,7 +126,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("primaryMetrics")
-    void shouldNotPassTheGateOnNoiseThatCanHideARegression(Suite suite, Metric noisy) {
+    void shouldNotPassTheGateOnNoiseThatCanHideARegression(SuiteDescriptor suite, Metric noisy) {
         int[] round = {0};
         Path run = variants(suite, metric -> metric.equals(noisy) ? Math.pow(4, round[0]++ % 3 - 1) : 1);
 
@@ -140,7 +139,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("suites")
-    void shouldGateEveryColumnOfTheAbridgedTable(Suite suite) {
+    void shouldGateEveryColumnOfTheAbridgedTable(SuiteDescriptor suite) {
         SuiteRunBuilder builder = run("run", suite);
         builder.variant("old");
         builder.variant("new");
@@ -162,7 +161,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("suites")
-    void shouldFailTheGateIfOneForkOfTheCandidateFailed(Suite suite) {
+    void shouldFailTheGateIfOneForkOfTheCandidateFailed(SuiteDescriptor suite) {
         SuiteRunBuilder builder = run("run", suite);
         builder.variant("old");
         builder.variant("new");
@@ -183,7 +182,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("suites")
-    void shouldPassTheGateAndWriteTidyRecordsIfNothingChanged(Suite suite) throws IOException {
+    void shouldPassTheGateAndWriteTidyRecordsIfNothingChanged(SuiteDescriptor suite) throws IOException {
         Path run = variants(suite, metric -> 1);
 
         CliOutcome outcome = execute("show", run, "--fail-on-regression", "--format=json");
@@ -218,7 +217,7 @@ class EverySuiteTest {
 
     @Test
     void shouldRejectASuiteWithoutAPrimaryMetricThatCanGetAVerdict() {
-        Suite.SuiteBuilder suite = Suite.builder("future", "FutureBenchmark", "Future", SuitePlan.STANDARD);
+        SuiteDescriptor.DescriptorBuilder suite = SuiteDescriptor.builder("future", "FutureBenchmark", "Future");
 
         assertThatThrownBy(suite::build).hasMessage("suite future declares no primary metric");
         assertThatThrownBy(suite.primary(Metric.descriptive("count", "#"))::build)
@@ -229,7 +228,7 @@ class EverySuiteTest {
 
     @ParameterizedTest
     @MethodSource("suites")
-    void shouldPrintARatioThatIsTheQuotientOfThePrintedValuesEvenIfRoundsAreMissing(Suite suite) {
+    void shouldPrintARatioThatIsTheQuotientOfThePrintedValuesEvenIfRoundsAreMissing(SuiteDescriptor suite) {
         SuiteRunBuilder run = run("run", suite);
         run.variant("old");
         run.variant("new");
@@ -296,7 +295,7 @@ class EverySuiteTest {
     }
 
     private static int column(RunTable table, List<String> headings, String label) {
-        Stream<String> declared = table.evaluation().run().suites().stream()
+        Stream<String> declared = table.evaluation().run().manifest().suites().stream()
                 .flatMap(suite -> suite.columns().stream())
                 .filter(column -> column.metrics().get(0).label().equals(label))
                 .map(column -> column.heading());
@@ -319,7 +318,7 @@ class EverySuiteTest {
         return metric -> !metric.equals(worse) ? 1 : metric.better() == MetricDirection.LOWER ? 10 : 0.1;
     }
 
-    private Path variants(Suite suite, ToDoubleFunction<Metric> factor) {
+    private Path variants(SuiteDescriptor suite, ToDoubleFunction<Metric> factor) {
         SuiteRunBuilder run = run("run", suite);
         run.variant("old").put("against", "HEAD~1");
         run.variant("new");
@@ -328,9 +327,9 @@ class EverySuiteTest {
                 .write();
     }
 
-    private SuiteRunBuilder run(String name, Suite suite) {
+    private SuiteRunBuilder run(String name, SuiteDescriptor suite) {
         SuiteRunBuilder run = new SuiteRunBuilder(temp.resolve(name));
-        if (!Suites.builtIn().contains(suite)) {
+        if (!StoredSuites.ALL.contains(suite)) {
             run.folder().manifest().set("suites", new ObjectMapper().valueToTree(List.of(suite)));
         }
         return run;

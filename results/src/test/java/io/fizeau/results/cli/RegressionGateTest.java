@@ -6,16 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
-import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.suite.ClusterMetrics;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ class RegressionGateTest {
         int[] round = {0};
         RunChecks checks = new RunChecks(List.of("p50"), threshold, true, false);
         Path run = run(
-                        Suites.ROUND_TRIP,
+                        StoredSuites.ROUND_TRIP,
                         checks,
                         metric -> metric.equals(Metrics.P50) ? ratio * Math.pow(noise, round[0]++ % 2 * 2 - 1) : 10)
                 .write();
@@ -65,7 +64,7 @@ class RegressionGateTest {
     @Test
     void shouldLetTheCommandLineOverrideTheStoredChecks() {
         Path run = run(
-                        Suites.ROUND_TRIP,
+                        StoredSuites.ROUND_TRIP,
                         new RunChecks(List.of("p50"), 0.5, true, false),
                         metric -> metric.equals(Metrics.P50) ? 1.2 : 3)
                 .write();
@@ -80,8 +79,9 @@ class RegressionGateTest {
 
     @Test
     void shouldFailIfAvailabilityFallsToZero() {
-        Suite failover = Suites.of("x.FailoverBenchmark.recover").orElseThrow();
-        Path run = run(failover, GATE, metric -> metric.equals(ClusterMetrics.AVAILABILITY) ? 0 : 1)
+        SuiteDescriptor failover =
+                StoredSuites.of("x.FailoverBenchmark.recover").orElseThrow();
+        Path run = run(failover, GATE, metric -> metric.id().equals("failover:availability") ? 0 : 1)
                 .write();
 
         assertThat(execute("show", run).errors()).anyMatch(line -> line.matches("Worse: .*availability <1.* vs. 9.*"));
@@ -89,10 +89,8 @@ class RegressionGateTest {
 
     @Test
     void shouldInvalidateARowForOneDeliveryFaultAndNameItBeforeASkippedTck() {
-        SuiteRunBuilder run = run(Suites.ROUND_TRIP, RunChecks.DEFAULT, metric -> 1);
-        run.folder()
-                .tck(0, "NOT_RUN", "skipped")
-                .note(ForkEntry.DELIVERY_FAULT_NOTE, "the transport corrupts messages");
+        SuiteRunBuilder run = run(StoredSuites.ROUND_TRIP, RunChecks.DEFAULT, metric -> 1);
+        run.folder().tck(0, "NOT_RUN", "skipped").finding(ForkFinding.deliveryFault("the transport corrupts messages"));
 
         assertThat(execute("show", run.write()).out())
                 .contains("invalid: delivery fault", "new: the transport corrupts");
@@ -100,14 +98,14 @@ class RegressionGateTest {
 
     @Test
     void shouldRecognizeIdenticalSidesByTheirContent() {
-        SuiteRunBuilder run = run(Suites.ROUND_TRIP, GATE, metric -> 1);
+        SuiteRunBuilder run = run(StoredSuites.ROUND_TRIP, GATE, metric -> 1);
         assertThat(execute("show", run.write()).out()).doesNotContain("A/A");
 
         run.folder().manifest().get("variants").forEach(variant -> ((ObjectNode) variant).put("codeHash", "0123"));
         assertThat(execute("show", run.write()).out()).contains("A/A");
     }
 
-    private SuiteRunBuilder run(Suite suite, RunChecks checks, ToDoubleFunction<Metric> factor) {
+    private SuiteRunBuilder run(SuiteDescriptor suite, RunChecks checks, ToDoubleFunction<Metric> factor) {
         SuiteRunBuilder run = new SuiteRunBuilder(folder.resolve("run"));
         run.folder().manifest().set("checks", new ObjectMapper().valueToTree(checks));
         run.variant("old").put("against", "old.jar");

@@ -91,7 +91,7 @@ class ResultsCommandTest {
         builder.closed(0, "tcp-nio", 8000).manifest().put("schema", "fizeau.manifest/1");
         assertBadInput(
                 "fizeau: " + temp.resolve("manifest.json")
-                        + ": has schema \"fizeau.manifest/1\"; this version reads \"fizeau.manifest/2\"",
+                        + ": has schema \"fizeau.manifest/1\"; this version reads \"fizeau.manifest/3\"",
                 "show",
                 builder.write().toString());
     }

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
+import io.fizeau.results.StoredSuites;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suites;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
@@ -297,7 +297,7 @@ class UntrustedRunsIT {
                         .replaceAll("suite\\.\\w+Benchmark", "suite.OwnBenchmark")
                         .getBytes(UTF_8));
         String text = variant.equals("markup") ? MARKUP : "own heading";
-        ObjectNode suite = RunContent.JSON.valueToTree(Suites.builtIn().get(0));
+        ObjectNode suite = RunContent.JSON.valueToTree(StoredSuites.ALL.get(0));
         suite.put("label", "../../own")
                 .put("benchmark", "OwnBenchmark")
                 .put("title", text)

@@ -1,17 +1,17 @@
 package io.fizeau.results.compare;
 
-import static io.fizeau.results.suite.Suites.ROUND_TRIP;
+import static io.fizeau.results.StoredSuites.ROUND_TRIP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -206,7 +206,7 @@ class RunEvaluationTest {
         run.row(ROUND_TRIP, Map.of("variant", "old"), 1).row(ROUND_TRIP, Map.of("variant", "new"), 1);
         assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.PASSED);
 
-        run.row(Suites.ONE_WAY, Map.of("variant", "old"), 1).folder().incomplete("interrupted");
+        run.row(StoredSuites.ONE_WAY, Map.of("variant", "old"), 1).folder().incomplete("interrupted");
         assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
         assertThat(evaluate("").gate().lines())
                 .contains(
@@ -230,8 +230,8 @@ class RunEvaluationTest {
                 .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED);
     }
 
-    private static Suite suite(String benchmark) {
-        return Suites.of(benchmark).orElseThrow();
+    private static SuiteDescriptor suite(String benchmark) {
+        return StoredSuites.of(benchmark).orElseThrow();
     }
 
     private void transports(String... specs) {

@@ -3,6 +3,7 @@ package io.fizeau.results.generate;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.StoredSuites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -156,7 +157,8 @@ public final class RunGenerator {
 
     private ObjectNode manifest(final String commit, final Instant startedAt) {
         final ObjectNode manifest = JSON.createObjectNode();
-        manifest.put("schema", "fizeau.manifest/2")
+        manifest.putArray("suites").addPOJO(StoredSuites.ROUND_TRIP);
+        manifest.put("schema", "fizeau.manifest/3")
                 .put("label", LABEL)
                 .put("complete", true)
                 .put("incompleteReason", "")

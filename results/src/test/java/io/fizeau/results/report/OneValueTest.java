@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fizeau.results.RunResults;
 import io.fizeau.results.StoredRuns;
+import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -16,8 +17,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepPoint;
 import io.fizeau.results.table.SweepTable;
@@ -35,13 +35,13 @@ class OneValueTest {
     @TempDir
     Path folder;
 
-    static List<Suite> suites() {
-        return Suites.builtIn();
+    static List<SuiteDescriptor> suites() {
+        return StoredSuites.ALL;
     }
 
     @ParameterizedTest
     @MethodSource("suites")
-    void shouldReportTheValueOfTheTableAfterAFork(Suite suite) {
+    void shouldReportTheValueOfTheTableAfterAFork(SuiteDescriptor suite) {
         Path run = new SuiteRunBuilder(folder).rounds(1).row(suite, Map.of(), 1).write();
 
         assertThat(RunResults.lastForkValue(run))

@@ -7,7 +7,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.table.RunTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class ReferenceReportsTest {
             return;
         }
         final RunTable table = new RunTable(evaluation);
-        final List<Suite> suites =
+        final List<SuiteDescriptor> suites =
                 evaluation.scenarios().stream().map(Scenario::suite).distinct().toList();
         final String[] parts = firstSection.split("<h3>", -1);
         assertThat(parts).hasSize(suites.size() + 1);

@@ -34,7 +34,7 @@ class RunPartsTest {
         Files.writeString(
                 folder.resolve("manifest.json"),
                 String.format(
-                        "{\"schema\": \"fizeau.manifest/2\", \"complete\": %s, \"startedAt\": \"2026-01-01T00:0%d:00Z\","
+                        "{\"schema\": \"fizeau.manifest/3\", \"complete\": %s, \"startedAt\": \"2026-01-01T00:0%d:00Z\","
                                 + " \"host\": {\"hostName\": \"n%d\"}, \"rounds\": {\"planned\": 2, \"finished\": 2}, \"forks\": [%s]}",
                         isComplete, part, part, forks));
     }

@@ -107,17 +107,17 @@ class RunReaderTest {
         final Path manifest = temp.resolve("manifest.json");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/3\"}",
-                "has schema \"fizeau.manifest/3\"; this version reads \"fizeau.manifest/2\"");
-        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/2\"");
+                "{\"schema\": \"fizeau.manifest/4\"}",
+                "has schema \"fizeau.manifest/4\"; this version reads \"fizeau.manifest/3\"");
+        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/3\"");
         assertManifestRejected(manifest, "{\"schema\": \"fiz", "is truncated: the JSON ends unexpectedly in line 1");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/2\", \"complete\": false, \"incompleteReason\": \"interrupted\"}",
+                "{\"schema\": \"fizeau.manifest/3\", \"complete\": false, \"incompleteReason\": \"interrupted\"}",
                 "lists no forks: nothing was measured (interrupted)");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/2\"}\n{}",
+                "{\"schema\": \"fizeau.manifest/3\"}\n{}",
                 "contains more than one JSON document: the second starts in line 2");
     }
 

@@ -145,7 +145,7 @@ class ParquetStoreIT {
         runFolders.add(Files.createDirectory(runs.resolve("empty")));
         new RunFolderBuilder(runs.resolve("newer")).manifest();
         final RunFolderBuilder newer = new RunFolderBuilder(runs.resolve("newer")).transport("tcp-nio", "spinning");
-        newer.closed(0, "tcp-nio", 8_000).manifest().put("schema", "fizeau.manifest/3");
+        newer.closed(0, "tcp-nio", 8_000).manifest().put("schema", "fizeau.manifest/4");
         runFolders.add(newer.write());
 
         final ExportReport report = export(runFolders.toArray(Path[]::new));
@@ -154,7 +154,7 @@ class ParquetStoreIT {
         assertThat(report.problems())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith(broken + ": is truncated"),
-                        line -> assertThat(line).contains("newer", "has schema \"fizeau.manifest/3\""));
+                        line -> assertThat(line).contains("newer", "has schema \"fizeau.manifest/4\""));
         assertThat(report.notices())
                 .singleElement()
                 .asString()

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,7 @@ class AbridgedOutputTest {
         final SuiteRunBuilder aaRun = new SuiteRunBuilder(temp.resolve("aa"));
         for (final String variant : List.of("a", "b")) {
             aaRun.variant(variant);
-            aaRun.row(Suites.ROUND_TRIP, Map.of("variant", variant, "messageBytes", "32"), 1);
+            aaRun.row(StoredSuites.ROUND_TRIP, Map.of("variant", variant, "messageBytes", "32"), 1);
         }
 
         assertThat(RunResults.read(aaRun.write()).summaryText()).contains("A/A test");
@@ -103,7 +103,7 @@ class AbridgedOutputTest {
             variant.putObject("jvm").put("javaVersion", "17").put("collector", collector);
             variant.putObject("server").put("javaVersion", "17").put("collector", "G1");
             run.row(
-                    Suites.ROUND_TRIP,
+                    StoredSuites.ROUND_TRIP,
                     Map.of("variant", collector.toLowerCase(Locale.ROOT), "impair", "delay=20ms"),
                     1);
         }

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.document.OutputFormat;
-import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,7 +165,7 @@ class SweepTableTest {
         sweep("FOUND", 8_000, 16_000.0, "1 message corrupt");
         assertThat(RunResults.read(builder.write()).exitStatus(line -> {})).isZero();
 
-        builder.note(ForkEntry.DELIVERY_FAULT_NOTE, "the transport corrupts messages");
+        builder.finding(ForkFinding.deliveryFault("the transport corrupts messages"));
         assertThat(RunResults.read(builder.write()).exitStatus(line -> {})).isOne();
     }
 

@@ -31,13 +31,15 @@ class InvariantsTest {
         "COUNTERS_INCONSISTENT, messages:accepted, messages:scheduled",
         "LINK_RATE_EXCEEDED, goodput, unrelated"
     })
-    void shouldInvalidateWithoutClamping(final FindingKind kind, final String metric, final String limit) {
+    void shouldInvalidateWithoutClamping(final String kind, final String metric, final String limit) {
         final Run equal = run(Map.of(metric, 10.0, limit, 10.0));
         assertThat(Validity.of(equal, equal.rows().get(0)).reasons()).isEmpty();
 
         final Run run = run(Map.of(metric, 11.0, limit, 10.0));
         final Row row = run.rows().get(0);
-        assertThat(Invariants.findings(run, row)).extracting(Finding::kind).containsExactly(kind);
+        assertThat(Invariants.findings(run, row))
+                .map(finding -> finding.kind().name())
+                .containsExactly(kind);
         assertThat(Validity.of(run, row).isValid()).isFalse();
         assertThat(ForkMetrics.mergedSecondary(row.forks().get(0), metric)).isEqualTo(11);
     }

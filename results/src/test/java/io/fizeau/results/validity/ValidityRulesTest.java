@@ -3,7 +3,8 @@ package io.fizeau.results.validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValidityRulesTest {
     @TempDir
@@ -204,8 +207,25 @@ class ValidityRulesTest {
         for (int round = 0; round < 4; round++) {
             builder.closed(round, "tcp-nio", 8000);
         }
-        builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "failed").note(ForkEntry.VIOLATION_NOTE, "lost write");
-        assertThat(firstRowValidity().reasons()).containsExactly("not linearizable: lost write");
+        builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "failed")
+                .finding(new ForkFinding("UNSAFE", ForkImpact.VIOLATION, "unsafe", "lost write"));
+        assertThat(firstRowValidity().reasons()).containsExactly("lost write");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WARNING, 4, true", "DISTORTION, 1, true", "DISTORTION, 2, false"})
+    void shouldWeighAReportedFindingByItsImpactAndItsForks(ForkImpact impact, int affectedCount, boolean isValid) {
+        for (int round = 0; round < 4; round++) {
+            builder.closed(round, "tcp-nio", 8000);
+            if (round < affectedCount) {
+                builder.finding(new ForkFinding("ODD", impact, "odd", "{odd} $1"));
+            }
+        }
+
+        assertThat(firstRowValidity().isValid()).isEqualTo(isValid);
+        assertThat(firstRowValidity().findings())
+                .map(Finding::text)
+                .contains("{odd} $1 (" + affectedCount + " of 4 forks)");
     }
 
     @Test

@@ -55,7 +55,7 @@ class JvmCommandTest {
     @Test
     void shouldSendOptionsWithSeparatorsInALaunchRequest() {
         final JvmCommand jvm = new JvmCommand("/my jdk", "a.jar", "", List.of("-Da=b\tc\n+%", "-Xmx1g"));
-        final LaunchRequest request = new LaunchRequest(LaunchRole.SERVER, 1, "udp", List.of("x", "y"), jvm);
+        final LaunchRequest request = new LaunchRequest("SERVER", 1, "udp", List.of("x", "y"), jvm);
 
         assertThat(request.text()).hasLineCount(1);
         assertThat(LaunchRequest.parse(request.text())).isEqualTo(request);

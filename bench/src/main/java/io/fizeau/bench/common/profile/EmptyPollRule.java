@@ -1,11 +1,13 @@
 package io.fizeau.bench.common.profile;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Decides whether a sample belongs to the empty polls or to the work; see decision 34. Stateless. */
 final class EmptyPollRule {
-    private static final String HARNESS = "io.fizeau.bench.";
+    private static final Predicate<String> IS_HARNESS =
+            Pattern.compile("^io\\.fizeau\\.(bench|studies)\\.").asPredicate();
 
     /** Frames that only wait, and the log of the polls itself. */
     private static final Pattern IDLING = Pattern.compile(
@@ -36,8 +38,8 @@ final class EmptyPollRule {
         String caller = "";
         for (final String frame : frames) {
             if (WORK.matcher(frame).matches()
-                    || (caller.startsWith(HARNESS)
-                            && !frame.startsWith(HARNESS)
+                    || (IS_HARNESS.test(caller)
+                            && !IS_HARNESS.test(frame)
                             && SPI_CALL.matcher(frame).matches())) {
                 return true;
             }

@@ -1,8 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,8 +54,7 @@ final class CompletionScript {
         final List<String> transports =
                 List.copyOf(Transports.installed().transports().keySet());
         candidatesByName = Map.of(
-                "--suites",
-                        Suites.installed().stream().map(Suite::label).distinct().toList(),
+                "--suites", Suites.labels(any -> true),
                 "--transports", transports,
                 "--transport", transports,
                 "--baseline", transports,

@@ -81,12 +81,11 @@ final class ExperimentFile {
     }
 
     /** Parses a resource of this package, without interpreting its keys. */
-    static ExperimentFile ofResource(final String name) {
+    static ExperimentFile ofResource(final Class<?> owner, final String name) {
         return new ExperimentFile(
                 Path.of(name),
                 () -> new InputStreamReader(
-                        Objects.requireNonNull(ExperimentFile.class.getResourceAsStream(name), name),
-                        StandardCharsets.UTF_8));
+                        Objects.requireNonNull(owner.getResourceAsStream(name), name), StandardCharsets.UTF_8));
     }
 
     /** Reads a file, and sets each of its options that the command line does not set. */

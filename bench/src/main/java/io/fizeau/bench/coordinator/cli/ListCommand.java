@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Mixin;
 /** Lists the installed transports and layers on one screen. */
 @Command(
         name = "list",
-        description = "Lists the transports and layers, their guarantees, and whether they can run here.",
+        description = "Lists the transports and layers, their guarantees, whether they can run here, and the suites.",
         mixinStandardHelpOptions = true)
 final class ListCommand implements Callable<Integer> {
     private static final int REFERENCE_MAX_MESSAGE_BYTES = 1 << 20;
@@ -72,9 +74,11 @@ final class ListCommand implements Callable<Integer> {
         }
         final List<Layer> protocols = layersByIsProtocol.getOrDefault(true, List.of());
         if (!protocols.isEmpty()) {
-            out.println("Consensus protocols (udp+raft), for the suites consensus and failover");
+            out.println("Consensus protocols (udp+raft), for the suites "
+                    + String.join(" and ", Suites.labels(suite -> suite.topology() == Topology.CLUSTER)));
             protocols.forEach(this::print);
         }
+        out.println("Suites: " + String.join(", ", Suites.labels(any -> true)));
         if (showOptions) {
             out.println("Options of every transport");
             CommonOptions.all().forEach(this::print);

@@ -11,7 +11,7 @@ import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Transport;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +138,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         if (benchmarks.containsKey(row.benchmark())) {
             return true;
         }
-        if (!row.params().containsKey(Suite.TRANSPORT)) {
+        if (!row.params().containsKey(SuiteDescriptor.TRANSPORT)) {
             return false;
         }
         final Transports registry = load(List.of(this));

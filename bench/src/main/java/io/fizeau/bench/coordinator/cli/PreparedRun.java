@@ -17,7 +17,6 @@ import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.plan.Slicing;
-import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.Redaction;
@@ -36,12 +35,9 @@ import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
-import io.fizeau.bench.fork.cluster.ClusterParams;
-import io.fizeau.bench.fork.fixture.FanOutParams;
-import io.fizeau.bench.fork.fixture.MultiConnectionParams;
-import io.fizeau.bench.fork.fixture.OpenLoopParams;
-import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.bench.suite.SimulatedServersParams;
+import io.fizeau.bench.suite.RowRequest;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.TransportSpec;
@@ -53,8 +49,6 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.LinkKind;
@@ -142,24 +136,11 @@ final class PreparedRun {
     private void checkParams(final PlannedRow row, final Transports registry) {
         final Map<String, String> params = new HashMap<>(row.params());
         if (experiment.isRemote()) {
-            // The client's host checks the CPUs and the limits on open files.
+            // The client's host checks the CPUs.
             params.keySet().removeAll(Set.of("clientCpu", "serverCpu"));
-        } else {
-            MultiConnectionParams.check(params);
         }
-        if (TransportRows.isCluster(row)) {
-            ClusterParams.check(params, registry);
-            if (experiment.usesHosts() && ClusterParams.hasPartition(params)) {
-                throw TransportException.badRequest("fault=" + params.get("fault")
-                        + " cannot be combined with --hosts or --slurm: a partition needs the emulated link");
-            }
-            return;
-        }
-        FanOutParams.check(params, registry);
-        OpenLoopParams.check(params, registry);
-        MultiConnectionParams.checkThreading(params, registry);
-        TrialSettings.check(params);
-        SimulatedServersParams.validate(params);
+        Suites.forPlanning(row.benchmark())
+                .validate(new RowRequest(params, registry, experiment.isRemote(), experiment.usesHosts()));
     }
 
     /** Deploys the variants, except those whose git revision is not built yet. */

@@ -3,6 +3,8 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.SuiteSettings;
+import io.fizeau.bench.suite.SuiteProvider;
+import io.fizeau.bench.suite.Suites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +46,7 @@ final class Profiles implements Iterable<String> {
     /** Reads a built-in profile or a file. */
     static Profile read(final String nameOrPath, final SettingsYaml yaml) {
         if (BUILT_IN.contains(nameOrPath)) {
-            final ExperimentFile file = ExperimentFile.ofResource("profiles/" + nameOrPath + ".yaml");
-            return read(nameOrPath, file, file.root(), yaml);
+            return readBuiltIn(nameOrPath, yaml);
         }
         if (!Files.exists(Path.of(nameOrPath))) {
             throw new ExperimentException(
@@ -54,6 +55,22 @@ final class Profiles implements Iterable<String> {
         }
         final ExperimentFile file = ExperimentFile.of(Path.of(nameOrPath));
         return read(file, file.root(), yaml);
+    }
+
+    /** Reads a built-in profile, with the defaults that studies and plug-ins add for their suites. */
+    private static Profile readBuiltIn(final String name, final SettingsYaml yaml) {
+        final String fileName = name + ".yaml";
+        final ExperimentFile file = ExperimentFile.ofResource(Profiles.class, "profiles/" + fileName);
+        final Profile profile = read(name, file, file.root(), yaml);
+        final List<SuiteSettings> settings = new ArrayList<>(profile.settings());
+        for (final SuiteProvider provider : Suites.providers()) {
+            if (provider.getClass().getResource(fileName) != null) {
+                final ExperimentFile addition = ExperimentFile.ofResource(provider.getClass(), fileName);
+                settings.addAll(yaml.perSuite(
+                        addition, "", addition.entries(addition.root(), "", List.of(SuiteSettings.PER_SUITE))));
+            }
+        }
+        return new Profile(name, profile.suites(), profile.impairedSuites(), profile.timeLimit(), settings);
     }
 
     /** Reads a user's profile from a mapping. */

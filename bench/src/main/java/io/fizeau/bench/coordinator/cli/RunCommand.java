@@ -16,6 +16,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.SequentialStop;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.compare.Verdict;
@@ -24,8 +25,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class RunCommand extends MeasuringCommand {
             paramLabel = "SUITE",
             completionCandidates = SuiteNames.class,
             description =
-                    "the suites to run: ${COMPLETION-CANDIDATES}, or Class.method of a benchmark; default: the profile's suites that support the workload")
+                    "the suites to run, as 'fizeau list' names them, or Class.method of a benchmark; default: the profile's suites that support the workload")
     private List<String> suites = new ArrayList<>();
 
     @Option(
@@ -333,8 +333,8 @@ final class RunCommand extends MeasuringCommand {
         // Every selected suite must have at least one selected metric, or the regression gate would not cover that
         // suite.
         final Set<String> knownMetrics = new LinkedHashSet<>();
-        for (final Suite suite : plan.rows().stream()
-                .map(row -> Suites.forPlanning(row.benchmark()))
+        for (final SuiteDescriptor suite : plan.rows().stream()
+                .map(row -> Suites.forPlanning(row.benchmark()).descriptor())
                 .distinct()
                 .toList()) {
             final List<String> ids = new ArrayList<>(suite.comparableMetrics());
@@ -454,7 +454,7 @@ final class RunCommand extends MeasuringCommand {
     static final class SuiteNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Suites.installed().stream().map(Suite::label).distinct().iterator();
+            return Suites.labels(any -> true).iterator();
         }
     }
 }

@@ -60,8 +60,7 @@ final class SelfTestOptions {
             paramLabel = "NAME",
             completionCandidates = ExperimentNames.class,
             description =
-                    "with --self-test: run only these experiments: ${COMPLETION-CANDIDATES}. The last two are not in the default set, and"
-                            + " accept a transport, as in warm-up/http2")
+                    "with --self-test: run only these experiments, as its table names them. idle-stalls and warm-up are not in the default set, and accept a transport, as in warm-up/http2")
     private List<String> selectedNames = new ArrayList<>();
 
     @Option(

@@ -13,15 +13,14 @@ import io.fizeau.bench.coordinator.sweep.SweepRunner;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.LoadModel;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,7 @@ final class SweepCommand extends MeasuringCommand {
             names = "--suites",
             split = ",",
             paramLabel = "SUITE",
-            description = "the suite whose rate is raised: openloop (the default) or fanout")
+            description = "the open-loop suite whose rate is raised; default: openloop")
     private List<String> suites = new ArrayList<>();
 
     @Option(
@@ -166,17 +165,15 @@ final class SweepCommand extends MeasuringCommand {
 
     /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */
     private String suite() {
-        final List<String> labels = Suites.builtIn().stream()
-                .filter(suite -> suite.loop() == LoadModel.OPEN && !suite.plan().has(SuiteTrait.NEEDS_LINK))
-                .map(Suite::label)
-                .toList();
+        final List<String> labels = Suites.labels(suite ->
+                suite.descriptor().loop() == LoadModel.OPEN && !suite.linkUse().isRequired());
         if (suites.size() > 1 || !labels.containsAll(suites)) {
             throw new ExperimentException(
                     "suites",
                     "--suites " + String.join(",", suites) + " cannot be swept: select one of "
                             + String.join(", ", labels));
         }
-        return suites.isEmpty() ? Suites.OPEN_LOOP.label() : suites.get(0);
+        return suites.isEmpty() ? TransportSuites.OPEN_LOOP.label() : suites.get(0);
     }
 
     private double initialRate() {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.bench.server.RemoteCommand;
+import io.fizeau.bench.server.RoleRequest;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -15,7 +17,6 @@ import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
-import io.fizeau.transports.link.LaunchRole;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.LinkReport;
@@ -62,8 +63,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     /** The target host of each started process. Guarded by this. */
     private final Map<Process, PreparedHost> processes = new HashMap<>();
 
-    /** The process of each cluster node, by its PID file. Guarded by this. */
-    private final Map<String, Process> clusterNodes = new HashMap<>();
+    /** The processes that scripts may act on, by PID file. Guarded by this. */
+    private final Map<String, Process> processesByPidFile = new HashMap<>();
 
     /**
      * Connects to all hosts, installs Fizeau, the request's files and new keys, and checks that each JVM starts.
@@ -296,36 +297,35 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     }
 
     private synchronized Process launch(final LaunchRequest launch) {
-        final List<String> arguments =
-                plan.arguments(launch, host -> preparedHosts.get(host).logDirectory());
+        final RemoteCommand command =
+                plan.command(launch, host -> preparedHosts.get(host).logDirectory());
         final PreparedHost target = preparedHosts.get(launch.hostIndex());
         processes.keySet().removeIf(process -> !process.isAlive());
-        clusterNodes.values().removeIf(process -> !process.isAlive());
+        processesByPidFile.values().removeIf(process -> !process.isAlive());
         if (Collections.frequency(processes.values(), target) >= MAX_PROCESSES_PER_HOST) {
             throw TransportException.badRequest("the limit of " + MAX_PROCESSES_PER_HOST + " processes on "
                     + target.host().name() + " is reached");
         }
-        if (launch.role() != LaunchRole.CLUSTER_NODE && launch.role() != LaunchRole.NODE_FAULT) {
-            return start(target, javaScript(launch, arguments));
+        if (command instanceof RemoteCommand.ProcessScript script) {
+            // After a process has exited, its ID may belong to another one.
+            RoleRequest.require(
+                    processesByPidFile.containsKey(script.pidFile()), "a script for a process that is not running");
+            return start(target, "pid=$(cat " + HostShell.quoted(script.pidFile()) + ") || exit; " + script.script());
         }
-        final String pidFile = plan.pidFile(launch.hostIndex(), launch.parameters(), target.logDirectory());
-        if (launch.role() == LaunchRole.NODE_FAULT) {
-            // After a node has exited, its process ID may belong to another process.
-            if (!clusterNodes.containsKey(pidFile)) {
-                throw LaunchPlan.rejected("a fault of a node that is not running");
-            }
-            return start(target, arguments.get(0));
+        final RemoteCommand.JavaMain main = (RemoteCommand.JavaMain) command;
+        if (main.pidFile().isEmpty()) {
+            return start(target, javaScript(launch, main));
         }
         // The shell replaces itself with the JVM, so both have the same process ID.
-        final Process node = start(
+        final Process process = start(
                 target,
-                "mkdir -p " + HostShell.quoted(target.logDirectory()) + " && echo $$ > " + HostShell.quoted(pidFile)
-                        + " || exit; " + javaScript(launch, arguments));
-        clusterNodes.put(pidFile, node);
-        return node;
+                "mkdir -p " + HostShell.quoted(target.logDirectory()) + " && echo $$ > "
+                        + HostShell.quoted(main.pidFile()) + " || exit; " + javaScript(launch, main));
+        processesByPidFile.put(main.pidFile(), process);
+        return process;
     }
 
-    private String javaScript(final LaunchRequest launch, final List<String> arguments) {
+    private String javaScript(final LaunchRequest launch, final RemoteCommand.JavaMain main) {
         final PreparedHost target = preparedHosts.get(launch.hostIndex());
         final JvmCommand jvm =
                 runtimes.get(LaunchPlan.CLIENT).translate(launch.jvm(), runtimes.get(launch.hostIndex()));
@@ -335,7 +335,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
                 .ifPresent(file -> launcherArguments.add(
                         "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
         launcherArguments.addAll(jvm.arguments());
-        launcherArguments.addAll(arguments);
+        launcherArguments.add(main.mainClass().getName());
+        launcherArguments.addAll(main.arguments());
         return "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; "
                 + target.launcherScript(launcherArguments);
     }

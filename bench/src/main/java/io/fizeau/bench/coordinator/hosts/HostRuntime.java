@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.bench.server.RoleRequest;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.document.ControlCharacters;
@@ -29,12 +30,12 @@ record HostRuntime(List<RemoteJdk> jdks, List<String> files) {
         final int jdkIndex = IntStream.range(0, jdks.size())
                 .filter(i -> jdks.get(i).home().equals(command.javaHome()))
                 .reduce((first, next) -> jdks.get(first).isNamed() ? first : next)
-                .orElseThrow(() -> LaunchPlan.rejected("JDK " + command.javaHome()));
+                .orElseThrow(() -> RoleRequest.rejected("JDK " + command.javaHome()));
         final String classPath = Stream.of(command.classPath().split(File.pathSeparator, -1))
                 .map(entry -> translate(entry, target))
                 .collect(Collectors.joining(File.pathSeparator));
         if (!ControlCharacters.escape(command.plugins()).equals(command.plugins())) {
-            throw LaunchPlan.rejected("plug-ins " + command.plugins());
+            throw RoleRequest.rejected("plug-ins " + command.plugins());
         }
         final String plugins = PluginLoader.toPropertyValue(PluginLoader.classPaths(command.plugins()).stream()
                 .map(plugin -> plugin.stream()
@@ -47,7 +48,7 @@ record HostRuntime(List<RemoteJdk> jdks, List<String> files) {
     private String translate(final String file, final HostRuntime target) {
         final int index = files.indexOf(file);
         if (index < 0) {
-            throw LaunchPlan.rejected("file " + file);
+            throw RoleRequest.rejected("file " + file);
         }
         return target.files.get(index);
     }

@@ -77,7 +77,7 @@ final class JarProcess implements ForkProcess {
                     .filter(line -> !isSliced || !ITERATION_LINE.matcher(line).matches())
                     .forEach(log::println);
         }
-        final ForkOutcome failure = new ForkOutcome(null, "", Map.of(), Map.of(), startedAt, Instant.now());
+        final ForkOutcome failure = new ForkOutcome(null, "", Map.of(), List.of(), Map.of(), startedAt, Instant.now());
         final Optional<String> refusal = firstLine(ForkFile.UNSLICEABLE);
         if (refusal.isPresent()) {
             return failure.withResult(null, refusal.get()).withNotes(Map.of(Slices.UNSLICED_NOTE, refusal.get()));

@@ -2,8 +2,8 @@ package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.fork.cluster.ClusterParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.LinkKind;
@@ -51,7 +51,7 @@ public record LinkRequirements(List<PlannedRow> rows) {
     public boolean usesLink(final PlannedRow row) {
         return TrialImpairment.hasImpairmentParameter(row.params())
                 || trialImpairment(row).needsLink()
-                || (TransportRows.isCluster(row) && ClusterParams.hasPartition(row.params()));
+                || Suites.forPlanning(row.benchmark()).needsLink(row.params());
     }
 
     /** Returns whether any row needs an emulated link. */

@@ -1,8 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +42,8 @@ public final class BenchmarkCatalog {
                 .toList();
         if (benchmarks.isEmpty()) {
             throw TransportException.badRequest("--suites '" + suite + "' is not known: the known ones are "
-                    + Suites.labels() + ", and Class or Class.method of any benchmark in the jar");
+                    + String.join(", ", Suites.labels(any -> true))
+                    + ", and Class or Class.method of any benchmark in the jar");
         }
         return benchmarks;
     }
@@ -53,10 +55,10 @@ public final class BenchmarkCatalog {
 
     /** Returns whether a suite label, {@code Class} or {@code Class.method} selects a benchmark. */
     static boolean selects(final String suite, final String benchmark) {
-        return Suite.matchesName(benchmark, suite)
+        return SuiteDescriptor.matchesName(benchmark, suite)
                 || Suites.installed().stream()
-                        .anyMatch(
-                                installed -> installed.label().equals(suite) && installed.containsBenchmark(benchmark));
+                        .anyMatch(installed -> installed.label().equals(suite)
+                                && installed.descriptor().containsBenchmark(benchmark));
     }
 
     /**

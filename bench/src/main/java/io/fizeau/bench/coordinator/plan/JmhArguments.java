@@ -1,9 +1,8 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -235,7 +234,7 @@ public record JmhArguments(Options options, Duration warmup, List<String> jvmArg
      */
     public int warmupIterations(final Suite suite) {
         final boolean canSplit =
-                !options.getWarmupTime().hasValue() && !suite.plan().has(SuiteTrait.NEEDS_LINK);
+                !options.getWarmupTime().hasValue() && !suite.linkUse().isRequired();
         return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
     }
 

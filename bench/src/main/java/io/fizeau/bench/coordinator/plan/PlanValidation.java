@@ -1,12 +1,13 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.LinkUse;
+import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.transport.WireProtocol;
-import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.transports.aeron.AeronProperties;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,20 +63,20 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     "server",
                     "--server " + server + " does not apply to " + suite + ": the location of its server is fixed");
             rejectIf(
-                    isImpaired && !hasServer && !benchmark.has(SuiteTrait.CLUSTER),
+                    isImpaired && !hasServer && !benchmark.isCluster(),
                     impairKey,
                     "--impair does not apply to " + suite + ": its messages do not cross the emulated link");
             rejectIf(
-                    impairmentSelection.isPresent() && benchmark.has(SuiteTrait.REPLACES_IMPAIRMENT),
+                    impairmentSelection.isPresent() && benchmark.linkUse() == LinkUse.REPLACED,
                     impairKey,
                     "--impair does not apply to " + suite + ": it varies the link itself");
             rejectIf(
-                    hasServerOption && (isImpaired || benchmark.has(SuiteTrait.NEEDS_LINK)),
+                    hasServerOption && (isImpaired || benchmark.linkUse().isRequired()),
                     "server",
                     "--server " + server + " cannot be combined with an emulated link (" + suite
                             + "): the server must be a process behind the link");
             rejectIf(
-                    experiment.usesHosts() && !hasServer && !benchmark.has(SuiteTrait.PLACES_SERVERS),
+                    experiment.usesHosts() && !hasServer && benchmark.suite().topology() == Topology.CLIENT_SERVER,
                     "hosts",
                     suite + " cannot be combined with " + hostOptions + ": it runs on one host");
             rejectIf(
@@ -86,7 +87,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     "-p serverCpu cannot be combined with " + hostOptions + " in " + suite
                             + ": its remote servers are not pinned");
             rejectIf(
-                    experiment.usesHosts() && benchmark.has(SuiteTrait.CONTROLS_LINK),
+                    experiment.usesHosts() && benchmark.linkUse().isControlled(),
                     "hosts",
                     suite + " cannot be combined with " + hostOptions + ": it needs an emulated link");
             rejectIf(benchmark.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
@@ -233,7 +234,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
         for (final SelectedBenchmark benchmark : benchmarks) {
             final String param = experiment.hasVariants()
                     ? Params.VARIANT
-                    : benchmark.suite().comparedParameter();
+                    : benchmark.suite().descriptor().comparedParameter();
             final List<String> values = rows.stream()
                     .filter(row -> row.benchmark().equals(benchmark.benchmark()))
                     .flatMap(row -> Stream.ofNullable(row.params().get(param)))

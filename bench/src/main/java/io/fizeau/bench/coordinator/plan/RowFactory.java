@@ -5,6 +5,8 @@ import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
@@ -15,8 +17,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.run.WorkloadLabel;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,7 +95,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         }
         final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
         if (isMeasurable(benchmark, transport)) {
-            for (final String layer : benchmark.suite().plan().layers()) {
+            for (final String layer : benchmark.suite().layers()) {
                 rows.putAll(rowsWithBaseline(
                         benchmark, registry.resolve(transport.spec().text() + '+' + layer)));
             }
@@ -107,14 +108,14 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
      * layers, because the user probably wants to measure that layer instead.
      */
     private boolean needsLayers(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
-        if (benchmark.has(SuiteTrait.CLUSTER)) {
+        if (benchmark.isCluster()) {
             return ConfiguredCluster.of(transport).isEmpty();
         }
         final Set<String> suiteLayers = benchmark.defaults(Params.TRANSPORT).stream()
                 .flatMap(spec -> TransportSpec.parse(spec).layers().stream())
                 .map(SpecPart::name)
                 .collect(Collectors.toSet());
-        return !benchmark.suite().plan().layers().isEmpty()
+        return !benchmark.suite().layers().isEmpty()
                 && transport.spec().layers().stream()
                         .map(SpecPart::name)
                         .noneMatch(name -> suiteLayers.contains(name)
@@ -203,15 +204,16 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         final Guarantees guarantees = transport.guarantees();
         final boolean needsNetwork = experiment.usesHosts()
                 || !experiment.impairments(benchmark).isEmpty()
-                || benchmark.has(SuiteTrait.NEEDS_LINK);
+                || benchmark.linkUse().isRequired();
         if (!guarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             return skip(transport, "it does not preserve message boundaries; it can only be checked and served");
         }
-        if (!benchmark.has(SuiteTrait.CLUSTER)
-                && ConfiguredCluster.of(transport).isPresent()) {
+        if (!benchmark.isCluster() && ConfiguredCluster.of(transport).isPresent()) {
             return skip(
                     transport,
-                    "a consensus protocol needs --suites consensus or failover, not " + benchmark.suiteName());
+                    "a consensus protocol needs --suites "
+                            + String.join(" or ", Suites.labels(suite -> suite.topology() == Topology.CLUSTER))
+                            + ", not " + benchmark.suiteName());
         }
         if (!experiment.isRemote() && !transport.availability().isAvailable()) {
             return skip(transport, transport.availability().reason());
@@ -219,21 +221,11 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
             return skip(transport, "its messages never cross a network");
         }
-        if (benchmark.has(SuiteTrait.NEEDS_RELIABLE) && !guarantees.has(Guarantee.RELIABLE)) {
-            return skip(
-                    transport, benchmark.suiteName() + " (" + benchmark.methodName() + ") needs guaranteed delivery");
-        }
-        if (benchmark.has(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
-                && transport.transport().wireProtocol() != WireProtocol.TCP) {
-            return skip(
-                    transport,
-                    benchmark.suiteName() + " needs a TCP-based transport that can fill a link of several Gbit/s");
-        }
-        return !benchmark.has(SuiteTrait.NEEDS_DUPLEX)
-                || guarantees.has(Guarantee.DUPLEX)
+        final Optional<String> requirement = benchmark.suite().unmetRequirement(transport);
+        return requirement.isEmpty()
                 || skip(
                         transport,
-                        benchmark.suiteName() + " (" + benchmark.methodName() + ") needs a duplex transport");
+                        benchmark.suiteName() + " (" + benchmark.methodName() + ") needs " + requirement.get());
     }
 
     /** Records why a transport is skipped, and returns false. */
@@ -271,7 +263,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             // The values are compared with none. Variants are compared with each other instead.
             default ->
                 benchmark.measuresEffectOf(param) && !experiment.hasVariants()
-                        ? Stream.concat(Stream.of(Suite.NONE), values.stream())
+                        ? Stream.concat(Stream.of(SuiteDescriptor.NONE), values.stream())
                                 .distinct()
                                 .toList()
                         : values;

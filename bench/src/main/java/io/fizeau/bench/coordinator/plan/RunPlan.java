@@ -2,9 +2,9 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -110,7 +110,7 @@ public record RunPlan(
         final Map<String, String> sharedParams = new HashMap<>(row.params());
         sharedParams.remove(Params.VARIANT);
         if (!variants.get(0).isNamed()) {
-            final Suite suite = Suites.forPlanning(row.benchmark());
+            final SuiteDescriptor suite = Suites.forPlanning(row.benchmark()).descriptor();
             sharedParams.remove(suite.comparedParameter());
             suite.effectParameters().forEach(sharedParams::remove);
         } else if (!variants.get(0).transport().isEmpty()) {
@@ -125,7 +125,7 @@ public record RunPlan(
         for (final PlannedRow row : rows) {
             final String param = variants.get(0).isNamed()
                     ? Params.VARIANT
-                    : Suites.forPlanning(row.benchmark()).comparedParameter();
+                    : Suites.forPlanning(row.benchmark()).descriptor().comparedParameter();
             values.computeIfAbsent(row.benchmark(), any -> new HashSet<>())
                     .add(row.params().getOrDefault(param, ""));
         }
@@ -136,7 +136,8 @@ public record RunPlan(
     private boolean hasEffectComparison() {
         return !variants.get(0).isNamed()
                 && rows.stream()
-                        .anyMatch(row -> Suites.forPlanning(row.benchmark()).hasEffect(row.params()));
+                        .anyMatch(row ->
+                                Suites.forPlanning(row.benchmark()).descriptor().hasEffect(row.params()));
     }
 
     /** Returns the number of forks in all rounds. */

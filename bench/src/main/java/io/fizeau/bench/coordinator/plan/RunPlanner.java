@@ -2,10 +2,10 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

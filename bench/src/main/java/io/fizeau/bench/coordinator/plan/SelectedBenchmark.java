@@ -1,8 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.suite.LinkUse;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Topology;
 import io.fizeau.results.suite.DefaultBaseline;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,12 @@ record SelectedBenchmark(
         return params.containsKey(param);
     }
 
-    boolean has(final SuiteTrait trait) {
-        return suite.plan().has(trait);
+    LinkUse linkUse() {
+        return suite.linkUse();
+    }
+
+    boolean isCluster() {
+        return suite.topology() == Topology.CLUSTER;
     }
 
     List<String> defaults(final String param) {
@@ -59,12 +64,12 @@ record SelectedBenchmark(
 
     /** Returns whether each transport is compared with itself without layers and security. */
     boolean measuresOverhead() {
-        return suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS;
+        return suite.descriptor().defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS;
     }
 
     /** Returns whether each row with the parameter is compared with the same row without it. */
     boolean measuresEffectOf(final String param) {
-        return suite.effectParameters().contains(param);
+        return suite.descriptor().effectParameters().contains(param);
     }
 
     String methodName() {

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.suite.Suites;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,10 +2,8 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.load.Arrivals;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuitePlan;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -69,13 +67,13 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
 
     /** Returns why a row of an experiment cannot be sliced; empty if it can. */
     static Optional<String> exclusionReason(final Experiment experiment, final PlannedRow row, final JmhArguments jmh) {
-        final SuitePlan plan = Suites.forPlanning(row.benchmark()).plan();
+        final Suite suite = Suites.forPlanning(row.benchmark());
         final String reason;
-        if (plan.has(SuiteTrait.NEEDS_LINK) || row.params().containsKey(Params.IMPAIR)) {
+        if (suite.linkUse().isRequired() || row.params().containsKey(Params.IMPAIR)) {
             reason = "emulated link";
         } else if (Suites.of(row.benchmark()).isEmpty()) {
             reason = "a plain JMH benchmark";
-        } else if (!plan.has(SuiteTrait.SLICEABLE)) {
+        } else if (!suite.isSliceable()) {
             reason = "the suite needs continuous operation";
         } else if (experiment.usesHosts() || experiment.server().isExternal()) {
             reason = "remote server";

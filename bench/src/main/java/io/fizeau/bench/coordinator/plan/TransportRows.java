@@ -1,8 +1,8 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.Topology;
 import java.util.Map;
 
 /** Creates and interprets the rows of Fizeau's own suites. Stateless. */
@@ -40,6 +40,6 @@ public final class TransportRows {
 
     /** Returns whether the row measures a consensus protocol on a cluster. */
     public static boolean isCluster(final PlannedRow row) {
-        return Suites.forPlanning(row.benchmark()).plan().has(SuiteTrait.CLUSTER);
+        return Suites.forPlanning(row.benchmark()).topology() == Topology.CLUSTER;
     }
 }

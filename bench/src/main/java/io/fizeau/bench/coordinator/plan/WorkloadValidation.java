@@ -28,8 +28,7 @@ record WorkloadValidation(Experiment experiment) {
             }
         }
         return new ExperimentException(
-                "payload",
-                "--payload" + suite + ": use --suites roundtrip, openloop, throughput, losses or compression");
+                "payload", "--payload" + suite + ": use --suites roundtrip, openloop, throughput or losses");
     }
 
     /** Checks a benchmark's workload against the other options. */

@@ -1,5 +1,8 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fizeau.results.run.ForkFinding;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,6 +19,7 @@ import java.util.Map;
  * @param startedAt the start time.
  * @param endedAt the end time.
  * @param notes additional metadata, such as the CPU affinity of its threads.
+ * @param findings what the fork reported about itself.
  */
 public record ManifestForkEntry(
         int index,
@@ -28,4 +32,5 @@ public record ManifestForkEntry(
         String reason,
         String startedAt,
         String endedAt,
-        Map<String, String> notes) {}
+        Map<String, String> notes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForkFinding> findings) {}

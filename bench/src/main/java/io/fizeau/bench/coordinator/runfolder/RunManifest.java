@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingStatus;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the options that decide the verdicts and the exit status.
  * @param variants the compared variants; absent if the run compares the values of a suite's parameter.
  * @param order the planned values of each parameter that has more than one value.
- * @param suites the suites that plug-ins define. Built-in suites are not stored.
+ * @param suites the descriptors of the benchmarks; none for a user's jar.
  */
 public record RunManifest(
         String schema,
@@ -65,7 +65,7 @@ public record RunManifest(
         RunChecks checks,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VariantEntry> variants,
         Map<String, List<String>> order,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Suite> suites) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SuiteDescriptor> suites) {
     /** The format version. It is incremented when a change would break existing readers. */
-    public static final String SCHEMA = "fizeau.manifest/2";
+    public static final String SCHEMA = "fizeau.manifest/3";
 }

@@ -12,7 +12,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,7 +112,7 @@ public record Deployment(
 
     private static List<String> specs(final List<PlannedRow> rows) {
         return rows.stream()
-                .flatMap(row -> Stream.ofNullable(row.params().get(Suite.TRANSPORT)))
+                .flatMap(row -> Stream.ofNullable(row.params().get(SuiteDescriptor.TRANSPORT)))
                 .distinct()
                 .toList();
     }

@@ -9,7 +9,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -104,7 +104,7 @@ public record ForkLaunch(
     /** Returns whether a row's transport must run on one of its library's event loop threads. */
     boolean isThreadConfined(final PlannedRow row) {
         return !plugins.isEmpty()
-                && row.params().containsKey(Suite.TRANSPORT)
+                && row.params().containsKey(SuiteDescriptor.TRANSPORT)
                 && Transports.load(ForkLaunch.class.getClassLoader(), plugins)
                         .resolve(TransportRows.transport(row))
                         .guarantees()

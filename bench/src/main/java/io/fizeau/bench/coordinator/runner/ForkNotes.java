@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The files that hold the notes of forks. Notes are key-value metadata in which a fork reports its setup, such as CPU
@@ -44,21 +43,6 @@ final class ForkNotes implements AutoCloseable {
     /** Returns the notes file of a fork that runs together with others. */
     Path file(final int index) {
         return directory.resolve("notes-" + index + ".json");
-    }
-
-    /** Reads and deletes the notes of a fork that has ended. */
-    static Map<String, String> readAndDelete(final Path file) {
-        if (!Files.exists(file)) {
-            return Map.of();
-        }
-        try {
-            final Map<String, String> notes =
-                    JSON.readValue(Files.readString(file), new TypeReference<TreeMap<String, String>>() {});
-            Files.delete(file);
-            return notes;
-        } catch (final IOException e) {
-            return Map.of("notes", "unavailable: " + e.getMessage());
-        }
     }
 
     /**

@@ -23,11 +23,12 @@ import io.fizeau.bench.jmh.FlameGraphProfiler;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.bench.protocol.ForkReport;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -231,13 +232,17 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private RunningFork.ForkOutcomeFactory outcomeFactory(final Path notesFile) {
-        return (result, failure, startedAt) -> new ForkOutcome(
-                result,
-                result == null ? failure : "",
-                ForkNotes.readAndDelete(notesFile),
-                notes.serverMetadata(),
-                startedAt,
-                Instant.now());
+        return (result, failure, startedAt) -> {
+            final ForkReport report = ForkReport.take(notesFile);
+            return new ForkOutcome(
+                    result,
+                    result == null ? failure : "",
+                    report.notes(),
+                    report.findings(),
+                    notes.serverMetadata(),
+                    startedAt,
+                    Instant.now());
+        };
     }
 
     private ChainedOptionsBuilder baseOptions(final PlannedRow row, final List<String> extraJvmArgs) {

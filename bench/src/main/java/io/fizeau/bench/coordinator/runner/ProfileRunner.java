@@ -10,9 +10,9 @@ import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
+import io.fizeau.bench.suite.LinkUse;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +51,7 @@ public final class ProfileRunner {
         }
         for (final PlannedRow row : plan.rows()) {
             if (!row.params().containsKey("server")
-                    || Suites.forPlanning(row.benchmark()).plan().has(SuiteTrait.REPLACES_IMPAIRMENT)) {
+                    || Suites.forPlanning(row.benchmark()).linkUse() == LinkUse.REPLACED) {
                 throw rejection("needs one client and one server, so it does not apply to "
                         + Suites.of(row.benchmark())
                                 .map(suite -> "suite " + suite.label())

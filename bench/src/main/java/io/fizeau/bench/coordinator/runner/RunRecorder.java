@@ -12,10 +12,11 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,6 +42,7 @@ public final class RunRecorder implements RunWriter {
     private final Schedule schedule;
     private final String baseline;
     private final RunMetadata metadata;
+    private final List<SuiteDescriptor> descriptors;
     private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
     private final List<ManifestForkEntry> forks = new ArrayList<>();
     private final List<SkippedEntry> skipped = new ArrayList<>();
@@ -71,6 +73,10 @@ public final class RunRecorder implements RunWriter {
         this.schedule = schedule;
         this.baseline = baseline;
         this.metadata = metadata;
+        this.descriptors = metadata.topology().equals(JarRows.TOPOLOGY)
+                ? List.of()
+                : Suites.descriptors(
+                        schedule.rows().stream().map(PlannedRow::benchmark).toList());
         this.plannedRounds = schedule.rounds();
         omissions.forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
         metadata.hostManifests().stream()
@@ -132,7 +138,8 @@ public final class RunRecorder implements RunWriter {
                 outcome.isOk() && !isStored ? "its results are lost: " + writeError : outcome.reason(),
                 outcome.startedAt().toString(),
                 outcome.endedAt().toString(),
-                outcome.notes()));
+                outcome.notes(),
+                outcome.findings()));
         tryWrite(this::writeInterimManifest);
         tryWrite(() -> folder.redactHistograms(index));
         if (result != null && isStored && writeError.isEmpty()) {
@@ -240,6 +247,6 @@ public final class RunRecorder implements RunWriter {
                         .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
                         .toList(),
                 schedule.valueOrder(),
-                Suites.fromPlugins()));
+                descriptors));
     }
 }

@@ -10,7 +10,8 @@ import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ public final class SuiteRunner {
         }
         plan.rows().stream()
                 .filter(row -> Suites.of(row.benchmark())
-                        .filter(List.of(Suites.ROUND_TRIP, Suites.OPEN_LOOP)::contains)
+                        .filter(List.of(TransportSuites.ROUND_TRIP, TransportSuites.OPEN_LOOP)::contains)
                         .isPresent())
                 // The last row is selected because an in-process transport, which loads no server classes, is usually
                 // first.

@@ -14,7 +14,7 @@ import java.math.MathContext;
  * @param toleranceText the tolerance, as text.
  * @param sensitivity which misses host stalls can explain.
  */
-record Expectation(
+public record Expectation(
         String expectedText,
         double value,
         double lowerBound,
@@ -57,7 +57,7 @@ record Expectation(
      * @param value a positive value.
      * @param unit may be empty.
      */
-    static Expectation withinPercent(final double value, final double percent, final String unit) {
+    public static Expectation withinPercent(final double value, final double percent, final String unit) {
         final double absoluteTolerance = value * percent / HUNDRED;
         return new Expectation(
                 format(value, unit),
@@ -100,7 +100,7 @@ record Expectation(
                 "+-" + format(percent, "%"));
     }
 
-    Expectation withSensitivity(final StallSensitivity newSensitivity) {
+    public Expectation withSensitivity(final StallSensitivity newSensitivity) {
         return new Expectation(expectedText, value, lowerBound, upperBound, unit, toleranceText, newSensitivity);
     }
 
@@ -111,7 +111,7 @@ record Expectation(
      * @param measuredValue the measurement, in this expectation's unit.
      * @param note may be empty.
      */
-    SelfTestOutcome evaluate(
+    public SelfTestOutcome evaluate(
             final String selfTestName, final String metric, final double measuredValue, final String note) {
         final boolean isWithin = measuredValue >= lowerBound && measuredValue <= upperBound;
         return new SelfTestOutcome(

@@ -22,9 +22,10 @@ final class FindingChecks {
             final String note) {
         // Self-tests skip the TCK, which invalidates every row.
         final List<Finding> reasons = results.findings()
-                .filter(finding -> finding.invalidates() && finding.kind() != FindingKind.TCK_NOT_RUN)
+                .filter(finding -> finding.invalidates() && !finding.kind().equals(FindingKind.TCK_NOT_RUN))
                 .toList();
-        final boolean isFound = reasons.stream().anyMatch(reason -> reason.kind() == expected);
+        final boolean isFound =
+                reasons.stream().anyMatch(reason -> reason.kind().equals(expected));
         final String expectedText = "INVALID, \"" + expected.label() + '"';
         return SelfTestOutcome.categorical(
                 selfTestName,

@@ -42,7 +42,7 @@ public record ForkSeries(
      * @param params each as {@code name=value}.
      */
     public static PlannedRow closedLoop(final String transport, final int rounds, final String... params) {
-        return row("RoundTripBenchmark.closed", "closed", transport, rounds, params);
+        return row(SUITE_PACKAGE + "RoundTripBenchmark.closed", "closed", transport, rounds, params);
     }
 
     /**
@@ -51,12 +51,16 @@ public record ForkSeries(
      * @param params each as {@code name=value}.
      */
     public static PlannedRow openLoop(final String... params) {
-        return row("OpenLoopBenchmark.offered", "open", SelfTestFixtures.TRANSPORT, 1, params);
+        return row(SUITE_PACKAGE + "OpenLoopBenchmark.offered", "open", SelfTestFixtures.TRANSPORT, 1, params);
     }
 
-    /** Returns a row of the load balancing benchmark. */
-    public static PlannedRow balancing(final String... params) {
-        return row("BalancingBenchmark.balanced", "balanced", SelfTestFixtures.TRANSPORT, 1, params);
+    /**
+     * Returns a row of any benchmark, with 32 B messages over TCP.
+     *
+     * @param params each as {@code name=value}.
+     */
+    public static PlannedRow overTcp(final Class<?> benchmark, final String method, final String... params) {
+        return row(benchmark.getName() + '.' + method, method, SelfTestFixtures.TRANSPORT, 1, params);
     }
 
     /** Returns the row of the clock cost benchmark. */
@@ -84,6 +88,6 @@ public record ForkSeries(
             final int separatorIndex = param.indexOf('=');
             rowParams.put(param.substring(0, separatorIndex), param.substring(separatorIndex + 1));
         }
-        return TransportRows.of(SUITE_PACKAGE + benchmark, rowParams, scenarioLabel, rounds);
+        return TransportRows.of(benchmark, rowParams, scenarioLabel, rounds);
     }
 }

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.selftest;
 import java.time.Duration;
 import java.util.List;
 
-/** An experiment with a known result, which verifies the harness. Stateless. */
+/** An experiment with a known result, which verifies the harness. A study adds its own through {@code ServiceLoader}. Stateless. */
 public abstract class SelfTest {
     private final String name;
     private final String description;
@@ -16,7 +16,7 @@ public abstract class SelfTest {
      * @param description a short phrase.
      * @param plannedTime the estimated duration.
      */
-    SelfTest(final String name, final String description, final Duration plannedTime) {
+    protected SelfTest(final String name, final String description, final Duration plannedTime) {
         this.name = name;
         this.description = description;
         this.plannedTime = plannedTime;

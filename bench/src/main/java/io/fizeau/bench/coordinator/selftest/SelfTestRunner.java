@@ -14,11 +14,11 @@ import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.RunOutcome;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,7 +101,7 @@ public final class SelfTestRunner {
                 .filter(row -> row.params().containsKey("transport"))
                 .map(row -> Transports.installed().resolve(TransportRows.transport(row)))
                 .toList();
-        final Duration forkTime = jmh.forkTime(Suites.ROUND_TRIP).plus(RunPlanner.FORK_OVERHEAD);
+        final Duration forkTime = jmh.forkTime(TransportSuites.ROUND_TRIP).plus(RunPlanner.FORK_OVERHEAD);
         final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime, jmh).withSlices(slices, forkTime);
         final Map<PlannedRow, List<SelfTestForkResult>> forks = new HashMap<>();
         final RunFolder folder = RunFolder.create(runsDirectory, Instant.now(), label);

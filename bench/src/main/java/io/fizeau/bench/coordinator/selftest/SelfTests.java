@@ -10,6 +10,7 @@ import io.fizeau.transports.link.impair.LinkDirection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /** The registry of self-tests. Stateless. */
@@ -22,7 +23,6 @@ public final class SelfTests {
                             PoissonQueueSelfTest.constant(),
                             PoissonQueueSelfTest.exponential(),
                             new LittlesLawSelfTest(),
-                            new BalancingSelfTest(),
                             new UnreachableRateSelfTest(),
                             new SlowGeneratorSelfTest(),
                             new OversubscriptionSelfTest(),
@@ -30,7 +30,9 @@ public final class SelfTests {
                             new SockperfCrossCheck("sockperf", SockperfProtocol.UDP, "udp"),
                             new SlicedOverloadSelfTest(),
                             new LossModelSelfTest()),
-                    ImpairedLinkSelfTest.all().stream())
+                    Stream.concat(
+                            ImpairedLinkSelfTest.all().stream(),
+                            ServiceLoader.load(SelfTest.class).stream().map(ServiceLoader.Provider::get)))
             .toList();
 
     private SelfTests() {}
@@ -82,36 +84,6 @@ public final class SelfTests {
 
     private static String group(final SelfTest selfTest) {
         return selfTest.name().split("/", 2)[0];
-    }
-
-    /**
-     * A self-test that sends real requests to ten simulated servers, which use no CPU. It compares the mean response
-     * time with a queueing model that has the same arrivals, server choices and service times.
-     */
-    private static final class BalancingSelfTest extends SelfTest {
-        private static final Duration WARM_UP_TIME = Duration.ofSeconds(3);
-        private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(10);
-        private static final double TOLERANCE_PERCENT = 5;
-        private static final double NS_PER_MS = 1e6;
-
-        BalancingSelfTest() {
-            super("balancing", "ten simulated servers, two choices for each request, load 0.9", Duration.ofSeconds(16));
-        }
-
-        @Override
-        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-            final PlannedRow row = ForkSeries.balancing("policy=two-choices", "load=0.9");
-            final var fork = runner.run(ForkSeries.singleFork(name(), row, WARM_UP_TIME, MEASUREMENT_TIME))
-                    .firstFork(row);
-            return List.of(
-                    Expectation.withinPercent(fork.metric("balancing:expected") / NS_PER_MS, TOLERANCE_PERCENT, "ms")
-                            .withSensitivity(StallSensitivity.MEAN_LATENCY)
-                            .evaluate(
-                                    name(),
-                                    "mean, by queueing model",
-                                    fork.metric("balancing:mean") / NS_PER_MS,
-                                    "the model has the same arrivals, choices and service times"));
-        }
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
 /** How host stalls can move a measurement, and thus which misses of an {@link Expectation} they can explain. */
-enum StallSensitivity {
+public enum StallSensitivity {
     /** Counts and other exact results. */
     NONE,
     /** Medians and minima. They move in either direction, but only if a large part of the samples is stalled. */

@@ -5,7 +5,7 @@ import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.FanOutMetrics;
+import io.fizeau.results.suite.Metrics;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
@@ -47,9 +47,7 @@ record ProbeMetrics(
                 count(result, "corrupt"),
                 count(result, "duplicated"),
                 count(result, "reordered"),
-                Math.max(
-                        score(result, FanOutMetrics.STANDING_QUEUE.id()),
-                        score(result, FanOutMetrics.SLOW_LOSSLESS_QUEUE.id())));
+                Math.max(score(result, Metrics.STANDING_QUEUE.id()), score(result, Metrics.BLOCKING_QUEUE.id())));
     }
 
     /** Returns the rate of the messages that were scheduled during a probe: those sent in time, plus the backlog. */

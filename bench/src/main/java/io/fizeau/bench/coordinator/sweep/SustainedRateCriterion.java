@@ -3,8 +3,8 @@ package io.fizeau.bench.coordinator.sweep;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.slo.SloLimit;
-import io.fizeau.results.suite.FanOutMetrics;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     private static final double P99 = 99;
 
     ProbeEvaluation evaluate(final ProbeMetrics metrics, final Arrivals arrivals, final double measurementSeconds) {
-        if (metrics.standingQueueFraction() > FanOutMetrics.MAX_STANDING_QUEUE) {
+        if (metrics.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE) {
             return new ProbeEvaluation(ProbeOutcome.FAIL, "a subscriber fell behind the publisher");
         }
         final String violation = guaranteeViolation(metrics);

@@ -17,12 +17,12 @@ import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
-import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -289,7 +289,7 @@ public final class SweepRunner {
         }
 
         private String effectLabel() {
-            return Suites.forPlanning(baseRow.benchmark()).effectParameters().stream()
+            return Suites.forPlanning(baseRow.benchmark()).descriptor().effectParameters().stream()
                     .map(name -> ' ' + name + '=' + baseRow.params().get(name))
                     .collect(Collectors.joining());
         }

@@ -3,11 +3,9 @@ package io.fizeau.bench.suite.baseline;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.common.settings.BenchProperties;
-import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerStatisticsHolder;
-import io.fizeau.bench.protocol.ForkFiles;
+import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.bench.server.BenchmarkServer;
 import io.fizeau.bench.server.ServerProcess;
 import io.fizeau.bench.server.ServerSettings;
@@ -20,7 +18,6 @@ import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -191,13 +188,13 @@ public final class BaselineTrial implements AutoCloseable {
     }
 
     private void writeNotes(final String clientCpu) {
-        final Map<String, String> notes = JvmNotes.of("client");
-        notes.put("clientCpu", clientCpu);
-        notes.put("clientWaits", settings.type() == BaselineType.TCP_BLOCKING ? "blocks" : "spin");
-        notes.put("serverWaits", settings.type() == BaselineType.TCP_BLOCKING ? "blocks" : "spin");
-        notes.put("server", ringServer == null ? "process" : "thread");
-        notes.putAll(server.notes());
-        notes.put("allowedCpus", allowedCpus.toString());
-        BenchProperties.read().notesFile().ifPresent(path -> ForkFiles.write(path, notes));
+        final ForkReport report = new ForkReport();
+        report.put("clientCpu", clientCpu);
+        report.put("clientWaits", settings.type() == BaselineType.TCP_BLOCKING ? "blocks" : "spin");
+        report.put("serverWaits", settings.type() == BaselineType.TCP_BLOCKING ? "blocks" : "spin");
+        report.put("server", ringServer == null ? "process" : "thread");
+        report.putAll(server.notes());
+        report.put("allowedCpus", allowedCpus.toString());
+        report.write();
     }
 }

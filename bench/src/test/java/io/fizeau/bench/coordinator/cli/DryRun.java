@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The result of a command with {@code --dry-run}, executed in this JVM. */
-record DryRun(int status, String out, String err) {
-    static DryRun of(Path home, List<String> arguments) {
+public record DryRun(int status, String out, String err) {
+    public static DryRun of(Path home, List<String> arguments) {
         List<String> command = new ArrayList<>(arguments);
         command.add(1, "--dry-run");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -32,18 +32,18 @@ record DryRun(int status, String out, String err) {
         }
     }
 
-    static DryRun of(Path home, String... arguments) {
+    public static DryRun of(Path home, String... arguments) {
         return of(home, List.of(arguments));
     }
 
     /** Returns the plan, and fails if the command was rejected. */
-    String plan() {
+    public String plan() {
         assertThat(status).as(err).isZero();
         return out;
     }
 
     /** Returns the error line, and fails unless the command was rejected before it printed a plan. */
-    String error() {
+    public String error() {
         assertThat(status).as(out + err).isEqualTo(ExitStatus.BAD_INPUT);
         assertThat(out).isEmpty();
         assertThat(err.strip()).hasLineCount(1);

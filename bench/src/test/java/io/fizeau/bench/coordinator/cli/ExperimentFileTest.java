@@ -12,12 +12,15 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +78,7 @@ class ExperimentFileTest {
                 "perSuite:;  roundtrip: {jmh: -jvmArgs -Xint} | :2: JMH's -jvm options apply to the whole run",
                 "perSuite:;  roundtrip: {jmh: -p sends=each} | :2: -p sends does not apply",
                 "transports: shm;perSuite:;  openloop: {transports: 'udp,tcp-noi'} | :3: unknown transport 'tcp-noi'",
-                "suites: [roundtrip, connections];transports: udp;perSuite:;  connections: {transports: 'uds,udp'} | :4: udp cannot be measured",
+                "suites: [roundtrip, security];transports: udp;perSuite:;  security: {transports: 'tls-nio,udp'} | :4: udp cannot be measured",
                 "hosts: localhost,b;perSuite:;  openloop: {impair: loss=1%} | :3: --impair cannot be combined with --hosts",
                 "precision: 1%;perSuite:;  openloop: {rounds: 5} | :1: --precision cannot be combined with --rounds",
                 "perSuite:;  openloop:;    perLink: {rope: {}} | :3: unknown key 'rope'",
@@ -85,13 +88,12 @@ class ExperimentFileTest {
                 "variants: [a, b] | :1: expected 'NAME: {...}'",
                 "seed: 1;suites: [roundtrip | :3: invalid YAML",
                 "seed: 1;suites: [rountrip] | :2: --suites 'rountrip' is not known",
-                "suites: codecs;sizes: 64 | :2: --sizes does not apply",
+                "suites: roundtrip;rates: 1k | :2: --rates does not apply",
                 "variants:;  a: {transport: tcp-nio};  b:;    transport: nope | :4: unknown transport 'nope'",
                 "variants:;  a: {transport: tcp-nio};  b: {} | :3: variant b has no transport",
                 "transports: uds;variants:;  a: {};  b:;    jvmArgs: -XX:+Nope | :5: the JVM",
                 "jdk: 25 | :1: unknown key 'jdk'. Did you mean 'java'?",
                 "jvmArgs: -Xmx1g;variants:;  a: {jvmArgs: -Xmx2g} | :1: -Xmx1g has no effect",
-                "suites: consensus;variants:;  a: {transport: tcp-nio};  b: {transport: tcp-nio+raft} | :1: suite consensus adds its layers",
                 "variants:;  a: {java: 3} | :2: no JDK 3 was found",
                 "variants:;  a: {};  b: {};baseline: c | :4: --baseline c is not measured in this run: select one of a, b",
             })
@@ -215,7 +217,7 @@ class ExperimentFileTest {
 
     static Stream<Path> examples() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("../docs/examples"))) {
-            return files.sorted().toList().stream();
+            return files.filter(ExperimentFileTest::isStudyBuilt).sorted().toList().stream();
         }
     }
 
@@ -235,6 +237,16 @@ class ExperimentFileTest {
         assertThat(DryRun.of(Path.of("..").toAbsolutePath().normalize(), command, example.toString(), "--out=" + home)
                         .plan())
                 .containsPattern("\\d+ rows?, .* about ");
+    }
+
+    /** An example of a study names its directory in a comment. */
+    private static boolean isStudyBuilt(Path example) {
+        try {
+            Matcher study = Pattern.compile("bench/(studies/\\w+)").matcher(Files.readString(example));
+            return !study.find() || Files.exists(Path.of(study.group(1), "src"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean hasJdk(String version) throws IOException {

@@ -36,12 +36,12 @@ public final class FizeauProcess implements AutoCloseable {
     }
 
     /** Starts the CLI with the test class path. */
-    static FizeauProcess start(Path home, String... arguments) throws IOException {
+    public static FizeauProcess start(Path home, String... arguments) throws IOException {
         return start(home, ProcessBuilder::new, arguments);
     }
 
     /** Starts the CLI with additional JVM flags. */
-    static FizeauProcess start(Path home, List<String> flags, String... arguments) throws IOException {
+    public static FizeauProcess start(Path home, List<String> flags, String... arguments) throws IOException {
         return start(
                 home,
                 command -> {
@@ -53,7 +53,7 @@ public final class FizeauProcess implements AutoCloseable {
     }
 
     /** Starts the CLI through a function that wraps or modifies the command. */
-    static FizeauProcess start(Path home, Function<List<String>, ProcessBuilder> starter, String... arguments)
+    public static FizeauProcess start(Path home, Function<List<String>, ProcessBuilder> starter, String... arguments)
             throws IOException {
         assumeTrue(HostPlatform.isLinux(), "needs Linux: GNU env, signals and /proc");
         List<String> command = new ArrayList<>(List.of(
@@ -81,7 +81,7 @@ public final class FizeauProcess implements AutoCloseable {
     }
 
     /** Removes the build's JIT options, so that the command and its forks compile as they do for users. */
-    static ProcessBuilder withDefaultJit(List<String> command) {
+    public static ProcessBuilder withDefaultJit(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         return builder;
@@ -128,14 +128,14 @@ public final class FizeauProcess implements AutoCloseable {
         return process.toHandle();
     }
 
-    void signal(String name) throws IOException, InterruptedException {
+    public void signal(String name) throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
                 .start()
                 .waitFor();
     }
 
     /** Asserts that all processes exit. Orphans remain as zombies until they are reaped, so this polls. */
-    static void assertExited(List<ProcessHandle> processes) {
+    public static void assertExited(List<ProcessHandle> processes) {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
     }

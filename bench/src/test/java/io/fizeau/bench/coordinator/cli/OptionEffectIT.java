@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.bench.suite.BuiltInSuites;
+import io.fizeau.bench.suite.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +133,7 @@ class OptionEffectIT {
 
     static Stream<Arguments> commands() {
         return Stream.concat(
-                Suites.builtIn().stream().map(Suite::label).distinct().map(label -> Arguments.of("run", label)),
+                BuiltInSuites.all().stream().map(Suite::label).distinct().map(label -> Arguments.of("run", label)),
                 Stream.of(Arguments.of("sweep", "openloop")));
     }
 
@@ -144,9 +143,9 @@ class OptionEffectIT {
         boolean hasTun = HostRequirements.hasTun();
         assumeTrue(
                 hasTun
-                        || Suites.builtIn().stream()
+                        || BuiltInSuites.all().stream()
                                 .noneMatch(each -> each.label().equals(suite)
-                                        && each.plan().has(SuiteTrait.NEEDS_LINK)),
+                                        && each.linkUse().isRequired()),
                 "needs the link emulator tun");
         Map<String, OptionSpec> keys = keys(command);
         assertThat(VALUES.keySet()).as("add a sample value for the new option").containsAll(keys.keySet());
@@ -154,8 +153,11 @@ class OptionEffectIT {
         String without = dryRun(command, base, keys).plan();
 
         for (String key : keys.keySet()) {
+            if (!appliesTo(command, key)) {
+                continue;
+            }
             Map<String, String> options = new HashMap<>(base);
-            options.put(key, value(command, key));
+            options.put(key, VALUES.get(key));
             DryRun with = dryRun(command, options, keys);
             if (UNIVERSAL.contains(key) || (REJECTING_SUITES.containsKey(key) && (hasTun || !key.equals("impair")))) {
                 assertThat(with.status() != 0)
@@ -172,7 +174,9 @@ class OptionEffectIT {
 
     static Stream<Arguments> options() {
         return Stream.of("run", "sweep")
-                .flatMap(command -> keys(command).keySet().stream().map(key -> Arguments.of(command, key)))
+                .flatMap(command -> keys(command).keySet().stream()
+                        .filter(key -> appliesTo(command, key))
+                        .map(key -> Arguments.of(command, key)))
                 // A sweep scales a trace to its own rates.
                 .filter(arguments -> !List.of(arguments.get()).equals(List.of("sweep", "speed")))
                 .filter(arguments -> !arguments.get()[1].equals("buildCommand")); // needs a jar
@@ -189,7 +193,7 @@ class OptionEffectIT {
         }
         assumeTrue(!key.equals("link") || HostRequirements.hasTun(), "needs a second link emulator");
         String without = dryRun(command, options, keys).plan();
-        options.put(key, value(command, key));
+        options.put(key, VALUES.get(key));
 
         assertEffect(key, dryRun(command, options, keys).plan(), without);
     }
@@ -212,8 +216,9 @@ class OptionEffectIT {
                 command.equals("run") ? new RunCommand(settings) : new SweepCommand(settings)));
     }
 
-    private static String value(String command, String key) {
-        return command.equals("sweep") && key.equals("suites") ? "fanout" : VALUES.get(key);
+    /** A sweep has only one suite without the studies. */
+    private static boolean appliesTo(String command, String key) {
+        return !(command.equals("sweep") && key.equals("suites"));
     }
 
     private String withFile(String value) throws IOException {
@@ -245,10 +250,7 @@ class OptionEffectIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--suites balancing --server thread | --server thread does not apply to suite balancing",
-                "--suites roundtrip,balancing --server thread | does not apply to suite balancing",
-                "--suites codecs --sizes 64 | --sizes does not apply to the selected suites (codecs)",
-                "--suites ConnectionBenchmark.echoed --rates 1k | --rates does not apply",
+                "--suites roundtrip,baseline --server thread | --server thread does not apply to suite baseline",
                 "--suites losses --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
                 "--suites losses --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
                 "--hosts localhost,b --server thread | cannot be combined with --hosts",
@@ -265,29 +267,12 @@ class OptionEffectIT {
                 "--suites batch -- -opi 1000 | -opi is not supported",
                 "--transports tcp-nio -- -ptransport=udp | each with a separate value",
                 "--transports tcp-nio --server 127.0.0.1:4000 --jvm-args -Xint | would not reach that server",
-                "--suites compression --transports arq-selective | needs a TCP-based transport",
                 "--suites security --transports tcp-nio+crc32c --server 127.0.0.1:4000 | serves one transport",
-                "--suites fanout --transports http2 | needs a duplex transport",
-                "--suites fanout --transports tcp-blocking -- -p slowSubscriber=9:drop | the server cannot drop",
-                "--suites fanout --transports tcp-blocking?idle=spin -- -p slowSubscriber=9 | use idle=backoff",
-                "--suites fanout -- -p subscribers=0 | subscribers",
-                "--suites fanout -- -p slowSubscriber=0 | expected none, RATE or RATE:drop",
                 "--slurm 2 --tranports tcp-nio | --transports",
                 "--slurm 2 --transports tcp-noi | tcp-noi",
             })
     void shouldNameTheReason(String arguments, String reason) {
         assertThat(DryRun.of(home, ("run " + arguments).split(" ")).error()).contains(reason);
-    }
-
-    @Test
-    void shouldMeasureConsensusOverTheSelectedTransports() {
-        assertThat(DryRun.of(home, "run", "--suites", "consensus", "--transports", "tcp-nio,arq-selective")
-                        .plan())
-                .contains(
-                        "  tcp-nio+raft commit",
-                        "  tcp-nio+multi-paxos commit",
-                        "  arq-selective+raft commit",
-                        "  arq-selective+multi-paxos commit");
     }
 
     @Test

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.suite.BuiltInSuites;
+import io.fizeau.bench.suite.LinkUse;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.suite.DefaultBaseline;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ class OptionPairsIT {
         Set<List<Object>> uncovered = new HashSet<>();
         combinations.forEach(combination -> uncovered.addAll(pairs(combination)));
         Map<String, Suite> byLabel = new LinkedHashMap<>();
-        Suites.builtIn().forEach(suite -> byLabel.putIfAbsent(suite.label(), suite));
+        BuiltInSuites.all().forEach(suite -> byLabel.putIfAbsent(suite.label(), suite));
         List<Arguments> sample = new ArrayList<>();
         List<Suite> suites = new ArrayList<>(byLabel.values());
         // The first suites support every option, so they come last and cover what is left.
@@ -122,7 +122,7 @@ class OptionPairsIT {
     /** Reduces a suite to one scenario of its first benchmark. */
     private static List<String> arguments(Path directory, Suite suite, List<String> combination) throws IOException {
         BenchmarkListEntry benchmark = BenchmarkEntries.installed().values().stream()
-                .filter(entry -> suite.containsBenchmark(entry.getUsername()))
+                .filter(entry -> suite.descriptor().containsBenchmark(entry.getUsername()))
                 .findFirst()
                 .orElseThrow();
         Map<String, String[]> params = benchmark.getParams().orElse(Map.of());
@@ -134,14 +134,15 @@ class OptionPairsIT {
                             .filter(spec -> spec.startsWith("tcp"))
                             .findFirst()
                             .orElseThrow());
-        } else if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS && params.containsKey("transport")) {
+        } else if (suite.descriptor().defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS
+                && params.containsKey("transport")) {
             lines.set(1, combination.get(1) + "+crc32c");
         }
         if (params.containsKey("messageBytes")) {
             lines.add("sizes: 256");
         }
-        if (suite.plan().has(SuiteTrait.NEEDS_LINK)
-                && !suite.plan().has(SuiteTrait.REPLACES_IMPAIRMENT)
+        if (suite.linkUse().isRequired()
+                && suite.linkUse() != LinkUse.REPLACED
                 && combination.get(0).isEmpty()) {
             lines.add("impair: delay=2ms");
         }

@@ -8,9 +8,11 @@ import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.BuiltInSuites;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.compare.Verdict;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suites;
+import io.fizeau.results.suite.LoadModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +81,7 @@ class ProfilesTest {
     }
 
     static Stream<String> suites() {
-        return Suites.builtIn().stream().map(Suite::label).distinct();
+        return BuiltInSuites.all().stream().map(Suite::label).distinct();
     }
 
     @ParameterizedTest
@@ -97,7 +99,14 @@ class ProfilesTest {
     /** The self-test of the warm-up and the forks of a sweep rely on this. */
     @Test
     void shouldWarmUpLikeAForkWithoutAProfile() {
-        RunPlan plan = plan(Profiles.QUICK, "roundtrip,openloop,fanout", "tun");
+        RunPlan plan = plan(
+                Profiles.QUICK,
+                String.join(
+                                ",",
+                                Suites.labels(suite -> suite.descriptor().loop() == LoadModel.OPEN
+                                        && !suite.linkUse().isRequired()))
+                        + ",roundtrip",
+                "tun");
 
         assertThat(plan.jmhByBenchmark().values())
                 .extracting(JmhArguments::warmup)
@@ -111,7 +120,7 @@ class ProfilesTest {
                 rounds: 7
                 perSuite:
                   throughput: {transports: tcp-nio}
-                  codecs: {rounds: 2}
+                  goodput: {rounds: 2}
                 """);
 
         assertThat(DryRun.of(home, "run", "--profile=" + file).plan())

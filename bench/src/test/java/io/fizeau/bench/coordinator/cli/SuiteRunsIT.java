@@ -4,46 +4,54 @@ import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.suite.BuiltInSuites;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.core.registry.Transports;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.SuiteTrait;
-import io.fizeau.results.suite.Suites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs one short fork of each built-in suite, from the command line to the report. */
 class SuiteRunsIT {
     @TempDir
     Path home;
 
-    @Test
-    void shouldMeasureEverySuiteWithoutPrivileges() throws IOException, InterruptedException {
-        assertMeasured("udp-proxy", suite -> !suite.plan().has(SuiteTrait.NEEDS_KERNEL_PROTOCOL));
+    static Stream<String> links() {
+        return BuiltInSuites.all().stream().map(SuiteRunsIT::link).distinct();
     }
 
-    @Test
-    void shouldMeasureTheSuitesThatNeedTcpOverALink() throws IOException, InterruptedException {
-        assumeTun();
-        assertMeasured("tun", suite -> suite.plan().has(SuiteTrait.NEEDS_KERNEL_PROTOCOL));
+    /** Returns the emulator that needs no privileges, unless the suite rejects the transports that it carries. */
+    private static String link(Suite suite) {
+        boolean isRejected = suite.unmetRequirement(Transports.installed().resolve("arq-selective"))
+                .isPresent();
+        return suite.linkUse().isRequired() && isRejected ? "tun" : "udp-proxy";
     }
 
-    private void assertMeasured(String link, Predicate<Suite> isSelected) throws IOException, InterruptedException {
-        List<Suite> suites = Suites.builtIn().stream().filter(isSelected).toList();
+    @ParameterizedTest
+    @MethodSource("links")
+    void shouldMeasureEverySuite(String link) throws IOException, InterruptedException {
+        if (link.equals("tun")) {
+            assumeTun();
+        }
+        List<Suite> suites = BuiltInSuites.all().stream()
+                .filter(suite -> link(suite).equals(link))
+                .toList();
         List<String> lines = new ArrayList<>(List.of("skipTck: true", "rounds: 1", "link: " + link));
-        lines.add("suites: " + suites.stream().map(Suite::benchmark).toList());
+        lines.add("suites: "
+                + suites.stream().map(suite -> suite.descriptor().benchmark()).toList());
         lines.add("perSuite:");
-        suites.forEach(suite -> lines.add("  " + suite.benchmark() + ": {" + oneRow(suite) + '}'));
+        suites.forEach(suite -> lines.add("  " + suite.descriptor().benchmark() + ": {" + oneRow(suite) + '}'));
         Path file = Files.write(home.resolve("suites.yaml"), lines);
 
         try (FizeauProcess fizeau = FizeauProcess.start(home, "run", file.toString())) {
@@ -56,24 +64,25 @@ class SuiteRunsIT {
         assertThat(suites)
                 .isNotEmpty()
                 .allSatisfy(suite -> assertThat(rows)
-                        .as(suite.benchmark())
-                        .filteredOn(row -> suite.containsBenchmark(row.key().benchmark()))
+                        .as(suite.descriptor().benchmark())
+                        .filteredOn(row ->
+                                suite.descriptor().containsBenchmark(row.key().benchmark()))
                         .isNotEmpty()
                         .allSatisfy(row -> assertThat(RowMetrics.primary(row))
                                 .extracting(RowMetric::metric)
-                                .containsAnyElementsOf(suite.primaryMetrics())));
+                                .containsAnyElementsOf(suite.descriptor().primaryMetrics())));
         assertThat(folder.resolve("report.html"))
                 .content()
-                .contains(suites.stream().map(Suite::title).toList());
+                .contains(
+                        suites.stream().map(suite -> suite.descriptor().title()).toList());
     }
 
     /** Returns the settings that select the first default value of each parameter. */
     private static String oneRow(Suite suite) {
-        boolean usesProxy =
-                suite.plan().has(SuiteTrait.NEEDS_LINK) && !suite.plan().has(SuiteTrait.NEEDS_KERNEL_PROTOCOL);
+        boolean usesProxy = suite.linkUse().isRequired() && link(suite).equals("udp-proxy");
         StringBuilder settings = new StringBuilder(usesProxy ? "impair: delay=1ms, " : "");
         StringBuilder jmh = new StringBuilder("jmh: -wi 0 -i 1 -r ");
-        jmh.append(usesProxy && suite.plan().has(SuiteTrait.CONTROLS_LINK) ? "1500ms" : "200ms");
+        jmh.append(usesProxy && suite.linkUse().isControlled() ? "1500ms" : "200ms");
         defaults(suite).forEach((name, values) -> {
             if (name.equals("transport")) {
                 settings.append("transports: ")
@@ -90,7 +99,7 @@ class SuiteRunsIT {
 
     private static Map<String, String[]> defaults(Suite suite) {
         return BenchmarkEntries.installed().values().stream()
-                .filter(entry -> suite.containsBenchmark(entry.getUsername()))
+                .filter(entry -> suite.descriptor().containsBenchmark(entry.getUsername()))
                 .findFirst()
                 .orElseThrow()
                 .getParams()

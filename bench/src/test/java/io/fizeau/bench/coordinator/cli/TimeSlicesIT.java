@@ -8,6 +8,7 @@ import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -117,7 +118,8 @@ class TimeSlicesIT {
         }
         Run run = run();
         assertThat(run.rows())
-                .filteredOn(row -> Validity.of(run, row).has(FindingKind.DELIVERY_FAULT))
+                .filteredOn(row -> Validity.of(run, row).kinds().stream()
+                        .anyMatch(kind -> kind.name().equals(ForkFinding.DELIVERY_FAULT)))
                 .map(row -> row.key().transport())
                 .containsExactly(faulty);
     }

@@ -85,7 +85,7 @@ class MultiHostIT {
                     "100ms");
 
             assertThat(run.exitStatus()).as(run.out()).isZero();
-            assertThat(forkNotes(hosts)).hasSize(1);
+            assertThat(hosts.forkNotes()).hasSize(1);
             assertThat(run.out()).contains("(2 rows), samples ", "1-4 KiB");
             assertThat(hosts.runFolder().resolve("histograms/000-size.4k.hlog")).exists();
         }
@@ -116,17 +116,6 @@ class MultiHostIT {
             assumeTrue(other.isPresent(), "there is no other JDK under /usr/lib/jvm");
             return other.orElseThrow();
         }
-    }
-
-    private static List<JsonNode> forkNotes(NamespaceHosts hosts) throws IOException {
-        JsonNode forks = new ObjectMapper()
-                .readTree(hosts.runFolder().resolve("manifest.json").toFile())
-                .path("forks");
-        assertThat(forks)
-                .allSatisfy(fork -> assertThat(fork.path("status").asText())
-                        .as(fork.toString())
-                        .isEqualTo("OK"));
-        return forks.findValues("notes");
     }
 
     @Test
@@ -170,7 +159,7 @@ class MultiHostIT {
                     "-XX:+UseG1GC -Xmx640m");
 
             assertThat(run.exitStatus()).as(run.out()).isZero();
-            assertThat(forkNotes(hosts)).isNotEmpty().allSatisfy(notes -> {
+            assertThat(hosts.forkNotes()).isNotEmpty().allSatisfy(notes -> {
                 assertThat(notes.path("serverJvm").asText())
                         .doesNotStartWith("17")
                         .endsWith("G1 heap 640m");
@@ -192,26 +181,11 @@ class MultiHostIT {
                     hosts.fizeau("run --hosts box1,box2 --rounds 1 --against " + other, SHORT_RUN, "-r", "100ms");
 
             assertThat(run.exitStatus()).as(run.out()).isZero();
-            assertThat(forkNotes(hosts))
+            assertThat(hosts.forkNotes())
                     .hasSize(2)
                     .allSatisfy(notes -> assertThat(notes.get("serverBuild")).isEqualTo(notes.get("clientBuild")))
                     .extracting(notes -> notes.get("serverBuild"))
                     .doesNotHaveDuplicates();
-        }
-    }
-
-    @Test
-    void shouldSpreadBalancedServersWithTheOptionsOfTheClient() throws Exception {
-        try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
-            FizeauProcess run = hosts.fizeau(
-                    "run --hosts localhost,box1 --rounds 1 --suites balancing --skip-tck -- -wi 0 -r 200ms",
-                    List.of("-p", "policy=random", "-p", "load=0.5", "-jvmArgsAppend", "-Xmx640m"));
-
-            assertThat(run.exitStatus()).as(run.out()).isZero();
-            assertThat(forkNotes(hosts))
-                    .singleElement()
-                    .satisfies(notes ->
-                            assertThat(notes.path("serverJvm").asText()).endsWith("heap 640m"));
         }
     }
 
@@ -234,7 +208,7 @@ class MultiHostIT {
             });
             assertThat(hosts.processes(1) + hosts.processes(2)).doesNotContain(password);
             assertThat(run.exitStatus()).as(run.out()).isZero();
-            assertThat(forkNotes(hosts)).isNotEmpty();
+            assertThat(hosts.forkNotes()).isNotEmpty();
             hosts.awaitNoProcesses();
             assertThat(hosts.find("password")).isEmpty();
             assertThat(hosts.find("pre-shared.key")).isEmpty();
@@ -270,28 +244,6 @@ class MultiHostIT {
             assertThat(run.out()).contains("The results remain on the host: scp -r 'box1:");
             assertThat(hosts.find("manifest.json"))
                     .anySatisfy(file -> assertThat(file).content().contains("interrupted after"));
-        }
-    }
-
-    @Test
-    void shouldKillAndStopNodesOnSeparateHostsAndRedactEveryFile() throws Exception {
-        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            FizeauProcess run = hosts.fizeau(
-                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --skip-tck --suites failover --transports tcp-nio+raft",
-                    List.of("--", "-wi", "0", "-i", "1"),
-                    "-r",
-                    "100ms");
-
-            assertThat(run.exitStatus()).as(run.out()).isZero();
-            try (Stream<Path> files = Files.walk(hosts.runFolder())) {
-                assertThat(files.filter(Files::isRegularFile))
-                        .contains(hosts.runFolder().resolve("remote/manifest-2.json"))
-                        .allSatisfy(file -> assertThat(file)
-                                .content(StandardCharsets.ISO_8859_1)
-                                .doesNotContainPattern("\\bbox[12]\\b|10\\.77\\.0\\."));
-            }
-            hosts.awaitNoProcesses();
-            assertThat(hosts.find("logs")).isEmpty();
         }
     }
 

@@ -1,8 +1,11 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Test hosts implemented as network namespaces; see boxes.sh. Commands start on box 0. */
-final class NamespaceHosts implements AutoCloseable {
+public final class NamespaceHosts implements AutoCloseable {
     private static final String SCRIPT =
             Path.of("src/test/resources/boxes.sh").toAbsolutePath().toString();
     private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
@@ -35,7 +38,7 @@ final class NamespaceHosts implements AutoCloseable {
      *
      * @param setupScript a script that runs on box 1 before its sshd starts.
      */
-    static NamespaceHosts start(int count, String setupScript) throws IOException {
+    public static NamespaceHosts start(int count, String setupScript) throws IOException {
         assumeTrue(
                 sh("[ $(id -u) = 0 ] && ip netns list && unshare --net true") == 0,
                 "needs root and network namespaces");
@@ -51,7 +54,7 @@ final class NamespaceHosts implements AutoCloseable {
         return boxes;
     }
 
-    void sh(String command, int box) {
+    public void sh(String command, int box) {
         int status = sh("sh " + SCRIPT + ' ' + command + ' ' + directory + ' ' + box);
         if (status != 0) {
             throw new IllegalStateException(command + " ended with status " + status);
@@ -73,7 +76,7 @@ final class NamespaceHosts implements AutoCloseable {
     }
 
     /** Starts the launcher at box 0, as a user would. */
-    FizeauProcess fizeau(String command, List<String> arguments, String... extraArguments) throws IOException {
+    public FizeauProcess fizeau(String command, List<String> arguments, String... extraArguments) throws IOException {
         List<String> all = new ArrayList<>(List.of(
                 "nsenter", "--net=/run/netns/" + directory.getFileName() + "-0", directory + "/release/fizeau"));
         all.addAll(Arrays.asList(command.split(" ")));
@@ -91,26 +94,26 @@ final class NamespaceHosts implements AutoCloseable {
     }
 
     /** Returns the command lines of the processes on a box, except for ssh. */
-    String processes(int box) {
+    public String processes(int box) {
         Path outputFile = directory.resolve("processes");
         sh("sh " + SCRIPT + " pids " + directory + ' ' + box + " > " + outputFile);
         return text(outputFile);
     }
 
     /** Returns whether Slurm has no pending or running job. */
-    boolean isQueueEmpty() {
+    public boolean isQueueEmpty() {
         return sh("sh " + SCRIPT + " drained " + directory) == 0;
     }
 
     /** Returns the output of all Slurm jobs, for a failure message. */
-    String jobLogs() throws IOException {
+    public String jobLogs() throws IOException {
         try (Stream<Path> logs = Files.list(runFolder().resolve("logs"))) {
             return logs.sorted().map(NamespaceHosts::text).collect(Collectors.joining("\n"));
         }
     }
 
     /** Waits until every process that a run started has exited. */
-    void awaitNoProcesses() {
+    public void awaitNoProcesses() {
         for (int box = 1; box <= count; box++) {
             int index = box;
             await().atMost(Duration.ofSeconds(30)).until(() -> processes(index).isBlank());
@@ -118,18 +121,18 @@ final class NamespaceHosts implements AutoCloseable {
     }
 
     /** Returns the files with the given name on all boxes. */
-    List<Path> find(String name) throws IOException {
+    public List<Path> find(String name) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(file -> file.endsWith(name)).toList();
         }
     }
 
     /** Returns the directory for --out, whose name needs quoting for both sh and sbatch. */
-    Path out() {
+    public Path out() {
         return directory.resolve("Bob's \"runs\" #1 %j");
     }
 
-    Path runFolder() throws IOException {
+    public Path runFolder() throws IOException {
         try (Stream<Path> runs = Files.list(out())) {
             return runs.findFirst().orElseThrow();
         }
@@ -151,5 +154,17 @@ final class NamespaceHosts implements AutoCloseable {
                 Files.delete(file);
             }
         }
+    }
+
+    /** Returns the notes of each fork, and fails if a fork failed. */
+    public List<JsonNode> forkNotes() throws IOException {
+        JsonNode forks = new ObjectMapper()
+                .readTree(runFolder().resolve("manifest.json").toFile())
+                .path("forks");
+        assertThat(forks)
+                .allSatisfy(fork -> assertThat(fork.path("status").asText())
+                        .as(fork.toString())
+                        .isEqualTo("OK"));
+        return forks.findValues("notes");
     }
 }

@@ -3,8 +3,8 @@ package io.fizeau.bench.coordinator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,12 +26,12 @@ class JmhArgumentsTest {
 
     @Test
     void shouldAddUpTheTimesOfAFork() {
-        assertThat(JmhArguments.parse(List.of("-r", "5s"), WARMUP).forkTime(Suites.ROUND_TRIP))
+        assertThat(JmhArguments.parse(List.of("-r", "5s"), WARMUP).forkTime(TransportSuites.ROUND_TRIP))
                 .isEqualTo(Duration.ofSeconds(8).plus(JmhArguments.JIT_WARM_UP_ESTIMATE));
         assertThat(JmhArguments.parse(List.of("-wi", "2", "-w", "500ms", "-i", "3", "-r", "5s"), WARMUP)
-                        .forkTime(Suites.ROUND_TRIP))
+                        .forkTime(TransportSuites.ROUND_TRIP))
                 .isEqualTo(Duration.ofSeconds(16).plus(JmhArguments.JIT_WARM_UP_ESTIMATE));
-        assertThat(JmhArguments.parse(List.of("-w", "2s", "-r", "1s"), WARMUP).forkTime(Suites.ROUND_TRIP))
+        assertThat(JmhArguments.parse(List.of("-w", "2s", "-r", "1s"), WARMUP).forkTime(TransportSuites.ROUND_TRIP))
                 .hasSeconds(3);
     }
 

@@ -44,25 +44,6 @@ class SuiteRowsTest {
     }
 
     @Test
-    void shouldUseSelectedConnectionCount() {
-        assertThat(plan("ConnectionBenchmark.echoed", settings("tcp-nio", "", "", "", "-p", "connections=7"))
-                        .rows())
-                .extracting(TransportRows::connections)
-                .containsExactly(7);
-    }
-
-    @Test
-    void shouldSkipAnUnreliableTransportOnlyInTheSuitesThatNeedDelivery() {
-        RunPlan plan = plan("connections,roundtrip", settings("tcp-nio,udp", "", "", ""));
-
-        assertThat(plan.rows())
-                .filteredOn(row -> TransportRows.transport(row).equals("udp"))
-                .extracting(PlannedRow::benchmark)
-                .containsOnly("io.fizeau.bench.suite.RoundTripBenchmark.closed");
-        assertThat(plan.skipped().get("udp")).contains("needs guaranteed delivery");
-    }
-
-    @Test
     void shouldMeasureEachUnsecuredBaselineOnce() {
         String transports = "tcp-nio+crc32c,tcp-nio+aes-gcm,tcp-nio,tcp-nio?noDelay=false+crc32c";
 

@@ -47,7 +47,7 @@ class RunFolderTest {
 
         JsonNode json =
                 new ObjectMapper().readTree(Files.readString(folder.path().resolve("manifest.json")));
-        assertThat(json.get("schema").asText()).isEqualTo("fizeau.manifest/2");
+        assertThat(json.get("schema").asText()).isEqualTo("fizeau.manifest/3");
         assertThat(json.get("complete").asBoolean()).isTrue();
         assertThat(json.get("rounds").get("seed").asLong()).isEqualTo(7);
         assertThat(json.get("transports").get(0).get("tck").get("verdict").asText())
@@ -98,7 +98,18 @@ class RunFolderTest {
                 List.of(new SkippedEntry("u", "why")),
                 List.of(),
                 List.of(new ManifestForkEntry(
-                        0, 0, 0, "jmh/000.json", "a.B.c", Map.of("transport", "t"), "OK", "", "", "", Map.of())),
+                        0,
+                        0,
+                        0,
+                        "jmh/000.json",
+                        "a.B.c",
+                        Map.of("transport", "t"),
+                        "OK",
+                        "",
+                        "",
+                        "",
+                        Map.of(),
+                        List.of())),
                 null,
                 null,
                 "",

@@ -1,0 +1,94 @@
+package io.fizeau.bench.protocol;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.JvmNotes;
+import io.fizeau.results.run.ForkFinding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a fork tells the coordinator besides its JMH results: notes about its setup, and findings. The report is a file,
+ * so it also arrives if the fork fails later. Thread-safe.
+ */
+public final class ForkReport {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String FINDINGS = "findings";
+
+    private final Map<String, String> notes;
+    private final List<ForkFinding> findings = new ArrayList<>();
+
+    /** Creates the report of this fork, with the notes that describe its JVM. */
+    public ForkReport() {
+        this(JvmNotes.of("client"));
+    }
+
+    private ForkReport(final Map<String, String> notes) {
+        this.notes = notes;
+    }
+
+    /** Reads and deletes the report of a fork that has ended. The report of a plain JMH benchmark is empty. */
+    public static ForkReport take(final Path file) {
+        final ForkReport report = new ForkReport(new TreeMap<>());
+        try {
+            if (Files.exists(file)) {
+                final ObjectNode content = JSON.readValue(file.toFile(), ObjectNode.class);
+                for (final JsonNode finding : content.path(FINDINGS)) {
+                    report.findings.add(JSON.treeToValue(finding, ForkFinding.class));
+                }
+                content.remove(FINDINGS);
+                content.properties()
+                        .forEach(note ->
+                                report.put(note.getKey(), note.getValue().asText()));
+                Files.delete(file);
+            }
+        } catch (final IOException e) {
+            report.put("notes", "unavailable: " + e.getMessage());
+        }
+        return report;
+    }
+
+    /** Sets a note, which the next {@link #write} stores. */
+    public synchronized void put(final String name, final String value) {
+        notes.put(name, value);
+    }
+
+    /** Sets several notes, which the next {@link #write} stores. */
+    public synchronized void putAll(final Map<String, String> moreNotes) {
+        notes.putAll(moreNotes);
+    }
+
+    /** Adds a finding and writes the report, unless it already has one of that kind. */
+    public synchronized void add(final ForkFinding finding) {
+        if (findings.stream().noneMatch(other -> other.kind().equals(finding.kind()))) {
+            findings.add(finding);
+            write();
+        }
+    }
+
+    /** Replaces the file. Does nothing if Fizeau did not start this fork. */
+    public synchronized void write() {
+        final Map<String, Object> content = new LinkedHashMap<>(notes);
+        content.put(FINDINGS, findings);
+        BenchProperties.read().notesFile().ifPresent(file -> ForkFiles.write(file, content));
+    }
+
+    /** Returns a copy of the notes, sorted by name. */
+    public synchronized Map<String, String> notes() {
+        return new TreeMap<>(notes);
+    }
+
+    /** Returns a copy of the findings. */
+    public synchronized List<ForkFinding> findings() {
+        return List.copyOf(findings);
+    }
+}

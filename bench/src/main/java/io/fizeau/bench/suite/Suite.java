@@ -1,0 +1,86 @@
+package io.fizeau.bench.suite;
+
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.SliceableTrial;
+import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A benchmark as the planner sees it. By default, it has one client and one server, accepts every transport, and runs in
+ * forks that are not time-sliced. Override the methods that differ. A subclass must be immutable.
+ */
+public class Suite {
+
+    private final SuiteDescriptor descriptor;
+
+    /** Creates a suite whose results are read and compared as the descriptor says. */
+    public Suite(final SuiteDescriptor descriptor) {
+        this.descriptor = descriptor;
+    }
+
+    /** Returns the metrics and table columns, which a run stores in its manifest. */
+    public final SuiteDescriptor descriptor() {
+        return descriptor;
+    }
+
+    /** Returns the name for {@code --suites}. */
+    public final String label() {
+        return descriptor.label();
+    }
+
+    /** Returns whether the benchmark runs a {@link SliceableTrial}, so that compared forks can alternate in time slices. */
+    public boolean isSliceable() {
+        return false;
+    }
+
+    /** Returns the processes that a fork starts. */
+    public Topology topology() {
+        return Topology.CLIENT_SERVER;
+    }
+
+    /** Returns how the suite uses the emulated link. */
+    public LinkUse linkUse() {
+        return LinkUse.OPTIONAL;
+    }
+
+    /** Returns whether a row with these parameters needs the emulated link even without an impairment. */
+    public boolean needsLink(final Map<String, String> params) {
+        return false;
+    }
+
+    /** Returns the layers under test. A transport whose spec names none gets one row for each. */
+    public List<String> layers() {
+        return List.of();
+    }
+
+    /** Returns what the suite needs and a transport lacks, such as {@code a duplex transport}; empty if it can be measured. */
+    public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+        return Optional.empty();
+    }
+
+    /**
+     * Validates a row before the run starts.
+     *
+     * @implSpec the default checks the parameters of Fizeau's load generators and server, if the row has them.
+     * @throws TransportException if a value is invalid, or values cannot be combined.
+     */
+    public void validate(final RowRequest row) {
+        OpenLoopParams.check(row.params(), row.registry());
+        TrialSettings.check(row.params());
+    }
+
+    /** Returns the {@link #unmetRequirement} of a suite that a lost message would stall. */
+    protected static Optional<String> requireReliable(final ConfiguredTransport transport) {
+        return transport.guarantees().has(Guarantee.RELIABLE) ? Optional.empty() : Optional.of("guaranteed delivery");
+    }
+
+    @Override
+    public final String toString() {
+        return descriptor.toString();
+    }
+}

@@ -1,9 +1,0 @@
-package io.fizeau.bench.suite.balance;
-
-/**
- * The statistics of a cache over an interval.
- *
- * @param hitRatio the fraction of requests that were hits.
- * @param staleRatio the fraction of hits that were stale.
- */
-public record CacheRatios(double hitRatio, double staleRatio) {}

@@ -1,0 +1,78 @@
+package io.fizeau.studies.balancing;
+
+import com.google.auto.service.AutoService;
+import io.fizeau.bench.suite.RowRequest;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.SuiteProvider;
+import io.fizeau.bench.suite.Topology;
+import io.fizeau.results.suite.Aggregation;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.List;
+
+/** The suites {@code balancing} and {@code caching}. */
+@AutoService(SuiteProvider.class)
+public final class BalancingSuites implements SuiteProvider {
+
+    /** The mean time from the intended send time of a request to its response. */
+    static final Metric MEAN_RESPONSE_TIME = Metric.lowerIsBetter("balancing:mean", "mean response time", "ns");
+
+    private static final SuiteDescriptor BALANCING = SuiteDescriptor.builder(
+                    "balancing", "BalancingBenchmark", "Balancing")
+            .compares("policy")
+            .scenario("load")
+            .primary(MEAN_RESPONSE_TIME, Metrics.P99)
+            .table(
+                    "Balancing: times are measured from the intended send time; model: the mean for the same arrivals, choices and"
+                            + " service times; copies: requests that a second server received; moved: requests sent to another"
+                            + " server after a failure.",
+                    SuiteColumn.of("mean", MEAN_RESPONSE_TIME),
+                    SuiteColumn.of(
+                            "model",
+                            Metric.descriptive("balancing:expected", "ns").withAggregation(Aggregation.GEOMETRIC_MEAN)),
+                    SuiteColumn.of(Metrics.P50),
+                    SuiteColumn.of(Metrics.P99),
+                    SuiteColumn.of("copies", Metrics.fraction("balancing:copies")),
+                    SuiteColumn.of("moved", Metric.descriptive("balancing:moved", "#")),
+                    SuiteColumn.of("lost", Metrics.total("balancing:lost")))
+            .build();
+
+    private static final SuiteDescriptor CACHING = SuiteDescriptor.builder("caching", "CachingBenchmark", "Caching")
+            .compares("cache", "expiry")
+            .primary(MEAN_RESPONSE_TIME, Metrics.P99)
+            .table(
+                    "Caching: a row names the cache size in percent of the keys, and the expiry; stale: hits whose value had"
+                            + " changed; load: the fraction that reaches the servers.",
+                    SuiteColumn.of("mean", MEAN_RESPONSE_TIME),
+                    SuiteColumn.of(Metrics.P50),
+                    SuiteColumn.of(Metrics.P99),
+                    SuiteColumn.of("hits", Metrics.fraction("caching:hits")),
+                    SuiteColumn.of("stale", Metrics.fraction("caching:stale")),
+                    SuiteColumn.of("load", Metrics.fraction("caching:load")))
+            .build();
+
+    @Override
+    public List<Suite> suites() {
+        return List.of(new ServerPoolSuite(BALANCING), new ServerPoolSuite(CACHING));
+    }
+
+    private static final class ServerPoolSuite extends Suite {
+
+        ServerPoolSuite(final SuiteDescriptor descriptor) {
+            super(descriptor);
+        }
+
+        @Override
+        public Topology topology() {
+            return Topology.SERVER_POOL;
+        }
+
+        @Override
+        public void validate(final RowRequest row) {
+            super.validate(row);
+            SimulatedServersParams.validate(row.params());
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.fizeau.studies.balancing;
+
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.fork.load.SendSchedule;
+import io.fizeau.core.address.Address;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.random.SplitMix64;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.CloseReason;
+import io.fizeau.core.transport.Connection;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.Connections;
+import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.link.LinkClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
+import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open loop that sends requests to simulated servers over a real transport. Not thread-safe.
+ *
+ * <p>{@link LoadBalancer} routes the requests, and {@link SimulatedServers} respond.
+ */
+public final class LoadBalancingLoop implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_UNFLUSHED_REQUESTS = 16;
+    private static final String NAME = "balancing";
+
+    private final LoadBalancingSettings settings;
+    private final ServerPool servers;
+    private final Node node;
+    private final NodePoller poller;
+    private final IdleStrategy idleStrategy;
+    private final ServerChannels channels;
+    private final LoadBalancer balancer; // guarded by this
+    private final SendSchedule schedule;
+    private int phase;
+    private long startNs;
+    private long sequence;
+    private @Nullable ClientCache cache;
+    private int unflushedRequests;
+    private double scheduleLagNs;
+    private double utilization;
+
+    /**
+     * Starts the servers and connects to each.
+     *
+     * @param threadFactory creates the server threads and any client threads that the transport needs.
+     * @param errorHandler receives errors from client and servers.
+     * @throws TransportException if the transport or the settings are unsuitable.
+     */
+    public LoadBalancingLoop(
+            final ConfiguredTransport transport,
+            final LoadBalancingSettings settings,
+            final ThreadFactory threadFactory,
+            final ErrorHandler errorHandler) {
+        NodePoller.requireSupported(transport);
+        final int serverCount = settings.slowdowns().size();
+        this.settings = settings;
+        this.channels = new ServerChannels(serverCount, settings.messageBytes());
+        this.balancer = new LoadBalancer(
+                BalancingPolicies.newSelectors(settings.policy(), settings.clientCount(), settings.seed()),
+                serverCount,
+                settings.maxStalenessNs(),
+                new ChannelDispatcher());
+        this.schedule = Arrivals.parse(
+                        "poisson",
+                        settings.load()
+                                * serverCount
+                                * 1e9
+                                / settings.serviceTime().meanNs(),
+                        settings.seed())
+                .newSchedule();
+        final Optional<LinkClient> linkClient = LinkClient.currentMultiHost();
+        this.servers = linkClient.isPresent()
+                ? new RemoteServerPool(linkClient.get(), transport, settings.slowdowns(), settings.messageBytes())
+                : new SimulatedServers(
+                        transport,
+                        transport::loopbackAddress,
+                        settings.slowdowns(),
+                        settings.messageBytes(),
+                        new NodeContext(NAME + "-servers", threadFactory, errorHandler),
+                        threadFactory);
+        try {
+            this.node = transport.open(new NodeContext(NAME, threadFactory, errorHandler));
+        } catch (final RuntimeException | Error e) {
+            servers.close();
+            throw e;
+        }
+        this.poller = new NodePoller(transport, node, threadFactory, false);
+        this.idleStrategy = poller.newIdleStrategy();
+        try {
+            for (int i = 0; i < serverCount; i++) {
+                connect(i);
+            }
+        } catch (final RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void connect(final int server) {
+        final Address address = servers.address(server);
+        final Connection connection = node.connect(address, new ResponseHandler(server));
+        channels.bind(server, connection);
+        Connections.awaitOpen(node, connection, TIMEOUT);
+        poller.onOpen(connection);
+    }
+
+    /** Sets the cache that subsequent requests look up first. */
+    public void setCache(final ClientCache newCache) {
+        cache = newCache;
+    }
+
+    /** Restarts the schedule and reconnects to killed servers. */
+    public void begin() {
+        for (int i = 0; i < settings.slowdowns().size(); i++) {
+            if (channels.connection(i).state() == ConnectionState.CLOSED) {
+                connect(i);
+                synchronized (this) {
+                    balancer.onUp(i);
+                }
+            }
+        }
+        schedule.restart(phase++);
+        startNs = System.nanoTime();
+    }
+
+    /** Sends the next request at its intended send time and returns its sequence number. */
+    public long sendNext() {
+        final long intendedNs = startNs + schedule.nextOffsetNs();
+        long nowNs = System.nanoTime();
+        while (nowNs < intendedNs) {
+            doWork(nowNs);
+            nowNs = System.nanoTime();
+        }
+        final long random = SplitMix64.mix(settings.seed() + ++sequence);
+        final int key = cache == null ? 0 : cache.nextKey();
+        synchronized (this) {
+            if (cache != null && cache.lookUp(key, nowNs)) {
+                balancer.recordCacheHit(intendedNs, System.nanoTime());
+                return sequence;
+            }
+            final long requestId = balancer.sendRequest(
+                    (int) Math.floorMod(random, (long) settings.clientCount()),
+                    intendedNs,
+                    settings.serviceTime().serviceTimeNs(2 * sequence),
+                    settings.serviceTime().serviceTimeNs(2 * sequence + 1),
+                    nowNs);
+            if (requestId == LoadBalancer.NO_SERVER) {
+                throw new TransportException(
+                        RecoveryAction.FAIL_BENCHMARK,
+                        "no server is left: all " + settings.slowdowns().size() + " have closed their connections");
+            }
+            if (cache != null) {
+                cache.onRequest(requestId, key);
+            }
+        }
+        // Batch requests while behind schedule.
+        if (++unflushedRequests >= MAX_UNFLUSHED_REQUESTS) {
+            doWork(nowNs);
+        }
+        return sequence;
+    }
+
+    private void doWork(final long nowNs) {
+        unflushedRequests = 0;
+        synchronized (this) {
+            balancer.sendExpiredDuplicates(nowNs);
+        }
+        final int sentCount = channels.send();
+        idleStrategy.idle(poller.poll() + sentCount);
+    }
+
+    /** Kills a server. The client detects this when its connection closes. */
+    public void kill(final int server) {
+        servers.kill(server);
+    }
+
+    /**
+     * Waits for outstanding responses.
+     *
+     * @return the results since the previous call.
+     * @throws TransportException if responses do not arrive before the timeout.
+     */
+    public BalancingResult finish() {
+        final long drainStartNs = System.nanoTime();
+        while (hasOutstandingRequests()) {
+            final long nowNs = System.nanoTime();
+            doWork(nowNs);
+            if (nowNs - drainStartNs > TIMEOUT.toNanos()) {
+                throw new TransportException(
+                        RecoveryAction.FAIL_BENCHMARK,
+                        "requests are still outstanding " + TIMEOUT.toSeconds() + " s after the last was sent: "
+                                + settings.policy() + " overloads a server");
+            }
+        }
+        scheduleLagNs = servers.scheduleLagNs();
+        final double capacityNs =
+                (double) (System.nanoTime() - startNs) * settings.slowdowns().size();
+        synchronized (this) {
+            final BalancingResult result = balancer.drainResults();
+            utilization = result.workNs() / capacityNs;
+            return result;
+        }
+    }
+
+    private synchronized boolean hasOutstandingRequests() {
+        return balancer.hasOutstandingRequests();
+    }
+
+    /** Returns the server utilization, including duplicates, in the phase that the last {@link #finish()} ended. */
+    public double utilization() {
+        return utilization;
+    }
+
+    /** Returns the p99 schedule lag of the servers' responses in the phase that the last {@link #finish()} ended. */
+    public double scheduleLagNs() {
+        return scheduleLagNs;
+    }
+
+    /** Returns the metadata of the servers' JVM and transport. Blocks if they run on another host. */
+    public Map<String, String> serverNotes() {
+        return servers.notes();
+    }
+
+    @Override
+    public void close() {
+        poller.close();
+        node.close();
+        servers.close();
+    }
+
+    /** Queues the balancer's messages for sending. */
+    private final class ChannelDispatcher implements RequestDispatcher {
+        @Override
+        public void send(final int server, final long attemptId, final boolean isTied, final long serviceNs) {
+            channels.enqueue(
+                    server, isTied ? ServerChannels.TIED_REQUEST : ServerChannels.REQUEST, attemptId, serviceNs);
+        }
+
+        @Override
+        public void cancel(final int server, final long attemptId) {
+            channels.enqueue(server, ServerChannels.CANCEL, attemptId, 0);
+        }
+
+        @Override
+        public void onCompleted(final long requestId) {
+            if (cache != null) {
+                cache.put(requestId, System.nanoTime());
+            }
+        }
+    }
+
+    /** Handles the messages from one server. */
+    private final class ResponseHandler implements ConnectionHandler {
+        private final int server;
+
+        ResponseHandler(final int server) {
+            this.server = server;
+        }
+
+        @Override
+        public Delivery onMessage(
+                final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
+            final long attemptId = ServerChannels.attemptId(buffer, offset);
+            synchronized (LoadBalancingLoop.this) {
+                switch (ServerChannels.type(buffer, offset)) {
+                    case ServerChannels.RESPONSE -> balancer.onResponse(attemptId, System.nanoTime());
+
+                    case ServerChannels.STARTED -> balancer.onStarted(attemptId);
+                    case ServerChannels.CANCELLED -> balancer.onCancelled(attemptId);
+                    default -> throw new IllegalStateException("unexpected message type from a server");
+                }
+            }
+            return Delivery.CONSUMED;
+        }
+
+        @Override
+        public void onClosed(final Connection connection, final CloseReason reason) {
+            if (reason != CloseReason.LOCAL) {
+                synchronized (LoadBalancingLoop.this) {
+                    balancer.onDown(server, System.nanoTime());
+                }
+            }
+        }
+    }
+}

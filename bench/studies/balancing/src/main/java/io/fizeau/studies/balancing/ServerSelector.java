@@ -1,0 +1,39 @@
+package io.fizeau.studies.balancing;
+
+/** Selects servers for one client. Used by a single thread. Must not allocate in the steady state. */
+public interface ServerSelector {
+    /** The delay that disables duplicates. */
+    long NEVER = Long.MAX_VALUE;
+
+    /**
+     * Returns the index of a server that is up.
+     *
+     * @param servers the client's view. For a duplicate, the server of the original appears as down.
+     */
+    int select(ServerView servers);
+
+    /**
+     * Returns the delay after which the latest request, if still outstanding, is duplicated to another server, or
+     * {@link #NEVER}.
+     */
+    default long duplicateDelayNs() {
+        return NEVER;
+    }
+
+    /** Returns whether a duplicate may be sent now. Called when its delay has expired. */
+    default boolean tryAcquireDuplicate() {
+        return true;
+    }
+
+    /** Returns whether the first server to start a request cancels the other attempt. */
+    default boolean isTied() {
+        return false;
+    }
+
+    /**
+     * Called on a request's first response.
+     *
+     * @param latencyNs the time since the request was sent.
+     */
+    default void onResponse(final long latencyNs) {}
+}

@@ -1,0 +1,6 @@
+# The defaults of this study in the profile quick.
+perSuite:
+  compression:
+    impair: rate=10gbit # the benchmark lowers the rate until it finds the break-even
+    rounds: 4
+    jmh: -p congestion=cubic

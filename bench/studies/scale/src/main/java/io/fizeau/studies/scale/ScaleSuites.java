@@ -1,0 +1,141 @@
+package io.fizeau.studies.scale;
+
+import com.google.auto.service.AutoService;
+import io.fizeau.bench.suite.RowRequest;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.SuiteProvider;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.DefaultBaseline;
+import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.studies.scale.connections.MultiConnectionParams;
+import io.fizeau.studies.scale.fanout.FanOutMetrics;
+import io.fizeau.studies.scale.fanout.FanOutParams;
+import java.util.List;
+import java.util.Optional;
+
+/** The suites {@code connections} and {@code fanout}. */
+@AutoService(SuiteProvider.class)
+public final class ScaleSuites implements SuiteProvider {
+
+    private static final Metric CLIENT_HEAP = Metrics.cost("client:memory.heap", "client heap", "B/connection");
+
+    private static final Metric CLIENT_OFF_HEAP =
+            Metrics.cost("client:memory.offHeap", "client off-heap memory", "B/connection");
+
+    private static final Metric SERVER_HEAP = Metrics.cost("server:memory.heap", "server heap", "B/connection");
+
+    private static final Metric SERVER_OFF_HEAP =
+            Metrics.cost("server:memory.offHeap", "server off-heap memory", "B/connection");
+
+    private static final SuiteDescriptor NEW_CONNECTION = SuiteDescriptor.builder(
+                    "connections", "ConnectionBenchmark.setUp", "New connection")
+            .primary(Metrics.P50, Metrics.P99)
+            .table(
+                    "New connection: from connect to the response to a first message; open: until the client side is open.",
+                    SuiteColumn.of("open p50", Metrics.percentile("opened:p50")),
+                    SuiteColumn.CPU,
+                    SuiteColumn.ALLOCATION)
+            .build();
+
+    private static final SuiteDescriptor HANDSHAKES = SuiteDescriptor.builder(
+                    "connections", "ConnectionBenchmark.handshakes", "Concurrent handshakes")
+            .scenario("inFlight")
+            .primary(Metrics.THROUGHPUT, Metrics.P50)
+            .table(
+                    "Concurrent handshakes: new connections per second; inFlight: the number of concurrent handshakes.",
+                    SuiteColumn.of(Metrics.P99),
+                    SuiteColumn.CPU,
+                    SuiteColumn.ALLOCATION)
+            .build();
+
+    private static final SuiteDescriptor ECHOING = SuiteDescriptor.builder(
+                    "connections", "ConnectionBenchmark.echoed", "Echoing connections")
+            .scenario("connections")
+            .primary(Metrics.THROUGHPUT, Metrics.P50)
+            .table(
+                    "Echoing connections: one message in flight on each; memory: heap/off-heap per connection, for 500"
+                            + " or more connections.",
+                    SuiteColumn.of(Metrics.P99),
+                    SuiteColumn.of("client memory", CLIENT_HEAP, CLIENT_OFF_HEAP),
+                    SuiteColumn.of("server memory", SERVER_HEAP, SERVER_OFF_HEAP))
+            .build();
+
+    private static final SuiteDescriptor FAN_OUT = SuiteDescriptor.builder(
+                    "fanout", "FanOutBenchmark.published", "Fan-out")
+            .messageLatency()
+            .loop(LoadModel.OPEN)
+            .compares(SuiteDescriptor.TRANSPORT, "slowSubscriber")
+            .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)
+            .scenario("subscribers", "slowSubscriber")
+            .primary(Metrics.P50, Metrics.P99, FanOutMetrics.DELIVERY_RATE)
+            .table(
+                    "Fan-out: latency from the intended send time to the last subscriber, excluding the slow one; any:"
+                            + " to a given subscriber; delivered: messages that reached all of them; missing: messages/copies"
+                            + " that did not, counted as the deadline; slow: the slow subscriber's rate, and its"
+                            + " backlog/lost copies per fork.",
+                    SuiteColumn.of("delivered", FanOutMetrics.DELIVERY_RATE),
+                    SuiteColumn.of("any p50", Metrics.percentile(Metrics.RECEIVER + ":p50")),
+                    SuiteColumn.of("missing", Metrics.MISSING, FanOutMetrics.MISSING_COPIES),
+                    SuiteColumn.of("slow", FanOutMetrics.SLOW_RATE),
+                    SuiteColumn.of("backlog/lost", FanOutMetrics.SLOW_BACKLOG, FanOutMetrics.SLOW_LOST))
+            .build();
+
+    @Override
+    public List<Suite> suites() {
+        return List.of(
+                new ConnectionSuite(NEW_CONNECTION),
+                new ConnectionSuite(HANDSHAKES),
+                new ConnectionSuite(ECHOING),
+                new FanOutSuite());
+    }
+
+    private static class ScaleSuite extends Suite {
+
+        ScaleSuite(final SuiteDescriptor descriptor) {
+            super(descriptor);
+        }
+
+        @Override
+        public void validate(final RowRequest row) {
+            if (!row.isRemote()) {
+                MultiConnectionParams.check(row.params());
+            }
+            super.validate(row);
+        }
+    }
+
+    private static final class ConnectionSuite extends ScaleSuite {
+
+        ConnectionSuite(final SuiteDescriptor descriptor) {
+            super(descriptor);
+        }
+
+        @Override
+        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+            return requireReliable(transport);
+        }
+    }
+
+    private static final class FanOutSuite extends ScaleSuite {
+
+        FanOutSuite() {
+            super(FAN_OUT);
+        }
+
+        @Override
+        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+            return transport.guarantees().has(Guarantee.DUPLEX) ? Optional.empty() : Optional.of("a duplex transport");
+        }
+
+        @Override
+        public void validate(final RowRequest row) {
+            FanOutParams.check(row.params(), row.registry());
+            super.validate(row);
+        }
+    }
+}

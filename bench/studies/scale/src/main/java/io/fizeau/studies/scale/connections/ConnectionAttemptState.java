@@ -1,0 +1,11 @@
+package io.fizeau.studies.scale.connections;
+
+/** The state of a connection attempt. */
+enum ConnectionAttemptState {
+    /** The connect or the first message is in flight. */
+    IN_FLIGHT,
+    /** The response has arrived. */
+    COMPLETED,
+    /** The connect failed, the connection closed early, or the response was corrupt. */
+    FAILED
+}

@@ -1,0 +1,198 @@
+package io.fizeau.studies.scale.connections;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.fork.load.ClientContext;
+import io.fizeau.core.address.Address;
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.poll.PollLog;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.transport.CloseReason;
+import io.fizeau.studies.scale.connections.ConnectionSetupSlot.ConnectionAttempt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection churn load. Each connection is opened, carries one request and its response, and is closed; a fixed
+ * number of connection attempts is in flight at once. A connection counts only after its response has arrived, because
+ * the kernel completes a connect before the server has accepted the connection.
+ *
+ * <p>The full payload of every response is verified. Confined to the thread that polls the node.
+ */
+public final class ConnectionSetupLoad implements AutoCloseable {
+    private static final int POLL_LIMIT = 64;
+    private static final int IDLES_PER_LIVENESS_CHECK = 1024;
+    /** The minimum number of connections before ephemeral port exhaustion is a plausible cause of a failure. */
+    private static final long MIN_EPHEMERAL_PORTS = 1_000;
+
+    private final ClientContext context;
+    private final List<ConnectionSetupSlot> slots = new ArrayList<>();
+    private final LatencyRecorder connectTimes = LatencyRecorder.withEpisodes();
+    private final LatencyRecorder firstResponseTimes = LatencyRecorder.withEpisodes();
+    private final IdleStrategy idleStrategy;
+    private long startedCount;
+    private long completedCount;
+    private long targetCount;
+    private int idlesUntilLivenessCheck = IDLES_PER_LIVENESS_CHECK;
+
+    /**
+     * Creates the load without connecting.
+     *
+     * @param concurrency the number of concurrent connection setups.
+     * @throws TransportException if the transport does not support this load.
+     */
+    public ConnectionSetupLoad(final ClientContext context, final int concurrency) {
+        // A single setup also works with a blocking connect and a blocking read on the calling thread.
+        if (concurrency > 1 || context.usesInternalThreads()) {
+            context.checkMultiConnectionSupport();
+        }
+        this.context = context;
+        // Yield the CPU to the transport's internal threads.
+        this.idleStrategy = (context.usesInternalThreads()
+                        ? IdleMode.YIELD
+                        : context.settings().idleMode())
+                .newStrategy();
+        for (int i = 0; i < concurrency; i++) {
+            slots.add(new ConnectionSetupSlot(context));
+        }
+    }
+
+    /**
+     * Blocks until the given number of additional connections has been opened, used and closed. Connections that
+     * complete beyond that number count towards the next call.
+     *
+     * @return the number of completed connections since {@link #reset()}.
+     * @throws TransportException if a connection fails, times out, or returns a corrupt response.
+     */
+    public long advance(final int connectionCount) {
+        targetCount += connectionCount;
+        while (completedCount < targetCount) {
+            PollLog.beforePoll();
+            if (PollLog.afterPoll(doWork()) == 0) {
+                idleStrategy.idle();
+                if (--idlesUntilLivenessCheck <= 0) {
+                    checkLiveness();
+                }
+            }
+        }
+        return completedCount;
+    }
+
+    /** Returns and resets the times from the connect call until the connection was open on the client. */
+    public LatencyDistribution drainConnectTimes() {
+        return connectTimes.drain();
+    }
+
+    /** Returns and resets the times from the connect call until the first response. */
+    public LatencyDistribution drainFirstResponseTimes() {
+        return firstResponseTimes.drain();
+    }
+
+    /** Closes the pending connections and resets the recorders. */
+    public void reset() {
+        slots.forEach(ConnectionSetupSlot::closeCurrentAttempt);
+        poll();
+        completedCount = 0;
+        targetCount = 0;
+        connectTimes.reset();
+        firstResponseTimes.reset();
+    }
+
+    /** Closes the pending connections; the node stays open. */
+    @Override
+    public void close() {
+        slots.forEach(ConnectionSetupSlot::closeCurrentAttempt);
+    }
+
+    private int doWork() {
+        int workCount = 0;
+        for (int i = 0; i < slots.size(); i++) {
+            final ConnectionSetupSlot slot = slots.get(i);
+            final ConnectionAttempt attempt = slot.currentAttempt;
+            if (attempt == null) {
+                slot.start(startedCount++);
+                workCount++;
+                continue;
+            }
+            switch (attempt.state) {
+                case IN_FLIGHT -> {
+                    if (!context.usesInternalThreads() && attempt.isSendPending) {
+                        attempt.send(attempt.connection());
+                    }
+                }
+                case COMPLETED -> {
+                    connectTimes.record(attempt.openNs - attempt.startNs);
+                    firstResponseTimes.recordMessage(attempt.startNs, attempt.responseNs);
+                    slot.closeCurrentAttempt();
+                    completedCount++;
+                    workCount++;
+                }
+                case FAILED -> {
+                    final CloseReason reason = attempt.connection().closeReason();
+                    throw failure(attempt.error + portExhaustionHint(context.address(), reason, startedCount));
+                }
+            }
+        }
+        return workCount + poll();
+    }
+
+    private int poll() {
+        if (context.usesInternalThreads()) {
+            return 0;
+        }
+        final int workCount = context.node().poll(POLL_LIMIT);
+        // Polling the connection directly receives the response soonest, and some transports deliver it in no other
+        // way.
+        final ConnectionAttempt singleAttempt = slots.size() == 1 ? slots.get(0).currentAttempt : null;
+        return workCount == 0 && singleAttempt != null && singleAttempt.state == ConnectionAttemptState.IN_FLIGHT
+                ? singleAttempt.connection().poll(1)
+                : workCount;
+    }
+
+    private void checkLiveness() {
+        idlesUntilLivenessCheck = IDLES_PER_LIVENESS_CHECK;
+        if (!context.peerMonitor().isAlive()) {
+            throw failure("the server is gone");
+        }
+        final long nowNs = System.nanoTime();
+        for (final ConnectionSetupSlot slot : slots) {
+            final ConnectionAttempt attempt = slot.currentAttempt;
+            if (attempt != null
+                    && attempt.state == ConnectionAttemptState.IN_FLIGHT
+                    && nowNs - attempt.startNs > context.settings().timeoutNs()) {
+                throw failure("no response within "
+                        + TimeUnit.NANOSECONDS.toMillis(context.settings().timeoutNs()) + " ms");
+            }
+        }
+    }
+
+    private TransportException failure(final String message) {
+        return new TransportException(
+                RecoveryAction.FAIL_BENCHMARK,
+                context.peerMonitor()
+                        .appendServerError("connection " + startedCount + " to "
+                                + context.address().text() + ": " + message));
+    }
+
+    /**
+     * Returns an error suffix about ephemeral port exhaustion if that may have caused a connect failure, or else an
+     * empty string.
+     *
+     * @param reason the close reason of the failed connection.
+     * @param connectionCount the number of earlier connections.
+     */
+    static String portExhaustionHint(
+            final Address address, final @Nullable CloseReason reason, final long connectionCount) {
+        return address instanceof HostPort
+                        && reason == CloseReason.UNREACHABLE
+                        && connectionCount >= MIN_EPHEMERAL_PORTS
+                ? "; this host may have run out of local ports: a closed connection keeps its port in TIME_WAIT"
+                        + " for a minute (sysctl net.ipv4.ip_local_port_range, net.ipv4.tcp_tw_reuse)"
+                : "";
+    }
+}

@@ -1,0 +1,25 @@
+package io.fizeau.studies.scale.fanout;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.fork.load.OpenLoopCounts;
+import io.fizeau.bench.fork.load.PhaseReport;
+import java.util.Optional;
+
+/**
+ * The results of one phase of a fan-out. Only {@code slow} covers the slow subscriber.
+ *
+ * @param lastCopy the latencies to the last subscriber, which take the place of an open loop's response times.
+ * @param counts the message counters. A message is lost if any subscriber lacks it.
+ * @param anyCopy the latency from the intended send time to each subscriber; a missing copy counts as the deadline.
+ * @param missingCopies the number of copies that did not arrive.
+ * @param deliveredPerSecond the rate at which messages reached all subscribers while the publisher was sending.
+ * @param standingQueueFraction the standing queue as a fraction of the phase's duration, from 0 to 1.
+ */
+public record FanOutReport(
+        PhaseReport lastCopy,
+        OpenLoopCounts counts,
+        LatencyDistribution anyCopy,
+        long missingCopies,
+        double deliveredPerSecond,
+        double standingQueueFraction,
+        Optional<SlowSubscriberReport> slow) {}

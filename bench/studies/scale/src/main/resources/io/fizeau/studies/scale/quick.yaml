@@ -1,0 +1,6 @@
+# The defaults of this study in the profile quick.
+perSuite:
+  connections: {rounds: 4}
+  ConnectionBenchmark.echoed:
+    jmh: -p connections=1,100,1000 # 10,000 connections take too long to open
+  fanout: {jmh: -r 5s} # a slow subscriber must first fill its buffers

@@ -1,0 +1,4 @@
+# The defaults of this study in the profile standard.
+perSuite:
+  ConnectionBenchmark.echoed:
+    jmh: -p connections=1,100,1000,10000

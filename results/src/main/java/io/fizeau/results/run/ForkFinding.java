@@ -1,0 +1,24 @@
+package io.fizeau.results.run;
+
+/**
+ * A finding that a fork reports about itself. Immutable.
+ *
+ * @param kind the name in JSON, CSV and the store, in upper case with underscores.
+ * @param label a few words for a table cell.
+ * @param text one line that states what happened, and the remedy if there is one.
+ */
+public record ForkFinding(String kind, ForkImpact impact, String label, String text) {
+
+    /** The kind of {@link #deliveryFault}. */
+    public static final String DELIVERY_FAULT = "DELIVERY_FAULT";
+
+    /** Returns the finding that a transport corrupted a message, or violated its guarantees of delivery. */
+    public static ForkFinding deliveryFault(final String text) {
+        return new ForkFinding(DELIVERY_FAULT, ForkImpact.VIOLATION, "delivery fault", text);
+    }
+
+    /** Returns whether the impact is {@link ForkImpact#VIOLATION}. */
+    public boolean violates() {
+        return impact == ForkImpact.VIOLATION;
+    }
+}
