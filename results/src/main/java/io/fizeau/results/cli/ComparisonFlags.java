@@ -1,6 +1,5 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunChecks;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +33,8 @@ final class ComparisonFlags {
 
     /** Returns the given checks, with the options of the command line in place of theirs. */
     RunChecks override(final RunChecks defaults, final @Nullable Boolean isStrict) {
-        if (threshold != null && threshold == 0) {
-            throw new ResultsException("threshold " + threshold + " must be greater than 0 and at most 1 (100 %)");
+        if (threshold != null) {
+            RunChecks.requireThreshold(threshold);
         }
         return new RunChecks(
                 metrics.isEmpty() ? defaults.metrics() : metrics,

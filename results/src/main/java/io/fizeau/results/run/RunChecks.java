@@ -18,7 +18,14 @@ public record RunChecks(List<String> metrics, double threshold, boolean failOnRe
     /** Copies the list, and throws {@link ResultsException} if the threshold is out of range. */
     public RunChecks {
         metrics = List.copyOf(metrics);
-        if (!(threshold >= 0 && threshold <= 1)) {
+        if (threshold != 0) {
+            requireThreshold(threshold);
+        }
+    }
+
+    /** Throws {@link ResultsException} unless a fraction can be an equivalence margin. */
+    public static void requireThreshold(final double threshold) {
+        if (!(threshold > 0 && threshold <= 1)) {
             throw new ResultsException("threshold " + threshold + " must be greater than 0 and at most 1 (100 %)");
         }
     }

@@ -280,12 +280,9 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         @Override
         public EffectiveSettings effectiveSettings(
                 final Settings settings, final Guarantees guarantees, final EffectiveSettings underlying) {
-            final String implementation = LZ4Factory.fastestInstance().toString();
+            final boolean isNative = LZ4Factory.fastestInstance() != LZ4Factory.fastestJavaInstance();
             return super.effectiveSettings(settings, guarantees, underlying)
-                    .withFallback(
-                            implementation.endsWith("JNI")
-                                    ? ""
-                                    : "lz4 uses its Java port instead of the native library");
+                    .withFallback(isNative ? "" : "lz4 uses its Java port instead of the native library");
         }
 
         @Override

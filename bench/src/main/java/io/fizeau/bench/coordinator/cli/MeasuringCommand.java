@@ -60,7 +60,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
             paramLabel = "[JAR] [FILE] [-- JMH]",
             hideParamSyntax = true,
             description =
-                    "JAR: a JMH jar whose benchmarks 'run' measures instead of Fizeau's; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
+                    "JAR ('run' only): a JMH jar to measure instead of Fizeau's suites; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
                             + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
     private List<String> positionalArguments = new ArrayList<>();
 

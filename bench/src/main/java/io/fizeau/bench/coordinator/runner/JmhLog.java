@@ -65,8 +65,9 @@ public final class JmhLog extends PrintStream {
                 ? lastLines.subList(firstErrorIndex, Math.min(lastLines.size(), firstErrorIndex + 2))
                 : lastLines.subList(Math.max(0, lastLines.size() - 1), lastLines.size());
         return "the fork's JVM ended with exit status " + exitStatus + ": "
-                + (errorLines.isEmpty() ? "no output" : String.join(": ", errorLines))
-                + BenchmarkJvm.describeEnvironmentOptions();
+                + (errorLines.isEmpty()
+                        ? "no output"
+                        : String.join(": ", errorLines) + BenchmarkJvm.describeEnvironmentOptions());
     }
 
     /** Opens the log of a run for appending. */
