@@ -18,12 +18,6 @@ public final class JarRows {
     /** The parameter with JMH's short name of the benchmark mode. */
     public static final String MODE = "mode";
 
-    /**
-     * The note of a fork with replaced libraries. It has the file names of those that the fork used and that differ
-     * from the jar's own, separated by spaces.
-     */
-    public static final String LIBRARIES_NOTE = "libraries";
-
     private static final String THREADS = "threads";
     private static final String PARAM_PREFIX = "@";
 

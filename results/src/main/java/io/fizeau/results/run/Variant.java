@@ -33,6 +33,12 @@ public record Variant(
     /** The key of a row's parameters that holds the name of its variant. */
     public static final String PARAMETER = "variant";
 
+    /**
+     * The note of a fork with replaced libraries. It has the file names of those that the fork used and that differ
+     * from the build's own, separated by spaces.
+     */
+    public static final String LIBRARIES_NOTE = "libraries";
+
     /** Returns whether both variants run the same code with the same settings, as in an A/A run. */
     public boolean isIdenticalTo(final Variant other) {
         return transport.equals(other.transport)

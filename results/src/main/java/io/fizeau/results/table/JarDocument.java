@@ -15,7 +15,6 @@ import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.run.Variant;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
@@ -28,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** The result of a run that compared JMH jars: one line per comparison, the largest changes first. Not thread-safe. */
 final class JarDocument {
@@ -53,7 +50,7 @@ final class JarDocument {
         final List<LabeledText> header = new ArrayList<>();
         header.add(new LabeledText(Document.SUMMARY_LABEL, summary()));
         LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(header::add);
-        LabeledText.of("loaded", libraries()).forEach(header::add);
+        LabeledText.of("loaded", VariantSummary.libraries(run, names::name)).forEach(header::add);
         final List<LabeledText> footer = new ArrayList<>();
         footer.addAll(findings("invalid", true));
         footer.addAll(findings("warning", false));
@@ -119,35 +116,6 @@ final class JarDocument {
                 run.manifest().comparison().variants().size() > 2;
         return names.name(comparison.row())
                 + (hasSeveralCandidates ? " [" + comparison.row().variant() + ']' : "");
-    }
-
-    /** States, for each variant with replaced libraries, which of them ran. */
-    private List<String> libraries() {
-        final List<String> lines = new ArrayList<>();
-        for (final Variant variant : run.manifest().comparison().variants()) {
-            final Set<String> libraries = new TreeSet<>();
-            final List<String> unaffected = new ArrayList<>();
-            for (final Row row : run.rows()) {
-                final List<String> notes = row.successfulForks().stream()
-                        .filter(fork -> row.key().variant().equals(variant.name()))
-                        .flatMap(fork -> Stream.ofNullable(fork.entry().notes().get(JarRows.LIBRARIES_NOTE)))
-                        .toList();
-                notes.stream()
-                        .filter(note -> !note.isEmpty())
-                        .forEach(note -> libraries.addAll(List.of(note.split(" ", -1))));
-                if (!notes.isEmpty() && notes.stream().allMatch(String::isEmpty)) {
-                    unaffected.add(names.name(row.key()));
-                }
-            }
-            if (!libraries.isEmpty()) {
-                lines.add(variant.name() + " used " + String.join(", ", libraries) + '.');
-            }
-            if (!unaffected.isEmpty()) {
-                lines.add(variant.name() + " loaded no library that differs from the jar's own, so this is an A/A test"
-                        + (libraries.isEmpty() ? "." : " for " + String.join(", ", unaffected) + '.'));
-            }
-        }
-        return lines;
     }
 
     /** Returns a line for each text of a finding, with the affected benchmarks. An invalid row has only its first reason. */

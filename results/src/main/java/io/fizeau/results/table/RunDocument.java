@@ -67,6 +67,11 @@ final class RunDocument {
         final List<LabeledText> headerLines = new ArrayList<>();
         LabeledText.of(Document.SUMMARY_LABEL, summary).forEach(headerLines::add);
         LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(headerLines::add);
+        LabeledText.of(
+                        "loaded",
+                        VariantSummary.libraries(
+                                run, key -> Document.joinNonEmpty(" ", key.transport(), key.simpleName())))
+                .forEach(headerLines::add);
         headerLines.addAll(JvmSummary.of(run));
         final List<DocumentTable> tables = new ArrayList<>();
         evaluation.scenarios().stream()

@@ -3,10 +3,15 @@ package io.fizeau.results.table;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -115,5 +120,35 @@ final class VariantSummary {
         final String commit = RunHeader.valueOrEmpty(variant.build(), "gitCommit");
         return (variant.against().isEmpty() ? "this build" : "build " + variant.against())
                 + (commit.isEmpty() ? "" : " (" + commit.substring(0, Math.min(HASH_LENGTH, commit.length())) + ')');
+    }
+
+    /** States, for each variant with replaced libraries, which of them ran. */
+    static List<String> libraries(final Run run, final Function<RowKey, String> rowName) {
+        final List<String> lines = new ArrayList<>();
+        for (final Variant variant : run.manifest().comparison().variants()) {
+            final Set<String> libraries = new TreeSet<>();
+            final List<String> unaffected = new ArrayList<>();
+            for (final Row row : run.rows()) {
+                final List<String> notes = row.successfulForks().stream()
+                        .filter(fork -> row.key().variant().equals(variant.name()))
+                        .flatMap(fork -> Stream.ofNullable(fork.entry().notes().get(Variant.LIBRARIES_NOTE)))
+                        .toList();
+                notes.stream()
+                        .filter(note -> !note.isEmpty())
+                        .forEach(note -> libraries.addAll(List.of(note.split(" ", -1))));
+                if (!notes.isEmpty() && notes.stream().allMatch(String::isEmpty)) {
+                    unaffected.add(rowName.apply(row.key()));
+                }
+            }
+            if (!libraries.isEmpty()) {
+                lines.add(variant.name() + " used " + String.join(", ", libraries) + '.');
+            }
+            if (!unaffected.isEmpty()) {
+                lines.add(
+                        variant.name() + " loaded no library that differs from the build's own, so this is an A/A test"
+                                + (libraries.isEmpty() ? "." : " for " + String.join(", ", unaffected) + '.'));
+            }
+        }
+        return lines;
     }
 }

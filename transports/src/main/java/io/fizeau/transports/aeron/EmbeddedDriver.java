@@ -122,12 +122,11 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
         final IdleMode idleMode = config.idleMode();
         final Function<String, ThreadFactory> threadFactoryForRole =
                 name -> context.threads(new ThreadRole(name, networkThreadKind, idleMode == IdleMode.SPIN));
-        return new MediaDriver.Context()
+        // An INVOKER driver must have no threads.
+        return AeronReleases.withoutAsyncExecutor(new MediaDriver.Context())
                 .printConfigurationOnStart(false)
                 .errorHandler(new DriverErrorHandler(context.errors(), directory, config))
                 .threadingMode(config.threadingMode())
-                // Otherwise Aeron starts a name resolution thread, and an INVOKER driver must have no threads.
-                .asyncExecutorEnabled(false)
                 .conductorThreadFactory(
                         context.threads(new ThreadRole("conductor", ThreadRoleKind.HOUSEKEEPING, false)))
                 .senderThreadFactory(threadFactoryForRole.apply("sender"))

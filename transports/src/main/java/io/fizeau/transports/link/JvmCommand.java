@@ -47,11 +47,12 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
                     + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*");
 
     /**
-     * Options that the runner adds for the processes of one host: network emulation, time slices, workload files and
-     * the CDS archive.
+     * Options that the runner adds for the processes of one host: network emulation, time slices, workload files, the
+     * CDS archive and the log of replaced libraries.
      */
     private static final Pattern PER_HOST_OPTIONS =
-            Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds=off");
+            Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds=off"
+                    + "|-Xlog:class\\+load=info:file=.*%p\\.classes:.*");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
 

@@ -49,8 +49,8 @@ final class ExperimentOptions {
             names = "--against",
             paramLabel = "BASELINE",
             description =
-                    "compare with a baseline: another jar, a git revision, another version of the plug-in (repeatable), or 'self' for an A/A test;"
-                            + " for a JAR also other versions of its libraries, as GROUP:ARTIFACT:VERSION,...")
+                    "compare with a baseline: another jar, a git revision, another version of the plug-in (repeatable), other versions of libraries"
+                            + " (GROUP:ARTIFACT:VERSION,...), or 'self' for an A/A test")
     List<String> baselines = new ArrayList<>();
 
     @Option(

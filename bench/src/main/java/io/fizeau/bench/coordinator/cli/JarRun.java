@@ -196,7 +196,8 @@ final class JarRun {
         final String build = variant.build();
         if (MavenArtifacts.isCoordinates(build)) {
             settings.terminal().out().println("Resolving " + build + " with Maven");
-            return new JarVariant(variant, jar, MavenArtifacts.resolve(build, settings.home(), workspace), "");
+            return new JarVariant(
+                    variant, jar, MavenArtifacts.resolve(build, List.of(), settings.home(), workspace), "");
         }
         if (!isRevision(build)) {
             return new JarVariant(variant, Path.of(build), List.of(), "");

@@ -6,6 +6,7 @@ import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
 import io.fizeau.bench.coordinator.hosts.SlurmJob;
+import io.fizeau.bench.coordinator.jar.MavenArtifacts;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
@@ -273,13 +274,23 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 options.plugins,
                 jmhJava.isEmpty() ? options.java : jmhJava,
                 ExperimentException.attributeTo("jvmArgs", () -> JvmOptions.parse(jvmArgs)));
+        final List<PlannedVariant> variants =
+                options.baselines.isEmpty() ? declaredVariants : VariantSet.against(options.baselines, options.plugins);
+        for (final PlannedVariant variant : variants) {
+            if (options.isRemote() && MavenArtifacts.isCoordinates(variant.build())) {
+                throw new ExperimentException(
+                        variant.key("build"),
+                        variant.build()
+                                + " cannot be combined with --hosts or --slurm: build a jar or plug-in with that version");
+            }
+        }
         final List<String> remainingArguments = JmhArguments.withoutJvmOptions(jmh);
         jmh.clear();
         jmh.addAll(remainingArguments);
         return new VariantSet(
                 settings,
                 sharedSettings,
-                options.baselines.isEmpty() ? declaredVariants : VariantSet.against(options.baselines, options.plugins),
+                variants,
                 Stream.concat(options.transports.stream(), transportsInFiles().stream())
                         .toList());
     }

@@ -7,6 +7,7 @@ import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.bench.coordinator.doctor.Diagnostics;
+import io.fizeau.bench.coordinator.jar.MavenArtifacts;
 import io.fizeau.bench.coordinator.link.EmulatedRunLink;
 import io.fizeau.bench.coordinator.link.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
@@ -251,9 +252,6 @@ final class PreparedRun {
         LabeledText.byReason("Not measured", plan.skipped().entrySet().stream())
                 .forEach(entry -> out.println(entry.label() + ": " + entry.text()));
         planner.partialOptionWarnings(experiment).forEach(line -> out.println("Note: " + line));
-        deployments
-                .values()
-                .forEach(deployment -> deployment.warnings().forEach(line -> out.println("Warning: " + line)));
     }
 
     private void printIdenticalVariants(final PrintStream out) {
@@ -278,7 +276,10 @@ final class PreparedRun {
         return Document.joinNonEmpty(
                 ", ",
                 variant.transport(),
-                variant.build().isEmpty() ? "this build" : "build " + variant.build(),
+                variant.build().isEmpty()
+                        ? "this build"
+                        : (MavenArtifacts.isCoordinates(variant.build()) ? "this build with " : "build ")
+                                + variant.build(),
                 variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
                 variant.java(),
                 variant.jvmArgs().stream().map(JvmOptions::quote).collect(Collectors.joining(" ")));

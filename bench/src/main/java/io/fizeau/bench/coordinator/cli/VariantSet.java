@@ -5,6 +5,8 @@ import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.hosts.ClientFiles;
 import io.fizeau.bench.coordinator.hosts.RequestedJvm;
+import io.fizeau.bench.coordinator.jar.AgentWorkspace;
+import io.fizeau.bench.coordinator.jar.MavenArtifacts;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
@@ -18,9 +20,12 @@ import io.fizeau.bench.coordinator.runner.Revision;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Transport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +55,7 @@ final class VariantSet {
     private final Set<String> bundledPaths = new HashSet<>();
     private final Map<String, Revision> revisions = new HashMap<>();
     private final Map<String, ExternalBuild> builds = new HashMap<>();
+    private final Map<String, List<Path>> libraries = new HashMap<>();
 
     /**
      * Locates the plug-ins, builds and JDKs of all variants, and installs the shared plug-ins in this process. Does not
@@ -125,7 +131,10 @@ final class VariantSet {
 
     /** The user means a revision of the plug-in. That of Fizeau would compare the plug-in with itself. */
     private static void rejectRevisionWithPlugin(final PlannedVariant variant) {
-        if (!variant.plugins().isEmpty() && !variant.build().isEmpty() && !isJar(variant.build())) {
+        if (!variant.plugins().isEmpty()
+                && !variant.build().isEmpty()
+                && !isJar(variant.build())
+                && !MavenArtifacts.isCoordinates(variant.build())) {
             throw new ExperimentException(
                     variant.key("build"),
                     "'" + variant.build()
@@ -147,6 +156,8 @@ final class VariantSet {
         ExperimentException.check(variant.key("build"), () -> {
             if (isJar) {
                 builds.put(build, ExternalBuild.ofJar(variant.build(), Path.of(build)));
+            } else if (MavenArtifacts.isCoordinates(build)) {
+                libraries.computeIfAbsent(build, this::resolveLibraries);
             } else if (!build.isEmpty()) {
                 revisions.put(
                         build,
@@ -159,6 +170,18 @@ final class VariantSet {
         final String java =
                 ExperimentException.attributeTo(variant.key("java"), () -> JdkLocator.executable(variant.java()));
         return new PlannedVariant(variant.name(), variant.transport(), build, paths, java, variant.jvmArgs());
+    }
+
+    /** Keeps Agrona unless the user names it, because the harness and all transports share its buffers. */
+    private List<Path> resolveLibraries(final String coordinates) {
+        settings.terminal().out().println("Resolving " + coordinates + " with Maven");
+        try (AgentWorkspace workspace = new AgentWorkspace()) {
+            return MavenArtifacts.resolve(coordinates, List.of("org.agrona"), settings.home(), workspace);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(String.valueOf(e.getMessage()), e);
+        } catch (final InterruptedException e) {
+            throw TransportException.interrupted(e);
+        }
     }
 
     private PlannedVariant withBundledPlugins(final PlannedVariant variant, final List<String> specs) {
@@ -175,7 +198,7 @@ final class VariantSet {
 
     /** Another build would run this build's plug-in, so a change to the plug-in would go unnoticed. */
     private void rejectBundledPluginOfOtherBuild(final PlannedVariant variant, final List<String> transports) {
-        if (variant.build().isEmpty()) {
+        if (variant.build().isEmpty() || libraries.containsKey(variant.build())) {
             return;
         }
         final List<Plugin> userPlugins = plugins(variant).stream()
@@ -320,10 +343,23 @@ final class VariantSet {
         if (variant.build().isEmpty()) {
             return Optional.of(Deployment.ofThisBuild(variant, rows, ownBuild, launch));
         }
+        if (libraries.containsKey(variant.build())) {
+            return Optional.of(ExperimentException.attributeTo(
+                    variant.key("build"),
+                    () -> Deployment.ofOtherBuild(variant, rows, ownBuild, withLibraries(launch, variant))));
+        }
         return externalBuild.map(build -> ExperimentException.attributeTo(variant.key("build"), () -> {
             build.requireSameJmh(ownBuild);
-            return Deployment.ofOtherBuild(variant, rows, build, launch);
+            return Deployment.ofOtherBuild(variant, rows, build.buildInfo(), launch);
         }));
+    }
+
+    private ForkLaunch withLibraries(final ForkLaunch launch, final PlannedVariant variant) {
+        try {
+            return launch.withLibraries(libraries.getOrDefault(variant.build(), List.of()));
+        } catch (final IOException e) {
+            throw TransportException.badRequest(variant.build() + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     private ForkLaunch launch(final PlannedVariant variant, final Optional<ExternalBuild> externalBuild) {

@@ -119,9 +119,7 @@ public final class JarLauncher implements ForkLauncher {
             arguments.addAll(List.of("-prof", SliceGate.class.getName() + ':' + directory));
         }
         final List<String> jvmArgs = new ArrayList<>(benchmark.jvmArgs(fork.variant()));
-        if (!fork.variant().libraries().isEmpty()) {
-            jvmArgs.add(LoadedClasses.jvmOption(directory));
-        }
+        jvmArgs.addAll(fork.variant().swap().jvmOptions(directory));
         final Properties settings = new Properties();
         putNumbered(settings, JmhMain.ARGUMENT, arguments);
         putNumbered(settings, JmhMain.JVM_OPTION, jvmArgs);

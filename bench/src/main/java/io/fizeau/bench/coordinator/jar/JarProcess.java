@@ -91,7 +91,7 @@ final class JarProcess implements ForkProcess {
         }
         try {
             final RunResult result = JsonResults.read(ForkFile.RESULT.in(directory), isSliced ? 1 : 0);
-            return failure.withResult(result, "").withNotes(LoadedClasses.notes(directory, variant));
+            return failure.withResult(result, "").withNotes(variant.swap().notes(directory));
         } catch (final IOException e) {
             return failure.withResult(null, "JMH's result cannot be read: " + e.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,5 +35,9 @@ public record JarVariant(PlannedVariant definition, Path jar, List<Path> librari
 
     String executable() {
         return definition.java().isEmpty() ? Utils.getCurrentJvm() : definition.java();
+    }
+
+    LibrarySwap swap() {
+        return new LibrarySwap(libraries, List.of(jar));
     }
 }

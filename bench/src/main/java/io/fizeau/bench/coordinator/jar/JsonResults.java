@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.jar;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.results.document.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -125,7 +126,7 @@ final class JsonResults {
                 .forEach(param -> workload.put(param.getKey(), param.getValue().asText(), 0));
         final List<String> jvmArgs = new ArrayList<>();
         json.path("jvmArgs").forEach(option -> jvmArgs.add(option.asText()));
-        jvmArgs.removeIf(LoadedClasses::isOwnOption);
+        jvmArgs.removeIf(LibrarySwap::isOwnOption);
         final int threads = json.path("threads").asInt();
         return new BenchmarkParams(
                 json.path("benchmark").asText(),

@@ -26,13 +26,18 @@ public final class MavenArtifacts {
      * Returns the jars of the artifacts and of their dependencies. Blocks while Maven downloads them.
      *
      * @param coordinates satisfies {@link #isCoordinates}.
+     * @param excludedGroups the groups that are omitted as dependencies.
      * @param home Fizeau's directory, whose Maven wrapper is used if {@code mvn} is not on the path.
      * @throws TransportException if Maven is missing or fails.
      */
-    public static List<Path> resolve(final String coordinates, final Path home, final AgentWorkspace workspace)
+    public static List<Path> resolve(
+            final String coordinates,
+            final List<String> excludedGroups,
+            final Path home,
+            final AgentWorkspace workspace)
             throws IOException, InterruptedException {
         final Path directory = workspace.newDirectory();
-        final Path pom = Files.writeString(directory.resolve("pom.xml"), pom(coordinates));
+        final Path pom = Files.writeString(directory.resolve("pom.xml"), pom(coordinates, excludedGroups));
         final Path output = ForkFile.RESULT.in(directory);
         final List<String> arguments = List.of(
                 "-B", "-q", "-f", pom.toString(), GOAL, "-Dmdep.outputFile=" + output, "-DincludeScope=runtime");
@@ -74,7 +79,7 @@ public final class MavenArtifacts {
                 .strip();
     }
 
-    private static String pom(final String coordinates) {
+    private static String pom(final String coordinates, final List<String> excludedGroups) {
         final StringBuilder pom = new StringBuilder("<project><modelVersion>4.0.0</modelVersion>"
                 + "<groupId>io.fizeau</groupId><artifactId>baseline</artifactId><version>1</version><dependencies>");
         for (final String artifact : coordinates.split(",", -1)) {
@@ -90,7 +95,10 @@ public final class MavenArtifacts {
                         .append(elements.get(i))
                         .append('>');
             }
-            pom.append("</dependency>");
+            pom.append("<exclusions>");
+            excludedGroups.forEach(group ->
+                    pom.append("<exclusion><groupId>" + group + "</groupId><artifactId>*</artifactId></exclusion>"));
+            pom.append("</exclusions></dependency>");
         }
         return pom.append("</dependencies></project>").toString();
     }

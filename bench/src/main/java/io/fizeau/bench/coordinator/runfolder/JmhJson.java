@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.jmh.EventLoopExecutor;
@@ -169,6 +170,7 @@ public final class JmhJson {
                         && !argument.startsWith(LINK_RESET_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
+                        && !LibrarySwap.isOwnOption(argument)
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();
     }

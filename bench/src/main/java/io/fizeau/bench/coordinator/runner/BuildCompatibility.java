@@ -6,13 +6,10 @@ import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Checks that another build can measure the rows that this build planned. All checks throw {@link TransportException}. */
@@ -43,92 +40,35 @@ final class BuildCompatibility {
         return transports;
     }
 
-    /**
-     * Checks that the other build has the benchmarks of the rows. Returns a warning for each parameter that the other
-     * build lacks and that this run leaves at its default.
-     */
-    static List<String> checkBenchmarks(
+    /** Checks that the other build declares the benchmarks of the rows as this build does. */
+    static void checkBenchmarks(
             final String buildName,
             final Map<String, BenchmarkListEntry> otherBenchmarks,
             final List<PlannedRow> rows) {
         final Map<String, BenchmarkListEntry> localBenchmarks = BenchmarkEntries.installed();
-        final Set<String> warnings = new LinkedHashSet<>();
         for (final PlannedRow row : rows) {
-            final BenchmarkListEntry localEntry =
-                    Objects.requireNonNull(localBenchmarks.get(row.benchmark()), row.benchmark());
-            final BenchmarkListEntry otherEntry = otherBenchmarks.get(row.benchmark());
+            final BenchmarkListEntry other = otherBenchmarks.get(row.benchmark());
             final String name = shortName(row.benchmark());
-            if (otherEntry == null) {
+            if (other == null) {
+                throw ExternalBuild.unusableBuildError(
+                        buildName, "has no benchmark " + name + ": choose others with --suites");
+            }
+            if (!signature(other).equals(signature(Objects.requireNonNull(localBenchmarks.get(row.benchmark()))))) {
                 throw ExternalBuild.unusableBuildError(
                         buildName,
-                        "has no benchmark " + name + ": choose others with --suites; it has "
-                                + otherBenchmarks.keySet().stream()
-                                        .map(BuildCompatibility::shortName)
-                                        .collect(Collectors.joining(", ")));
+                        "declares " + name + " with another mode, unit or parameter: choose others with --suites");
             }
-            final String difference = difference(localEntry, otherEntry);
-            if (!difference.isEmpty()) {
-                throw ExternalBuild.unusableBuildError(
-                        buildName, "defines a different benchmark as " + name + ": " + difference);
-            }
-            warnings.addAll(checkParams(buildName, row, localEntry, otherEntry));
         }
-        return List.copyOf(warnings);
     }
 
-    /**
-     * Describes the first difference between the benchmark settings of two builds, or returns an empty string. The
-     * settings must match, because a fork takes them from this build's benchmark list but runs code that was generated
-     * for the other build.
-     */
-    private static String difference(final BenchmarkListEntry localEntry, final BenchmarkListEntry otherEntry) {
-        if (localEntry.getMode() != otherEntry.getMode()) {
-            return "mode " + otherEntry.getMode() + " in that build, " + localEntry.getMode() + " in this one";
-        }
-        if (!localEntry.generatedTarget().equals(otherEntry.generatedTarget())) {
-            return "a different generated class";
-        }
-        if (!valueOrUnset(localEntry.getTimeUnit()).equals(valueOrUnset(otherEntry.getTimeUnit()))) {
-            return "time unit " + valueOrUnset(otherEntry.getTimeUnit()) + " in that build, "
-                    + valueOrUnset(localEntry.getTimeUnit()) + " in this one";
-        }
-        if (!valueOrUnset(localEntry.getOperationsPerInvocation())
-                .equals(valueOrUnset(otherEntry.getOperationsPerInvocation()))) {
-            return valueOrUnset(otherEntry.getOperationsPerInvocation()) + " operations per invocation in that build, "
-                    + valueOrUnset(localEntry.getOperationsPerInvocation()) + " in this one";
-        }
-        return "";
-    }
-
-    private static List<String> checkParams(
-            final String buildName,
-            final PlannedRow row,
-            final BenchmarkListEntry localEntry,
-            final BenchmarkListEntry otherEntry) {
-        final Map<String, String[]> localParams = localEntry.getParams().orElse(Map.of());
-        final Map<String, String[]> otherParams = otherEntry.getParams().orElse(Map.of());
-        final String name = shortName(row.benchmark());
-        for (final String param : otherParams.keySet()) {
-            if (!localParams.containsKey(param)) {
-                throw ExternalBuild.unusableBuildError(
-                        buildName, "has a parameter " + param + " of " + name + " that this build does not have");
-            }
-        }
-        final List<String> warnings = new ArrayList<>();
-        for (final Map.Entry<String, String[]> param : localParams.entrySet()) {
-            final String value = row.params().get(param.getKey());
-            if (value != null && !otherParams.containsKey(param.getKey())) {
-                if (!List.of(value).equals(Arrays.asList(param.getValue()))) {
-                    throw ExternalBuild.unusableBuildError(
-                            buildName,
-                            "has no parameter " + param.getKey() + " of " + name + ", and this run sets it to "
-                                    + value);
-                }
-                warnings.add("build " + buildName + " has no parameter " + param.getKey() + " in " + name
-                        + "; this build uses its default, " + value);
-            }
-        }
-        return warnings;
+    /** Returns what a fork takes from this build's benchmark list, although its code was generated for the other build. */
+    private static List<Object> signature(final BenchmarkListEntry entry) {
+        return List.of(
+                entry.getMode(),
+                entry.generatedTarget(),
+                entry.getTimeUnit().orElse(TimeUnit.SECONDS),
+                entry.getOperationsPerInvocation().orElse(1),
+                entry.getParams().orElse(Map.of()).keySet());
     }
 
     private static void checkTransport(final String buildName, final String spec, final Map<String, Object> metadata) {
@@ -140,10 +80,6 @@ final class BuildCompatibility {
             throw ExternalBuild.unusableBuildError(
                     buildName, "cannot run " + spec + " here: " + metadata.get("reason"));
         }
-    }
-
-    private static String valueOrUnset(final org.openjdk.jmh.util.Optional<?> value) {
-        return value.hasValue() ? String.valueOf(value.get()) : "unset";
     }
 
     private static String shortName(final String benchmark) {

@@ -27,14 +27,12 @@ import java.util.stream.Stream;
  *
  * @param transportMetadata the metadata that the variant's build reports for each transport, by spec; see
  *     {@link BuildQueryMain}.
- * @param warnings the differences between the variant's build and the running build.
  */
 public record Deployment(
         PlannedVariant variant,
         BuildInfo build,
         ForkLaunch launch,
-        Map<String, Map<String, Object>> transportMetadata,
-        List<String> warnings) {
+        Map<String, Map<String, Object>> transportMetadata) {
     private static final long TCK_TIMEOUT_S = 600;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -44,26 +42,22 @@ public record Deployment(
         final Transports registry = registry(launch);
         final Map<String, Map<String, Object>> transportMetadata = new LinkedHashMap<>();
         specs(rows).forEach(spec -> transportMetadata.put(spec, BuildQueryMain.transport(registry.resolve(spec))));
-        return new Deployment(variant, build, launch, transportMetadata, List.of());
+        return new Deployment(variant, build, launch, transportMetadata);
     }
 
     /**
-     * Returns the deployment of a variant that uses another build. Starts a JVM to query it.
+     * Returns the deployment of a variant that uses another build, or other libraries. Starts a JVM to query it.
      *
      * @throws TransportException if that build cannot measure one of the rows.
      */
     public static Deployment ofOtherBuild(
-            final PlannedVariant variant,
-            final List<PlannedRow> rows,
-            final ExternalBuild otherBuild,
-            final ForkLaunch launch) {
-        final List<String> warnings = BuildCompatibility.checkBenchmarks(otherBuild.name(), launch.benchmarks(), rows);
+            final PlannedVariant variant, final List<PlannedRow> rows, final BuildInfo build, final ForkLaunch launch) {
+        BuildCompatibility.checkBenchmarks(variant.build(), launch.benchmarks(), rows);
         return new Deployment(
                 variant,
-                otherBuild.buildInfo(),
+                build,
                 launch,
-                BuildCompatibility.checkTransports(query(otherBuild.name(), launch), specs(rows)),
-                warnings);
+                BuildCompatibility.checkTransports(query(variant.build(), launch), specs(rows)));
     }
 
     /**
@@ -79,7 +73,8 @@ public record Deployment(
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
-        final TckCache tckCache = new TckCache(cacheDirectory, registry, build.jarSha256());
+        final TckCache tckCache = new TckCache(
+                cacheDirectory, registry, launch.swap().libraries().isEmpty() ? build.jarSha256() : launch.codeHash());
         final TckResults tckResults =
                 variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
                         ? new TckResults(tckCache, progress, shutdown)

@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
@@ -24,11 +22,6 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * @param benchmarks its JMH benchmark list, by fully qualified name.
  */
 public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<String, BenchmarkListEntry> benchmarks) {
-    /** The profilers that the coordinator's JMH instructs each fork to load. */
-    private static final List<String> REQUIRED_CLASSES = List.of(
-            "io.fizeau.bench.jmh.LatencyProfiler",
-            "io.fizeau.bench.jmh.PauseProfiler",
-            "io.fizeau.bench.jmh.ServerProfiler");
 
     private static final String JMH = "jmh";
 
@@ -69,14 +62,7 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
                         "is not a benchmarks jar: it lists no JMH benchmarks; use a jar such as"
                                 + " bench/target/benchmarks.jar");
             }
-            for (final String className : REQUIRED_CLASSES) {
-                if (!containsClass(absoluteJar, className)) {
-                    throw unusableBuildError(
-                            name,
-                            "is incompatible with this build (it has no " + className
-                                    + "): run that build on its own, then use 'fizeau compare'");
-                }
-            }
+
             return new ExternalBuild(name, absoluteJar, BuildInfo.ofJar(absoluteJar, gitCommit, gitDirty), benchmarks);
         } catch (final IOException e) {
             throw unusableBuildError(name, "is not a valid jar: " + e.getMessage(), e);
@@ -96,12 +82,6 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
             throw unusableBuildError(
                     name,
                     "has JMH " + otherVersion + " and this build JMH " + localVersion + ": the versions must match");
-        }
-    }
-
-    private static boolean containsClass(final Path jar, final String className) throws IOException {
-        try (ZipFile zip = new ZipFile(jar.toFile())) {
-            return zip.getEntry(className.replace('.', '/') + ".class") != null;
         }
     }
 

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.TransportRows;
@@ -10,6 +11,7 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.SuiteDescriptor;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +31,7 @@ import org.openjdk.jmh.util.Utils;
  * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#toPropertyValue}.
  * @param benchmarks the benchmarks of the variant's build by fully qualified name. They supply the default JVM options.
  * @param workloadArgs the JVM options that locate the {@link WorkloadFiles}.
+ * @param swap the libraries that the class paths of the build and the plug-ins start with.
  */
 public record ForkLaunch(
         String java,
@@ -36,7 +39,8 @@ public record ForkLaunch(
         String classPath,
         String plugins,
         Map<String, BenchmarkListEntry> benchmarks,
-        List<String> workloadArgs) {
+        List<String> workloadArgs,
+        LibrarySwap swap) {
     private static final String CLASS_PATH_PROPERTY = "java.class.path";
 
     /** Copies the collections. */
@@ -46,19 +50,54 @@ public record ForkLaunch(
         workloadArgs = List.copyOf(workloadArgs);
     }
 
-    /** Creates a configuration without workload files. */
+    /** Creates a configuration without workload files and replaced libraries. */
     public ForkLaunch(
             final String java,
             final List<String> jvmArgs,
             final String classPath,
             final String plugins,
             final Map<String, BenchmarkListEntry> benchmarks) {
-        this(java, jvmArgs, classPath, plugins, benchmarks, List.of());
+        this(java, jvmArgs, classPath, plugins, benchmarks, List.of(), LibrarySwap.NONE);
     }
 
     /** Returns a copy whose forks read the given files. */
     public ForkLaunch with(final WorkloadFiles files) {
-        return new ForkLaunch(java, jvmArgs, classPath, plugins, benchmarks, files.jvmArguments());
+        return new ForkLaunch(java, jvmArgs, classPath, plugins, benchmarks, files.jvmArguments(), swap);
+    }
+
+    /**
+     * Returns a copy with other versions of libraries. Each precedes the class path of every plug-in that has its own version,
+     * and otherwise that of the build.
+     */
+    public ForkLaunch withLibraries(final List<Path> libraries) throws IOException {
+        final List<Path> buildPath = PluginLoader.classPaths(classPath).get(0);
+        final List<Path> originals = new ArrayList<>();
+        PluginLoader.classPaths(plugins).forEach(originals::addAll);
+        originals.addAll(buildPath);
+        final LibrarySwap newSwap = new LibrarySwap(libraries, originals);
+        final List<Path> newLibraries = new ArrayList<>(libraries);
+        newLibraries.removeAll(newSwap.containedIn(originals));
+        final List<Path> newBuildPath = new ArrayList<>(libraries);
+        final List<List<Path>> pluginPaths = new ArrayList<>();
+        for (final List<Path> pluginPath : PluginLoader.classPaths(plugins)) {
+            final List<Path> newPluginPath = newSwap.containedIn(pluginPath);
+            if (!newPluginPath.isEmpty()) {
+                // A dependency that only the other version has must see that version's classes.
+                newPluginPath.addAll(newLibraries);
+            }
+            newBuildPath.removeAll(newPluginPath);
+            newPluginPath.addAll(pluginPath);
+            pluginPaths.add(newPluginPath);
+        }
+        newBuildPath.addAll(buildPath);
+        return new ForkLaunch(
+                java,
+                jvmArgs,
+                PluginLoader.toPropertyValue(List.of(newBuildPath)),
+                PluginLoader.toPropertyValue(pluginPaths),
+                benchmarks,
+                workloadArgs,
+                newSwap);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -33,6 +34,15 @@ final class ForkNotes implements AutoCloseable {
     /** Returns the directory, which also holds other temporary files of the run. */
     Path directory() {
         return directory;
+    }
+
+    /** Creates an empty directory for temporary files. */
+    Path newDirectory() {
+        try {
+            return Files.createTempDirectory(directory, "");
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot create a temporary directory: " + e.getMessage(), e);
+        }
     }
 
     /** Returns the notes file of a fork that runs alone. */

@@ -31,12 +31,15 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -83,6 +86,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private final RunLink link;
     private final ForkLaunch launch;
     private final ForkNotes notes = new ForkNotes();
+    private final Map<PlannedRow, Path> classLogDirectories = new HashMap<>();
+    private final Map<PlannedRow, Map<String, String>> libraryNotes = new HashMap<>();
     private List<String> cdsFlags = List.of(); // Set by archiveClasses.
 
     /**
@@ -168,13 +173,13 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         try {
             link.beforeFork(row, round);
         } catch (final RuntimeException e) {
-            return outcomeFactory(notes.file())
+            return outcomeFactory(row, notes.file())
                     .create(null, RunningFork.reason(e), startedAt)
                     .withNotes(link.afterFork());
         }
         final Duration timeout = forkTimeout(row);
         final RunningFork fork = new RunningFork(
-                options, launch, JmhLog.open(folder, true), true, timeout, () -> {}, outcomeFactory(notes.file()));
+                options, launch, JmhLog.open(folder, true), true, timeout, () -> {}, outcomeFactory(row, notes.file()));
         final boolean hasExitedInTime;
         try (fork) {
             hasExitedInTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
@@ -215,7 +220,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         false,
                         forkTimeout(row),
                         idleTask,
-                        outcomeFactory(notes.file(index))),
+                        outcomeFactory(row, notes.file(index))),
                 forkTimeout(row),
                 iterationTimeout(row));
     }
@@ -231,9 +236,12 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         notes.close();
     }
 
-    private RunningFork.ForkOutcomeFactory outcomeFactory(final Path notesFile) {
+    private RunningFork.ForkOutcomeFactory outcomeFactory(final PlannedRow row, final Path notesFile) {
         return (result, failure, startedAt) -> {
             final ForkReport report = ForkReport.take(notesFile);
+            if (result != null) {
+                report.putAll(libraryNotes.computeIfAbsent(row, this::readLibraryNotes));
+            }
             return new ForkOutcome(
                     result,
                     result == null ? failure : "",
@@ -243,6 +251,18 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                     startedAt,
                     Instant.now());
         };
+    }
+
+    private Map<String, String> readLibraryNotes(final PlannedRow row) {
+        try {
+            return launch.swap().notes(classLogDirectory(row));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read which libraries were loaded: " + e.getMessage(), e);
+        }
+    }
+
+    private Path classLogDirectory(final PlannedRow row) {
+        return classLogDirectories.computeIfAbsent(row, any -> notes.newDirectory());
     }
 
     private ChainedOptionsBuilder baseOptions(final PlannedRow row, final List<String> extraJvmArgs) {
@@ -345,6 +365,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                     + warmUpLimit(row).toMillis());
         }
         arguments.addAll(launch.workloadArgs());
+        arguments.addAll(launch.swap().jvmOptions(classLogDirectory(row)));
         arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
         if (launch.isThreadConfined(row)) {

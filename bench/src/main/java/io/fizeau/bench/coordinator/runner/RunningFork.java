@@ -179,8 +179,9 @@ final class RunningFork implements ForkProcess {
                 queue.addAll(List.of(next.getSuppressed()));
             }
         }
+        // The message of a linkage error is only the name of the missing member.
         final String message = rootCause.getMessage();
-        return oneLine(message == null ? rootCause.getClass().getName() : message);
+        return oneLine(message == null || rootCause instanceof LinkageError ? rootCause.toString() : message);
     }
 
     private static String oneLine(final String text) {

@@ -10,6 +10,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.IdleMode;
+import io.fizeau.transports.aeron.AeronReleases;
 import io.fizeau.transports.aeron.DriverDirectories;
 import io.fizeau.transports.aeron.DriverDirectory;
 import java.util.concurrent.ThreadFactory;
@@ -166,9 +167,8 @@ final class AeronBaselineEndpoint implements AutoCloseable {
         // The IPC driver is not on the data path, but in throughput runs it must advance the publication limit
         // promptly.
         final IdleMode idleMode = settings.isOneWay() ? IdleMode.YIELD : IdleMode.BACKOFF;
-        return new MediaDriver.Context()
+        return AeronReleases.withoutAsyncExecutor(new MediaDriver.Context())
                 .threadingMode(settings.type() == BaselineType.AERON_UDP ? ThreadingMode.INVOKER : ThreadingMode.SHARED)
-                .asyncExecutorEnabled(false)
                 .sharedThreadFactory(threadFactory)
                 .sharedIdleStrategy(idleMode.newStrategy())
                 .termBufferSparseFile(false)

@@ -33,10 +33,7 @@ class BuildCompatibilityTest {
     }
 
     @Test
-    void shouldRejectBuildWithoutProfilersOrBenchmarkList() {
-        assertRejected(
-                () -> open(new FakeBuildJar().without("io/fizeau/bench/jmh/PauseProfiler.class")),
-                "no io.fizeau.bench.jmh.PauseProfiler");
+    void shouldRejectBuildWithoutBenchmarkList() {
         assertRejected(() -> open(new FakeBuildJar().with("META-INF/BenchmarkList", "")), "is not a benchmarks jar");
         assertRejected(() -> open(new FakeBuildJar().with("META-INF/BenchmarkList", "JMH S 5")), "cannot be read");
     }
@@ -53,7 +50,7 @@ class BuildCompatibilityTest {
     void shouldRejectBuildWithDifferentOrMissingBenchmark() {
         assertRejected(
                 () -> deploy(new FakeBuildJar().replace(CLOSED + "SampleTime", CLOSED + "Throughput")),
-                "defines a different benchmark as RoundTripBenchmark.closed: mode Throughput in that build, SampleTime in this one");
+                "declares RoundTripBenchmark.closed with another mode");
         assertRejected(
                 () -> deploy(new FakeBuildJar().replace("S 6 closed", "S 6 opened")),
                 "has no benchmark RoundTripBenchmark.closed: choose others with --suites");
@@ -63,7 +60,7 @@ class BuildCompatibilityTest {
     void shouldRejectBuildWithUnknownParameter() {
         assertRejected(
                 () -> deploy(new FakeBuildJar().replace("9 clientCpu ", "9 clientXpu ")),
-                "has a parameter clientXpu of RoundTripBenchmark.closed that this build does not have");
+                "declares RoundTripBenchmark.closed with another mode, unit or parameter");
     }
 
     @Test
@@ -79,9 +76,9 @@ class BuildCompatibilityTest {
     private Deployment deploy(FakeBuildJar jar) throws IOException {
         ExternalBuild build = open(jar);
         return Deployment.ofOtherBuild(
-                PlannedVariant.named("base"),
+                new PlannedVariant("base", "", build.name(), List.of(), "", List.of()),
                 plan().rows(),
-                build,
+                build.buildInfo(),
                 new ForkLaunch("", List.of(), build.jar().toString(), "", build.benchmarks()));
     }
 

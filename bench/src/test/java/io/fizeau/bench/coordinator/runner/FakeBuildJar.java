@@ -21,9 +21,7 @@ final class FakeBuildJar {
 
     FakeBuildJar() throws IOException {
         entries.put(LIST, list());
-        for (String profiler : new String[] {"LatencyProfiler", "PauseProfiler", "ServerProfiler"}) {
-            entries.put("io/fizeau/bench/jmh/" + profiler + ".class", "");
-        }
+
         entries.put("io/fizeau/bench/runfolder/build.properties", "version=0.0.9\njmh=1.37\n");
     }
 
@@ -39,11 +37,6 @@ final class FakeBuildJar {
 
     FakeBuildJar with(String entry, String content) {
         entries.put(entry, content);
-        return this;
-    }
-
-    FakeBuildJar without(String entry) {
-        entries.remove(entry);
         return this;
     }
 

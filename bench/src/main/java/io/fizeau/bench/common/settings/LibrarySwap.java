@@ -1,0 +1,127 @@
+package io.fizeau.bench.common.settings;
+
+import io.fizeau.results.run.Variant;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Jars that precede a class path, and so replace its libraries. The JVM's class loading log shows which of them a process used.
+ * Immutable.
+ *
+ * @param libraries the replacements; empty if nothing is replaced.
+ * @param originals the class path entries that they precede.
+ */
+public record LibrarySwap(List<Path> libraries, List<Path> originals) {
+
+    /** Replaces nothing. */
+    public static final LibrarySwap NONE = new LibrarySwap(List.of(), List.of());
+
+    private static final String OPTION_PREFIX = "-Xlog:class+load=info:file=";
+    private static final String OPTION_SUFFIX = ":none:filecount=0";
+    private static final String LOG_SUFFIX = ".classes";
+    private static final Pattern LINE = Pattern.compile("\\S+ source: file:(.*)");
+
+    /** The files that the build of an uber-jar drops or merges. */
+    private static final Pattern METADATA =
+            Pattern.compile("META-INF/(?!native/).*|.*module-info.class|LICENSE.*|NOTICE.*");
+
+    /** Copies the lists. */
+    public LibrarySwap {
+        libraries = List.copyOf(libraries);
+        originals = List.copyOf(originals);
+    }
+
+    /** Returns the JVM options with which each process logs its classes into a directory; none if nothing is replaced. */
+    public List<String> jvmOptions(final Path directory) {
+        return libraries.isEmpty()
+                ? List.of()
+                : List.of(OPTION_PREFIX + directory.resolve("%p" + LOG_SUFFIX) + OPTION_SUFFIX);
+    }
+
+    /** Returns whether a JVM option is one of {@link #jvmOptions}. */
+    public static boolean isOwnOption(final String option) {
+        return option.startsWith(OPTION_PREFIX) && option.endsWith(LOG_SUFFIX + OPTION_SUFFIX);
+    }
+
+    /** Returns the fork's note with the libraries that the logged processes used, and that differ from the originals. */
+    public Map<String, String> notes(final Path directory) throws IOException {
+        if (libraries.isEmpty()) {
+            return Map.of();
+        }
+        final Set<Path> sources = sources(directory);
+        final Map<String, Long> originalCrcs = crcs(originals);
+        final StringJoiner usedLibraries = new StringJoiner(" ");
+        for (final Path library : libraries) {
+            final Map<String, Long> crcs = crcs(List.of(library));
+            // Compares all files, because a release may change only its native code, which may have its own jar.
+            final boolean differs = !originalCrcs.entrySet().containsAll(crcs.entrySet());
+            final boolean hasClasses = crcs.keySet().stream().anyMatch(name -> name.endsWith(".class"));
+            if (differs && (!hasClasses || sources.contains(library.toRealPath()))) {
+                usedLibraries.add(String.valueOf(library.getFileName()));
+            }
+        }
+        return Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString());
+    }
+
+    /** Returns the libraries of which a class path has some version. */
+    public List<Path> containedIn(final List<Path> classPath) throws IOException {
+        final Set<String> files = crcs(classPath).keySet();
+        final List<Path> contained = new ArrayList<>();
+        for (final Path library : libraries) {
+            if (!Collections.disjoint(files, crcs(List.of(library)).keySet())) {
+                contained.add(library);
+            }
+        }
+        return contained;
+    }
+
+    private static Set<Path> sources(final Path directory) throws IOException {
+        final Set<Path> sources = new HashSet<>();
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, '*' + LOG_SUFFIX)) {
+            for (final Path log : logs) {
+                for (final String line : new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList()) {
+                    final Matcher matcher = LINE.matcher(line);
+                    if (matcher.matches()) {
+                        sources.add(Path.of(
+                                URLDecoder.decode(matcher.group(1).replace("+", "%2B"), StandardCharsets.UTF_8)));
+                    }
+                }
+            }
+        }
+        return sources;
+    }
+
+    /** Returns the checksum of each file in the jars of a class path. */
+    private static Map<String, Long> crcs(final List<Path> classPath) throws IOException {
+        final Map<String, Long> crcs = new HashMap<>();
+        for (final Path jar : classPath.stream().filter(Files::isRegularFile).toList()) {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+                for (final ZipEntry entry : Collections.list(zip.entries())) {
+                    if (!entry.isDirectory()
+                            && !METADATA.matcher(entry.getName()).matches()) {
+                        crcs.putIfAbsent(entry.getName(), entry.getCrc());
+                    }
+                }
+            }
+        }
+        return crcs;
+    }
+}

@@ -1,0 +1,69 @@
+package io.fizeau.bench.coordinator.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.LibrarySwap;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.run.Variant;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ForkLaunchTest {
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldPutEachLibraryBeforeTheClassPathThatHasItsOtherVersion() throws IOException {
+        Path build = jar("build", "json/Parser.class", "ring/Buffer.class");
+        Path plugin = jar("plugin", "json/Parser.class");
+        Path otherPlugin = jar("other", "other/Wire.class");
+        Path json = jar("json-1", "json/Parser.class");
+        Path ring = jar("ring-1", "ring/Buffer.class");
+        Path extra = jar("extra-1", "extra/Helper.class");
+
+        ForkLaunch launch = new ForkLaunch(
+                        "",
+                        List.of(),
+                        build.toString(),
+                        PluginLoader.toPropertyValue(List.of(List.of(plugin), List.of(otherPlugin))),
+                        Map.of())
+                .withLibraries(List.of(json, ring, extra));
+
+        assertThat(PluginLoader.classPaths(launch.classPath())).containsExactly(List.of(ring, build));
+        assertThat(PluginLoader.classPaths(launch.plugins()))
+                .containsExactly(List.of(json, extra, plugin), List.of(otherPlugin));
+    }
+
+    @Test
+    void shouldNameTheLibrariesThatAnyProcessLoaded() throws IOException {
+        Path build = jar("build", "json/Parser.class", "ring/Buffer.class");
+        Path json = jar("json-1", "json/Parser.class");
+        Path identical = Files.copy(build, directory.resolve("identical.jar"));
+        Files.writeString(directory.resolve("1.classes"), "ring.Buffer source: file:" + identical.toRealPath());
+        Files.writeString(directory.resolve("2.classes"), "json.Parser source: file:" + json.toRealPath());
+
+        assertThat(new LibrarySwap(List.of(json, identical, jar("unused", "a/B.class")), List.of(build))
+                        .notes(directory))
+                .containsOnly(Map.entry(Variant.LIBRARIES_NOTE, "json-1.jar"));
+    }
+
+    private Path jar(String name, String... entries) throws IOException {
+        Path jar = directory.resolve(name + ".jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            for (String entry : entries) {
+                out.putNextEntry(new JarEntry(entry));
+                out.write(name.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return jar;
+    }
+}
