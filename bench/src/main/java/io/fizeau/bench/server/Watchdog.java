@@ -1,6 +1,7 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.core.error.TransportException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class Watchdog {
             if (isHeapExhausted(e)) {
                 halt();
             }
-            System.err.println("thread " + thread.getName() + " terminated: " + e);
+            System.err.println("thread " + thread.getName() + " terminated: " + TransportException.messageOf(e));
         });
     }
 

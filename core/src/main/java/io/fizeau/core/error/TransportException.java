@@ -69,6 +69,9 @@ public final class TransportException extends RuntimeException {
      * message of any other throwable.
      */
     public static String messageOf(final Throwable failure) {
+        if (failure instanceof ExceptionInInitializerError && failure.getCause() != null) {
+            return messageOf(failure.getCause());
+        }
         return String.valueOf(failure instanceof TransportException ? failure.getMessage() : failure);
     }
 

@@ -34,13 +34,11 @@ public final class AeronUdp extends AeronTransport {
     private static final int MIN_CPUS_FOR_DEDICATED = 8;
 
     /**
-     * The default threading mode of the driver. It is chosen once, because the JVM's CPU count follows the affinity of
+     * Whether the driver gets its own threads by default. This is decided once, because the JVM's CPU count follows the affinity of
      * the calling thread, which may be pinned later.
      */
-    private static final ThreadingMode DEFAULT_THREADING =
-            Runtime.getRuntime().availableProcessors() >= MIN_CPUS_FOR_DEDICATED
-                    ? ThreadingMode.DEDICATED
-                    : ThreadingMode.INVOKER;
+    private static final boolean HAS_CPUS_FOR_DRIVER =
+            Runtime.getRuntime().availableProcessors() >= MIN_CPUS_FOR_DEDICATED;
 
     /** The limit on a derived window. It bounds the log buffers, whose size is at least six times the window. */
     private static final int MAX_DERIVED_WINDOW_BYTES = 8 << 20;
@@ -107,7 +105,7 @@ public final class AeronUdp extends AeronTransport {
                         "term-length",
                         TERM_LENGTH),
                 Set.of("alias", "linger", "max-resend", "nak-delay", "pub-wnd", "sparse"));
-        return resolveMtu(resolveWindow(resolveDriver(settings, DEFAULT_THREADING)));
+        return resolveMtu(resolveWindow(resolveDriver(settings, defaultThreading())));
     }
 
     /**
@@ -167,7 +165,7 @@ public final class AeronUdp extends AeronTransport {
     AeronNodeConfig config(final Settings settings) {
         return nodeConfig(
                 settings,
-                DEFAULT_THREADING,
+                defaultThreading(),
                 settings.get(MTU),
                 settings.get(WINDOW),
                 settings.get(RECEIVE_BUFFER),
@@ -256,5 +254,10 @@ public final class AeronUdp extends AeronTransport {
             }
             throw AeronMedium.unsupportedAddress(channel, ADDRESS_FORMS, null);
         }
+    }
+
+    /** Not a constant, so that a process that only lists this transport loads no class of Aeron. */
+    private static ThreadingMode defaultThreading() {
+        return HAS_CPUS_FOR_DRIVER ? ThreadingMode.DEDICATED : ThreadingMode.INVOKER;
     }
 }

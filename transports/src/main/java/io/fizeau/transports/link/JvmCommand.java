@@ -52,7 +52,7 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
      */
     private static final Pattern PER_HOST_OPTIONS =
             Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds=off"
-                    + "|-Xlog:class\\+load=info:file=.*%p\\.classes:.*");
+                    + "|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
 

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -32,10 +33,11 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
     /** Replaces nothing. */
     public static final LibrarySwap NONE = new LibrarySwap(List.of(), List.of());
 
-    private static final String OPTION_PREFIX = "-Xlog:class+load=info:file=";
+    private static final String OPTION_PREFIX = "-Xlog:class+load=info,class+init=info:file=";
     private static final String OPTION_SUFFIX = ":none:filecount=0";
     private static final String LOG_SUFFIX = ".classes";
-    private static final Pattern LINE = Pattern.compile("\\S+ source: file:(.*)");
+    private static final Pattern LOADED = Pattern.compile("(\\S+) source: file:(.*)");
+    private static final Pattern INITIALIZED = Pattern.compile(" Initializing '([^']+)'");
 
     /** The files that the build of an uber-jar drops or merges. */
     private static final Pattern METADATA =
@@ -91,17 +93,22 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
         return contained;
     }
 
+    /** Returns the jars with an initialized class. The verifier also loads classes whose code never runs. */
     private static Set<Path> sources(final Path directory) throws IOException {
         final Set<Path> sources = new HashSet<>();
         try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, '*' + LOG_SUFFIX)) {
             for (final Path log : logs) {
-                for (final String line : new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
-                        .lines()
-                        .toList()) {
-                    final Matcher matcher = LINE.matcher(line);
-                    if (matcher.matches()) {
+                final String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+                final Set<String> initialized = INITIALIZED
+                        .matcher(text)
+                        .results()
+                        .map(match -> match.group(1).replace('/', '.'))
+                        .collect(Collectors.toSet());
+                for (final String line : text.lines().toList()) {
+                    final Matcher loaded = LOADED.matcher(line);
+                    if (loaded.matches() && initialized.contains(loaded.group(1))) {
                         sources.add(Path.of(
-                                URLDecoder.decode(matcher.group(1).replace("+", "%2B"), StandardCharsets.UTF_8)));
+                                URLDecoder.decode(loaded.group(2).replace("+", "%2B"), StandardCharsets.UTF_8)));
                     }
                 }
             }

@@ -44,14 +44,21 @@ class ForkLaunchTest {
     }
 
     @Test
-    void shouldNameTheLibrariesThatAnyProcessLoaded() throws IOException {
+    void shouldNameTheLibrariesThatAnyProcessInitialized() throws IOException {
         Path build = jar("build", "json/Parser.class", "ring/Buffer.class");
         Path json = jar("json-1", "json/Parser.class");
         Path identical = Files.copy(build, directory.resolve("identical.jar"));
-        Files.writeString(directory.resolve("1.classes"), "ring.Buffer source: file:" + identical.toRealPath());
-        Files.writeString(directory.resolve("2.classes"), "json.Parser source: file:" + json.toRealPath());
+        Files.writeString(
+                directory.resolve("1.classes"),
+                "1 Initializing 'ring/Buffer'\nring.Buffer source: file:" + identical.toRealPath());
+        Files.writeString(
+                directory.resolve("2.classes"),
+                "1 Initializing 'json/Parser'\njson.Parser source: file:" + json.toRealPath());
+        Files.writeString(
+                directory.resolve("3.classes"),
+                "a.B source: file:" + jar("unused", "a/B.class").toRealPath());
 
-        assertThat(new LibrarySwap(List.of(json, identical, jar("unused", "a/B.class")), List.of(build))
+        assertThat(new LibrarySwap(List.of(json, identical, directory.resolve("unused.jar")), List.of(build))
                         .notes(directory))
                 .containsOnly(Map.entry(Variant.LIBRARIES_NOTE, "json-1.jar"));
     }
