@@ -11,6 +11,9 @@ public enum ForkFile {
     SOCKET,
     /** The output of {@link BenchmarkListMain}, or JMH's result in JSON. */
     RESULT,
+    /** The output of {@link ProfileWindow}, as Java properties. */
+    WINDOW,
+
     /** Why the fork failed, in one line. */
     FAILURE,
     /** Why the fork refused to be sliced, in one line. */

@@ -28,19 +28,23 @@ final class FlameGraphSection {
         if (profiles.profilers().isEmpty()) {
             return;
         }
+        final boolean isJarRun = evaluation.run().manifest().isJarRun();
         page.section("flamegraphs", "Flame graphs");
-        page.paragraph(
-                "A frame's width is its CPU time per message, and its callees are above it. Point at a frame for its"
-                        + " time, and click it to zoom. A differential graph colours the methods whose own time, including their"
-                        + " calls into the JDK and the kernel, changed significantly.");
+        page.paragraph("A frame's width is its CPU time per " + (isJarRun ? "operation" : "message")
+                + ", and its callees are above it. Point at a frame for its"
+                + " time, and click it to zoom. A differential graph colours the methods whose own time, including their"
+                + " calls into the JDK and the kernel, changed significantly.");
         final StringBuilder keys = new StringBuilder("<div class=\"keys\">");
-        Stream.of(CodeCategory.values()).forEach(category -> keys.append(key(cssClass(category), category.label())));
+        Stream.of(CodeCategory.values())
+                .filter(category -> !isJarRun || category != CodeCategory.TRANSPORT)
+                .forEach(category -> keys.append(key(cssClass(category), category.label())));
         page.rawHtml(keys + key("grew", "grew") + key("shrank", "shrank") + "</div>\n");
         for (final Scenario scenario : evaluation.scenarios()) {
             for (final ScenarioMember member : profiles.members(scenario)) {
                 for (final SideProfile profile : profiles.sides(member.key())) {
-                    page.subtitle(member.name() + ", " + profile.side() + " (" + scenario.fullTitle() + ')');
-                    writeSide(page, profile);
+                    page.subtitle(member.name() + (isJarRun ? "" : ", " + profile.side()) + " (" + scenario.fullTitle()
+                            + ')');
+                    writeSide(page, profile, isJarRun);
                     profiles.baseline(member, profile).ifPresent(baseline -> {
                         page.paragraph("Differential against "
                                 + scenario.member(member.baseline().orElseThrow())
@@ -60,14 +64,17 @@ final class FlameGraphSection {
         return category.name().toLowerCase(Locale.ROOT);
     }
 
-    private static void writeSide(final PageBuilder page, final SideProfile profile) {
+    private static void writeSide(final PageBuilder page, final SideProfile profile, final boolean isJarRun) {
         final Map<List<String>, Double> workNs = profile.workNs();
         final Map<List<String>, Double> emptyPollNs = profile.emptyPollNs();
-        page.paragraph("Per message: " + NumberFormats.duration(SideProfile.totalNs(workNs)) + " of work, "
-                + NumberFormats.duration(SideProfile.totalNs(emptyPollNs)) + " of empty polls, "
-                + NumberFormats.significant(profile.contextSwitches()) + " context switches, "
-                + NumberFormats.bytesPerOp(profile.allocatedBytes()) + " B allocated. Mean of "
-                + NumberFormats.pluralize(profile.forks().size(), "fork") + '.');
+        final String costs = isJarRun
+                ? "Per operation: " + NumberFormats.duration(SideProfile.totalNs(workNs)) + " of CPU time"
+                : "Per message: " + NumberFormats.duration(SideProfile.totalNs(workNs)) + " of work, "
+                        + NumberFormats.duration(SideProfile.totalNs(emptyPollNs)) + " of empty polls, "
+                        + NumberFormats.significant(profile.contextSwitches()) + " context switches, "
+                        + NumberFormats.bytesPerOp(profile.allocatedBytes()) + " B allocated";
+        page.paragraph(
+                costs + ". Mean of " + NumberFormats.pluralize(profile.forks().size(), "fork") + '.');
         page.rawHtml(byCategory(workNs));
         if (!emptyPollNs.isEmpty()) {
             page.details("Empty polls", () -> page.rawHtml(byCategory(emptyPollNs)));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.IntBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Merges the parts of a Slurm run in memory. A part holds the results of one Slurm job and is stored in
  * {@code parts/NUMBER}. Each part consists of whole rounds, so paired forks ran on the same hosts. In a sweep, each
- * part performs an independent search. Not thread-safe.
+ * part performs an independent search. The parts of a jar's run have different benchmarks, and share their round numbers. Not thread-safe.
  */
 public final class RunParts {
     private static final String JOB = "job.json";
@@ -131,15 +132,10 @@ public final class RunParts {
                 fieldValues(manifests, "startedAt")
                         .min(Comparator.naturalOrder())
                         .orElse(""));
-        final ObjectNode rounds = shallowCopy(merged.path(ROUNDS));
-        merged.set(ROUNDS, rounds);
-        for (final String name : List.of("planned", "finished")) {
-            rounds.put(
-                    name,
-                    manifests.stream()
-                            .mapToInt(
-                                    manifest -> manifest.path(ROUNDS).path(name).asInt())
-                            .sum());
+        final boolean isDivided = JsonFile.text(merged, "topology").equals(JarRows.TOPOLOGY);
+        merged.set(ROUNDS, rounds(manifests, isDivided));
+        if (isDivided) {
+            mergeBenchmarkShares(merged, manifests);
         }
         merged.set(TRANSPORTS, transports(manifests));
         merged.set(VARIANTS, variants(manifests));
@@ -147,9 +143,41 @@ public final class RunParts {
         final ArrayNode forks = merged.putArray(FORKS);
         int firstRound = 0;
         for (final Part part : startedParts) {
-            firstRound = addForks(forks, part, firstRound);
+            final int nextRound = addForks(forks, part, firstRound);
+            firstRound = isDivided ? 0 : nextRound;
         }
         return merged;
+    }
+
+    private static ObjectNode rounds(final List<JsonNode> manifests, final boolean isDivided) {
+        final IntBinaryOperator combine = isDivided ? Math::max : Integer::sum;
+        int planned = 0;
+        int missing = 0;
+        for (final JsonNode manifest : manifests) {
+            final int partPlanned = manifest.path(ROUNDS).path("planned").asInt();
+            planned = combine.applyAsInt(planned, partPlanned);
+            missing = combine.applyAsInt(
+                    missing,
+                    partPlanned - manifest.path(ROUNDS).path("finished").asInt());
+        }
+        return shallowCopy(manifests.get(0).path(ROUNDS))
+                .put("planned", planned)
+                .put("finished", planned - missing);
+    }
+
+    /** Keeps the first reason to stop other than a verdict. A jar that was rebuilt during the job makes the run incomplete. */
+    private static void mergeBenchmarkShares(final ObjectNode merged, final List<JsonNode> manifests) {
+        manifests.stream()
+                .map(manifest -> manifest.path("stopping"))
+                .filter(stopping ->
+                        stopping.isObject() && !JsonFile.text(stopping, "state").equals(StoppingState.RESOLVED.name()))
+                .findFirst()
+                .ifPresent(stopping -> merged.set("stopping", stopping));
+        for (final List<JsonNode> entries : groupElements(manifests, VARIANTS, "name")) {
+            if (fieldValues(entries, "codeHash").distinct().count() > 1) {
+                merged.put("complete", false).put("incompleteReason", "a jar changed between the parts");
+            }
+        }
     }
 
     /**

@@ -34,7 +34,7 @@ public record StoredProfile(
     /** The side of the server's process. */
     public static final String SERVER = "server";
 
-    /** The side of a process that runs client and server. */
+    /** The side of a process that runs client and server, or a benchmark of a user's jar. */
     public static final String BOTH = "both";
 
     /** The root frame of the work in a file of collapsed stacks. */

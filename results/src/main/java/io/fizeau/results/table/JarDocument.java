@@ -62,6 +62,7 @@ final class JarDocument {
                                 .variant(skipped.spec())
                                 .isEmpty())
                         .map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
+        footer.addAll(new ProfileTables(evaluation, false).footer());
         LabeledText.of("errors", run.problems()).forEach(footer::add);
         LabeledText.of("method", List.of(method())).forEach(footer::add);
         LabeledText.of("machine", List.of(new RunHeader(run).machine())).forEach(footer::add);

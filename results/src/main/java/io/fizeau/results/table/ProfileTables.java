@@ -14,6 +14,8 @@ import io.fizeau.results.profile.FrameChange;
 import io.fizeau.results.profile.RunProfiles;
 import io.fizeau.results.profile.SideProfile;
 import io.fizeau.results.profile.StackFrames;
+import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,17 +37,19 @@ final class ProfileTables {
     private final RunEvaluation evaluation;
     private final RunProfiles profiles;
     private final boolean isFull;
+    private final boolean isJarRun;
 
     ProfileTables(final RunEvaluation evaluation, final boolean isFull) {
         this.evaluation = evaluation;
         this.profiles = new RunProfiles(evaluation.run());
         this.isFull = isFull;
+        this.isJarRun = evaluation.run().manifest().isJarRun();
     }
 
-    /** Returns one table for each profiled scenario. */
+    /** Returns one table for each profiled scenario. A jar has none, because the columns describe transports. */
     List<DocumentTable> tables() {
         return evaluation.scenarios().stream()
-                .filter(scenario -> !profiles.members(scenario).isEmpty())
+                .filter(scenario -> !isJarRun && !profiles.members(scenario).isEmpty())
                 .map(this::table)
                 .toList();
     }
@@ -54,9 +58,11 @@ final class ProfileTables {
     List<LabeledText> footer() {
         final List<String> lines = new ArrayList<>();
         if (!profiles.profilers().isEmpty()) {
-            lines.add(String.join(" and ", profiles.profilers())
-                    + ", in extra forks; all threads. The columns from native"
-                    + " (mostly system calls) to GC/JIT divide the work. The report has the flame graphs.");
+            lines.add(String.join(" and ", profiles.profilers()) + ", in extra forks; all threads. "
+                    + (isJarRun
+                            ? "Times are CPU time per operation."
+                            : "The columns from native (mostly system calls) to GC/JIT divide the work.")
+                    + " The report has the flame graphs.");
         }
         profiles.fallbackReason()
                 .ifPresent(
@@ -64,7 +70,28 @@ final class ProfileTables {
                                 "async-profiler is unavailable (" + reason
                                         + "). JFR overstates blocking calls, and its sampler adds to GC/JIT and to the context switches."));
         lines.addAll(profiles.problems());
-        return LabeledText.of("profiler", lines).toList();
+        return Stream.concat(isJarRun ? benchmarkLines().stream() : Stream.empty(), LabeledText.of("profiler", lines))
+                .toList();
+    }
+
+    /** Returns the frames that grew in each benchmark of a jar, and in the full text also the largest ones. */
+    private List<LabeledText> benchmarkLines() {
+        final JarRows names =
+                new JarRows(evaluation.run().rows().stream().map(Row::key).toList());
+        final List<Map.Entry<String, String>> growth = new ArrayList<>();
+        final List<String> largest = new ArrayList<>();
+        for (final Scenario scenario : evaluation.scenarios()) {
+            for (final ScenarioMember member : profiles.members(scenario)) {
+                final String name = names.name(member.key()) + " [" + member.name() + ']';
+                if (member.baseline().isPresent()) {
+                    growth.add(Map.entry(name, growth(member)));
+                }
+                profiles.sides(member.key()).forEach(profile -> largest.add(name + ": " + largestFrames(profile)));
+            }
+        }
+        final List<LabeledText> lines = new ArrayList<>(LabeledText.byReason("grew", growth.stream()));
+        LabeledText.of("largest", isFull ? largest : List.of()).forEach(lines::add);
+        return lines;
     }
 
     private DocumentTable table(final Scenario scenario) {
@@ -162,8 +189,8 @@ final class ProfileTables {
                 .filter(change -> change.deltaNs() > 0)
                 .sorted(Comparator.comparingDouble(FrameChange::deltaNs).reversed())
                 .limit(MAX_NAMED_FRAMES)
-                .map(change -> StackFrames.shortName(change.frame()) + " (" + change.side() + ") +"
-                        + NumberFormats.duration(change.deltaNs()))
+                .map(change -> StackFrames.shortName(change.frame()) + (isJarRun ? "" : " (" + change.side() + ')')
+                        + " +" + NumberFormats.duration(change.deltaNs()))
                 .collect(Collectors.joining(", "));
         return frames.isEmpty() ? "no frame grew significantly." : frames + '.';
     }

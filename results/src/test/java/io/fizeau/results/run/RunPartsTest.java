@@ -3,13 +3,19 @@ package io.fizeau.results.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunPartsTest {
     @TempDir
@@ -110,6 +116,40 @@ class RunPartsTest {
                 .extracting(
                         row -> merged.transport(row.key()).orElseThrow().tck().verdict())
                 .containsExactly("PASSED", "FAILED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same, true", "rebuilt, false"})
+    void shouldMergeTheBenchmarksOfAJarThatStoppedInDifferentRounds(String lastHash, boolean isComplete) {
+        for (int part = 0; part < 3; part++) {
+            RunFolderBuilder builder = new RunFolderBuilder(run.resolve("parts/" + part + "/run"));
+            builder.manifest()
+                    .put("topology", JarRows.TOPOLOGY)
+                    .putObject("stopping")
+                    .put("state", part == 1 ? "TIME_LIMIT" : "RESOLVED");
+            for (int round = 0; round < 4 + part; round++) {
+                for (String variant : List.of("a", "b")) {
+                    builder.useVariant(variant)
+                            .fork(
+                                    round,
+                                    "x.Y.z",
+                                    Map.of("@size", "" + part),
+                                    "avgt",
+                                    "{\"scoreUnit\": \"ns/op\", \"rawData\": [[" + (100 + round) + "]]}");
+                }
+            }
+            ((ObjectNode) builder.manifest().at("/variants/0")).put("codeHash", part == 2 ? lastHash : "same");
+            builder.write();
+        }
+
+        Run merged = RunReader.read(run);
+
+        assertThat(merged.manifest().complete()).isEqualTo(isComplete);
+        assertThat(merged.manifest().rounds()).isEqualTo(new RoundCounts(6, 6));
+        assertThat(merged.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
+        assertThat(merged.rows())
+                .hasSize(6)
+                .allMatch(row -> Validity.of(merged, row).isValid());
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Profiles all threads of this process, with async-profiler or else with JFR. It samples from its start, so that the
@@ -90,7 +91,8 @@ public final class ProcessProfiler {
     public ProcessProfile finish() {
         final List<StackSample> samples;
         try {
-            samples = SampleFile.read(file, sampler.stop()).stream()
+            final LongUnaryOperator ticksToNs = sampler.stop();
+            samples = SampleFile.read(file, event -> ticksToNs.applyAsLong(SampleFile.ticks(event))).stream()
                     .filter(sample -> costs.isInWindow(sample.timeNs()))
                     .toList();
         } catch (final IOException e) {

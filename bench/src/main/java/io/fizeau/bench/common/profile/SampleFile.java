@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordedMethod;
@@ -26,7 +26,7 @@ final class SampleFile {
 
     private SampleFile() {}
 
-    static List<StackSample> read(final Path file, final LongUnaryOperator ticksToNs) throws IOException {
+    static List<StackSample> read(final Path file, final ToLongFunction<RecordedEvent> timeNs) throws IOException {
         final List<StackSample> samples = new ArrayList<>();
         // The parser returns the same object for equal stack traces.
         final IdentityHashMap<RecordedStackTrace, List<String>> stacks = new IdentityHashMap<>();
@@ -45,7 +45,7 @@ final class SampleFile {
                     }
                     samples.add(new StackSample(
                             thread == null ? 0 : thread.getJavaThreadId(),
-                            ticksToNs.applyAsLong(ticks(event)),
+                            timeNs.applyAsLong(event),
                             frames,
                             isNativeCall));
                 }

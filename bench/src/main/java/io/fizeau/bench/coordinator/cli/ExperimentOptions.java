@@ -1,14 +1,18 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.hosts.SlurmJob;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.transports.link.LinkClient;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -99,7 +103,7 @@ final class ExperimentOptions {
             order = 1,
             paramLabel = "N",
             description =
-                    "submit a Slurm job array of N parts (array tasks); each part runs all rounds on its own nodes")
+                    "submit a Slurm job array of N parts (array tasks); each part runs all rounds on its own nodes, for a JAR with a share of its benchmarks")
     @Nullable
     Integer slurmParts;
 
@@ -172,6 +176,11 @@ final class ExperimentOptions {
     @Nullable
     Path resolvedExperiment;
 
+    /** The zero-based number of this Slurm part of a jar, and the number of parts. */
+    @Option(names = "--part", hidden = true, split = "/")
+    @Nullable
+    List<Integer> part;
+
     @Option(names = "--heartbeat", hidden = true)
     boolean expectsHeartbeat;
 
@@ -235,5 +244,21 @@ final class ExperimentOptions {
 
     int nodeCount() {
         return Objects.requireNonNullElse(nodes, 2);
+    }
+
+    /** Returns the job of {@code --slurm}. Each part of a jar's job has one node. */
+    SlurmJob slurmJob(final String command, final Optional<Path> jar, final LaunchSettings settings) {
+        return new SlurmJob(
+                command,
+                jar,
+                label,
+                Objects.requireNonNull(slurmParts),
+                jar.isPresent() ? 1 : nodeCount(),
+                sbatchOptions,
+                Objects.requireNonNull(seed),
+                Objects.requireNonNullElse(outputDirectory, settings.runsDirectory())
+                        .toAbsolutePath()
+                        .resolve(RunFolder.name(Instant.now(), label)),
+                settings.home());
     }
 }

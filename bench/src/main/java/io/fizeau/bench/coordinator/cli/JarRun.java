@@ -3,11 +3,13 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.hosts.SlurmJob;
 import io.fizeau.bench.coordinator.jar.AgentWorkspace;
 import io.fizeau.bench.coordinator.jar.JarArguments;
 import io.fizeau.bench.coordinator.jar.JarCatalog;
 import io.fizeau.bench.coordinator.jar.JarLauncher;
 import io.fizeau.bench.coordinator.jar.JarPlan;
+import io.fizeau.bench.coordinator.jar.JarProfiler;
 import io.fizeau.bench.coordinator.jar.JarVariant;
 import io.fizeau.bench.coordinator.jar.MavenArtifacts;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
@@ -17,11 +19,13 @@ import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.VariantEntry;
 import io.fizeau.bench.coordinator.runner.CodeHash;
+import io.fizeau.bench.coordinator.runner.ProfileRunner;
 import io.fizeau.bench.coordinator.runner.Revision;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunRecorder;
 import io.fizeau.bench.engine.Engine;
 import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.Schedule;
@@ -57,6 +61,7 @@ final class JarRun {
             "baseline",
             "buildCommand",
             "failOnRegression",
+            "flamegraph",
             "java",
             "jvmArgs",
             "label",
@@ -65,7 +70,9 @@ final class JarRun {
             "precision",
             "redact",
             "rounds",
+            "sbatch",
             "seed",
+            "slurm",
             "strict",
             "threshold",
             "timeLimit");
@@ -81,9 +88,15 @@ final class JarRun {
      *
      * @param baseline a variant's name; empty for the first.
      * @param sequentialStop empty to run exactly the given rounds.
+     * @param isProfiled whether extra forks record flame graphs.
      */
     record ComparisonMethod(
-            String baseline, int rounds, boolean isSliced, Optional<SequentialStop> sequentialStop, RunChecks checks) {}
+            String baseline,
+            int rounds,
+            boolean isSliced,
+            Optional<SequentialStop> sequentialStop,
+            RunChecks checks,
+            boolean isProfiled) {}
 
     JarRun(
             final LaunchSettings settings,
@@ -160,6 +173,10 @@ final class JarRun {
             throw new ExperimentException(
                     "baseline", "--baseline " + method.baseline() + " is not the name of a variant");
         }
+        if (method.isProfiled() && !arguments.options().getProfilers().isEmpty()) {
+            throw new ExperimentException(
+                    "flamegraph", "--flamegraph cannot be combined with JMH's -prof: use one profiler in each run");
+        }
         RunFolder.checkWritable(outputDirectory());
         try (AgentWorkspace workspace = new AgentWorkspace()) {
             final List<JarCatalog> catalogs = new ArrayList<>();
@@ -175,7 +192,13 @@ final class JarRun {
             for (final JarCatalog catalog : catalogs) {
                 entries.add(entry(catalog));
             }
+            if (options.part != null) {
+                plan.retainPart(options.part.get(0), options.part.get(1));
+            }
             printPlan(plan, entries, method);
+            if (options.slurmParts != null) {
+                return submit(plan, options.slurmParts, experiment, catalogs);
+            }
             if (options.isDryRun) {
                 plan.describeBenchmarks()
                         .forEach(line -> settings.terminal().out().println("  " + line));
@@ -188,6 +211,33 @@ final class JarRun {
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
+    }
+
+    /** Submits a job whose parts each measure a share of the benchmarks, or prints its script in a dry run. */
+    private int submit(
+            final JarPlan plan,
+            final int parts,
+            final Map<String, Object> experiment,
+            final List<JarCatalog> catalogs) {
+        final int benchmarkCount = plan.schedule().scenarios().size();
+        if (parts > benchmarkCount) {
+            throw new ExperimentException(
+                    "slurm", "--slurm " + parts + " exceeds the number of benchmarks, which is " + benchmarkCount);
+        }
+        final PrintStream out = settings.terminal().out();
+        out.println("Slurm divides the benchmarks and the time among " + NumberFormats.pluralize(parts, "node") + '.');
+        final SlurmJob job = options.slurmJob("run", Optional.of(jar.toAbsolutePath()), settings);
+        if (options.isDryRun) {
+            out.print(job.script());
+        } else {
+            final Map<String, Object> partExperiment = new LinkedHashMap<>(experiment);
+            partExperiment.keySet().removeAll(MeasuringCommand.DISPATCH_KEYS);
+            job.submit(
+                    PreparedRun.redaction(options, options.serverLocation(), "").redactText(yaml(experiment, catalogs)),
+                    yaml(partExperiment, catalogs),
+                    out);
+        }
+        return ExitStatus.OK;
     }
 
     /** Finds or builds a variant's jar, or downloads its libraries. A dry run uses the given jar for a revision that is not built. */
@@ -242,6 +292,9 @@ final class JarRun {
                                 + PreparedRun.formatRounded(stop.timeLimit()))
                         .orElse("")
                 + "; seed " + schedule.seed());
+        if (method.isProfiled()) {
+            out.println("Options: " + ProfileRunner.describe(schedule, PreparedRun::formatRounded));
+        }
         final Set<List<Object>> contents = new HashSet<>();
         for (final VariantEntry variant : variants) {
             out.println("Variant " + variant.name() + ": "
@@ -295,8 +348,13 @@ final class JarRun {
             try (ProgressListener progress = ProgressListeners.create(settings.terminal(), schedule)) {
                 final RunRecorder recorder =
                         new RunRecorder(folder, schedule, method.baseline(), plan.omissions(), metadata);
-                outcome = new Engine(schedule, launchers, recorder, progress, shutdown::isRequested)
-                        .run(method.sequentialStop(), (row, result) -> {});
+                final Set<PlannedRow> measuredRows = new HashSet<>();
+                final RunOutcome measured = new Engine(schedule, launchers, recorder, progress, shutdown::isRequested)
+                        .run(method.sequentialStop(), (row, result) -> measuredRows.add(row));
+                outcome = method.isProfiled() && measured.isComplete()
+                        ? new ProfileRunner(schedule, new JarProfiler(plan, launcher, workspace))
+                                .run(measuredRows, measured, folder, progress, shutdown)
+                        : measured;
             }
             return PreparedRun.reportResults(settings.terminal().out(), folder.path(), outcome);
         }

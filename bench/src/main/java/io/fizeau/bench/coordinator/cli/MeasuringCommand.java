@@ -5,7 +5,6 @@ import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
-import io.fizeau.bench.coordinator.hosts.SlurmJob;
 import io.fizeau.bench.coordinator.jar.MavenArtifacts;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
@@ -20,7 +19,6 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,7 +48,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
      * The keys that dispatch a run to other hosts. They are removed from the dispatched experiment, so that it is not
      * dispatched again.
      */
-    private static final List<String> DISPATCH_KEYS = List.of("hosts", "via", "slurm", "nodes", "sbatch");
+    static final List<String> DISPATCH_KEYS = List.of("hosts", "via", "slurm", "nodes", "sbatch");
 
     final LaunchSettings settings;
 
@@ -232,7 +230,10 @@ abstract class MeasuringCommand implements Callable<Integer> {
         if (options.isDryRun) {
             run.printDetails(measurementJob);
             if (options.slurmParts != null) {
-                settings.terminal().out().print(slurmJob().script());
+                settings.terminal()
+                        .out()
+                        .print(options.slurmJob(spec.name(), Optional.empty(), settings)
+                                .script());
             }
             return ExitStatus.OK;
         }
@@ -244,7 +245,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
             });
         }
         if (options.slurmParts != null) {
-            slurmJob()
+            options.slurmJob(spec.name(), Optional.empty(), settings)
                     .submit(
                             run.redactedExperiment(),
                             dispatchedYaml(variants.keys()),
@@ -383,20 +384,6 @@ abstract class MeasuringCommand implements Callable<Integer> {
             command.add(host.write("client.yaml", dispatchedYaml(keys)).toString());
             return command;
         });
-    }
-
-    private SlurmJob slurmJob() {
-        return new SlurmJob(
-                spec.name(),
-                options.label,
-                Objects.requireNonNull(options.slurmParts),
-                options.nodeCount(),
-                options.sbatchOptions,
-                Objects.requireNonNull(options.seed),
-                Objects.requireNonNullElse(options.outputDirectory, settings.runsDirectory())
-                        .toAbsolutePath()
-                        .resolve(RunFolder.name(Instant.now(), options.label)),
-                settings.home());
     }
 
     /** Returns the experiment as a run folder stores it. Valid once the experiment is planned. */

@@ -144,8 +144,7 @@ final class RunCommand extends MeasuringCommand {
 
     @Option(
             names = "--flamegraph",
-            description =
-                    "profile client and server in extra forks, name the frames that grew, and add flame graphs to the report")
+            description = "profile in extra forks, name the frames that grew, and add flame graphs to the report")
     private boolean isProfiling;
 
     @Option(
@@ -174,10 +173,13 @@ final class RunCommand extends MeasuringCommand {
 
     @Override
     Experiment experiment(final VariantSet variants, final List<String> jmhArguments) {
+        if (options.part != null) {
+            throw new ExperimentException("slurm", "--part has no effect without a JAR");
+        }
         if (!buildCommand.isEmpty()) {
             throw new ExperimentException("buildCommand", "--build-command has no effect without a JAR");
         }
-        selectStopping(variants.all().get(0).isNamed());
+        selectStopping(variants.all().get(0).isNamed(), options.slurmParts != null);
         needsUnslicedTail = needsUnslicedTail(variants.all());
         if (suites.isEmpty()) {
             suites = variants.pluginSuites();
@@ -201,8 +203,12 @@ final class RunCommand extends MeasuringCommand {
         return rounds != null || perSuite().stream().anyMatch(entry -> entry.rounds() > 0);
     }
 
-    /** Decides between fixed rounds and sequential stopping, and rejects the options of the other. */
-    private void selectStopping(final boolean hasVariants) {
+    /**
+     * Decides between fixed rounds and sequential stopping, and rejects the options of the other.
+     *
+     * @param isReplicated whether each Slurm part runs all rows, so that none can judge a comparison.
+     */
+    private void selectStopping(final boolean hasVariants, final boolean isReplicated) {
         if (rounds != null && rounds < 1) {
             throw new ExperimentException("rounds", "--rounds " + rounds + " must be at least 1");
         }
@@ -211,12 +217,12 @@ final class RunCommand extends MeasuringCommand {
             throw new ExperimentException(
                     "precision", "--precision cannot be combined with --rounds: it chooses the rounds");
         }
-        if (options.slurmParts != null && !precision.isEmpty()) {
+        if (isReplicated && !precision.isEmpty()) {
             throw new ExperimentException(
                     "precision",
                     "--precision cannot be combined with --slurm, whose parts are independent: use --rounds");
         }
-        usesSequentialStopping = !hasRounds() && options.slurmParts == null && (!precision.isEmpty() || hasVariants);
+        usesSequentialStopping = !hasRounds() && !isReplicated && (!precision.isEmpty() || hasVariants);
         if (!usesSequentialStopping && !timeLimit.isEmpty()) {
             throw new ExperimentException(
                     "timeLimit",
@@ -229,7 +235,8 @@ final class RunCommand extends MeasuringCommand {
     int compareJar(final Path jar, final List<PlannedVariant> declaredVariants, final Map<String, Object> experiment) {
         final JarRun run = new JarRun(settings, options, jar, jmhArguments(), buildCommand);
         final List<PlannedVariant> variants = run.variants(declaredVariants);
-        selectStopping(true);
+        rejectGateWithSlurm();
+        selectStopping(true, false);
         final int initialRounds = Objects.requireNonNullElse(rounds, Verdict.MIN_ROUNDS);
         requireRoundsForGate(initialRounds);
         final List<String> knownMetrics =
@@ -241,7 +248,12 @@ final class RunCommand extends MeasuringCommand {
         return run.run(
                 variants,
                 new JarRun.ComparisonMethod(
-                        baseline, initialRounds, !isUnsliced && !needsUnslicedTail(variants), stop, checks),
+                        baseline,
+                        initialRounds,
+                        !isUnsliced && !needsUnslicedTail(variants),
+                        stop,
+                        checks,
+                        isProfiling),
                 experiment);
     }
 
@@ -284,15 +296,11 @@ final class RunCommand extends MeasuringCommand {
         requireComparison(!baseline.isEmpty(), "baseline", "--baseline", plan);
         final RunChecks checks = checks(run.experiment(), plan);
         plan.rows().forEach(row -> requireRoundsForGate(row.rounds()));
-        if ((failOnRegression || isStrict) && options.slurmParts != null) {
-            final String option = failOnRegression ? "--fail-on-regression" : "--strict";
-            throw new ExperimentException(
-                    "slurm",
-                    option + " cannot be combined with --slurm: use 'fizeau show RUN " + option + "' after the job");
-        }
+        rejectGateWithSlurm();
         final SequentialStop stop = sequentialStop(checks);
-        // Rejects what cannot be profiled before anything starts.
-        profileRunner(run);
+        if (isProfiling) {
+            SuiteRunner.checkProfiling(plan, run.experiment());
+        }
         return new MeasurementJob() {
             @Override
             public List<String> description() {
@@ -317,10 +325,13 @@ final class RunCommand extends MeasuringCommand {
         };
     }
 
-    private Optional<ProfileRunner> profileRunner(final PreparedRun run) {
-        return isProfiling
-                ? Optional.of(new ProfileRunner(run.plan(), run.experiment(), run.launches()))
-                : Optional.empty();
+    private void rejectGateWithSlurm() {
+        if ((failOnRegression || isStrict) && options.slurmParts != null) {
+            final String option = failOnRegression ? "--fail-on-regression" : "--strict";
+            throw new ExperimentException(
+                    "slurm",
+                    option + " cannot be combined with --slurm: use 'fizeau show RUN " + option + "' after the job");
+        }
     }
 
     private RunChecks checks(final Experiment experiment, final RunPlan plan) {
@@ -391,10 +402,7 @@ final class RunCommand extends MeasuringCommand {
         final RunPlan plan = run.plan();
         final String enabledOptions = Document.joinNonEmpty(
                 "; ",
-                profileRunner(run)
-                        .map(runner -> "flame graphs from " + runner.forkCount() + " extra forks, about "
-                                + PreparedRun.formatRounded(plan.forkTime().multipliedBy(runner.forkCount())))
-                        .orElse(""),
+                isProfiling ? ProfileRunner.describe(plan.schedule(), PreparedRun::formatRounded) : "",
                 metrics.isEmpty() ? "" : "metrics " + String.join(", ", metrics),
                 threshold.isEmpty() ? "" : "threshold " + threshold,
                 failOnRegression ? "regression gate" : "",
@@ -440,12 +448,13 @@ final class RunCommand extends MeasuringCommand {
             }
             folder = run.createFolder(metadata);
             final Set<PlannedRow> measuredRows = new HashSet<>();
-            final RunOutcome measured = new SuiteRunner(run.plan(), link, progress, shutdown)
-                    .run(folder, metadata, run.launches(), sequentialStop, (row, result) -> measuredRows.add(row));
-            outcome = profileRunner(run)
-                    .filter(runner -> measured.isComplete())
-                    .map(runner -> runner.run(measuredRows, measured, folder, link, progress, shutdown))
-                    .orElse(measured);
+            final SuiteRunner runner = new SuiteRunner(run.plan(), link, progress, shutdown);
+            final RunOutcome measured = runner.run(
+                    folder, metadata, run.launches(), sequentialStop, (row, result) -> measuredRows.add(row));
+            outcome = isProfiling && measured.isComplete()
+                    ? new ProfileRunner(run.plan().schedule(), runner.profiler(folder, run.launches()))
+                            .run(measuredRows, measured, folder, progress, shutdown)
+                    : measured;
         }
         return PreparedRun.reportResults(settings.terminal().out(), folder.path(), outcome);
     }

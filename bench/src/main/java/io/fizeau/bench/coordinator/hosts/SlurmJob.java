@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  * A Slurm job array that measures one experiment. Each part runs all rounds on its own nodes. Immutable.
  *
  * @param command {@code run} or {@code sweep}.
+ * @param jar the JMH jar whose benchmarks the parts divide among them; empty if each part runs the whole experiment.
  * @param nodes the number of nodes of each part.
  * @param sbatchOptions more options for sbatch.
  * @param seed the seed of the first part; each part adds its number.
@@ -31,6 +33,7 @@ import java.util.stream.Collectors;
  */
 public record SlurmJob(
         String command,
+        Optional<Path> jar,
         String label,
         int parts,
         int nodes,
@@ -40,6 +43,10 @@ public record SlurmJob(
         Path home) {
     /** The name of the file with the experiment that each part runs. It lacks the keys that submit the Slurm job. */
     private static final String PART_EXPERIMENT = "part.yaml";
+
+    /** Makes the node that runs the script the client, and the part's other nodes the servers. */
+    private static final String HOSTS_OPTIONS =
+            "--hosts \"localhost,$(scontrol show hostnames \"$SLURM_JOB_NODELIST\" | grep -vx \"$SLURMD_NODENAME\" | paste -sd,)\" --via srun";
 
     /** A single long option whose value the user has not quoted. */
     private static final Pattern OPTION_TO_QUOTE = Pattern.compile("(--[\\w-]+=)(?![\"']|.* --?\\w)(.+)");
@@ -66,12 +73,11 @@ public record SlurmJob(
                 %sset -euo pipefail
 
                 part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
-                servers=$(scontrol show hostnames "$SLURM_JOB_NODELIST" | grep -vx "$SLURMD_NODENAME" | paste -sd,)
 
                 # After a requeue, discard the results of the previous attempt.
                 [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
                 status=0
-                %s %s --hosts "localhost,$servers" --via srun --out %s/parts/$part --seed $((%d + part)) %s || status=$?
+                %s %s %s --out %s/parts/$part --seed $((%d + part)) %s || status=$?
 
                 # A run detects a failed node long before SlurmdTimeout expires, so it requeues itself, at most three times.
                 # The last task's SLURM_JOB_ID would requeue the whole array.
@@ -87,6 +93,8 @@ public record SlurmJob(
                 HostShell.quoted(folder.toString()),
                 HostShell.quoted(home + "/fizeau"),
                 command,
+                jar.map(file -> HostShell.quoted(file.toString()) + " --part $part/" + parts)
+                        .orElse(HOSTS_OPTIONS),
                 HostShell.quoted(folder.toString()),
                 seed,
                 HostShell.quoted(folder.resolve(PART_EXPERIMENT).toString()));
@@ -117,7 +125,7 @@ public record SlurmJob(
                     folder.resolve("job.json"),
                     new ObjectMapper().writeValueAsString(Map.of("parts", parts, "jobs", jobIds)) + '\n');
             out.println("Submitted job " + String.join(" and ", jobIds) + ": " + NumberFormats.pluralize(parts, "part")
-                    + " of " + nodes + " nodes");
+                    + " of " + NumberFormats.pluralize(nodes, "node"));
             out.println("Progress and results: ./fizeau show " + folder);
             out.println("To cancel: scancel " + String.join(" ", jobIds));
         } catch (final FileAlreadyExistsException e) {

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.jar;
 import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.SliceReady;
@@ -27,6 +28,7 @@ public final class AgentWorkspace implements AutoCloseable {
             BenchmarkListMain.class,
             ForkFile.class,
             JmhMain.class,
+            ProfileWindow.class,
             SliceChannel.class,
             SliceGate.class,
             SliceReady.class,

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceGate;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,6 +43,16 @@ record JarFork(
                 benchmark,
                 warmUp.dividedInto(sliceTime, SliceGate.MIN_WARM_UP_ITERATIONS),
                 new Iterations(measurement.dividedInto(sliceTime, 1).count() + 1, sliceTime, measurement.batchSize()),
+                declaredTimeout);
+    }
+
+    /** Returns the settings for a CPU profile. The measurement has one more iteration, which {@link ProfileWindow} needs. */
+    JarFork profiled() {
+        return new JarFork(
+                variant,
+                benchmark,
+                warmUp,
+                new Iterations(measurement.count() + 1, measurement.time(), measurement.batchSize()),
                 declaredTimeout);
     }
 }

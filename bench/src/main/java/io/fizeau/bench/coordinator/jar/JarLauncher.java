@@ -43,11 +43,17 @@ public final class JarLauncher implements ForkLauncher {
 
     @Override
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        return JobControl.repeatIfSuspended(() -> run(plan.fork(row)), () -> {});
+        return run(plan.fork(row), List.of(), List.of());
     }
 
-    private ForkOutcome run(final JarFork fork) {
-        final JarProcess process = start(fork, newDirectory(), false);
+    /** Runs a fork alone, with further options for JMH and for the JVM. Repeats it if the run was suspended meanwhile. */
+    ForkOutcome run(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
+        return JobControl.repeatIfSuspended(() -> runOnce(fork, jmhOptions, jvmOptions), () -> {});
+    }
+
+    private ForkOutcome runOnce(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
+        final Path directory = newDirectory();
+        final JarProcess process = start(fork, directory, settings(fork, directory, jmhOptions, jvmOptions), false);
         final boolean hasExited;
         try (process) {
             hasExited = awaitExit(process, fork.timeout());
@@ -75,9 +81,10 @@ public final class JarLauncher implements ForkLauncher {
     public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
         final JarFork fork = plan.fork(row).sliced();
         final Path directory = newDirectory();
+        final List<String> gate = List.of("-prof", SliceGate.class.getName() + ':' + directory);
         return new SlicedFork(
                 ForkFile.SOCKET.in(directory),
-                () -> start(fork, directory, true),
+                () -> start(fork, directory, settings(fork, directory, gate, List.of()), true),
                 fork.timeout().plus(fork.warmUp().total().multipliedBy(WARM_UP_MARGIN_FACTOR)),
                 fork.timeout());
     }
@@ -90,10 +97,11 @@ public final class JarLauncher implements ForkLauncher {
         }
     }
 
-    private JarProcess start(final JarFork fork, final Path directory, final boolean isSliced) {
+    private JarProcess start(
+            final JarFork fork, final Path directory, final Properties settings, final boolean isSliced) {
         try {
             try (Writer writer = Files.newBufferedWriter(ForkFile.SETTINGS.in(directory))) {
-                settings(fork, directory, isSliced).store(writer, null);
+                settings.store(writer, null);
             }
             return new JarProcess(
                     workspace.start(fork.variant(), JmhMain.class, directory),
@@ -106,7 +114,8 @@ public final class JarLauncher implements ForkLauncher {
         }
     }
 
-    private Properties settings(final JarFork fork, final Path directory, final boolean isSliced) {
+    private Properties settings(
+            final JarFork fork, final Path directory, final List<String> jmhOptions, final List<String> jvmOptions) {
         final JarBenchmark benchmark = fork.benchmark();
         final List<String> arguments = new ArrayList<>();
         arguments.add('^' + Pattern.quote(benchmark.entry().getUsername()) + '$');
@@ -115,11 +124,10 @@ public final class JarLauncher implements ForkLauncher {
         arguments.addAll(fork.measurement().arguments("-i", "-r", "-bs"));
         fork.declaredTimeout().ifPresent(time -> arguments.addAll(List.of("-to", time.toMillis() + "ms")));
         arguments.addAll(plan.arguments().passedOn());
-        if (isSliced) {
-            arguments.addAll(List.of("-prof", SliceGate.class.getName() + ':' + directory));
-        }
+        arguments.addAll(jmhOptions);
         final List<String> jvmArgs = new ArrayList<>(benchmark.jvmArgs(fork.variant()));
         jvmArgs.addAll(fork.variant().swap().jvmOptions(directory));
+        jvmArgs.addAll(jvmOptions);
         final Properties settings = new Properties();
         putNumbered(settings, JmhMain.ARGUMENT, arguments);
         putNumbered(settings, JmhMain.JVM_OPTION, jvmArgs);

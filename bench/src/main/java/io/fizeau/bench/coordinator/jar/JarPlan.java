@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.options.Options;
 
-/** The benchmarks that all variants have, and the settings of their forks. Immutable after construction. */
+/** The benchmarks that all variants have, and the settings of their forks. Not thread-safe. */
 public final class JarPlan {
     /** The time to start two JVMs, for JMH's runner and for its fork. */
     private static final Duration START_TIME = Duration.ofMillis(1_200);
@@ -35,7 +35,7 @@ public final class JarPlan {
     private final Map<PlannedRow, JarFork> forks = new LinkedHashMap<>();
     private final Map<String, String> omissions = new LinkedHashMap<>();
     private final Set<String> uncompared = new TreeSet<>();
-    private final Schedule schedule;
+    private Schedule schedule; // replaced by retainPart
 
     /**
      * Plans a run. All variants use the iterations that the annotations of the last one declare.
@@ -185,6 +185,21 @@ public final class JarPlan {
             }
         }
         return total.dividedBy(forks.size());
+    }
+
+    /** Keeps every n-th benchmark, with all its variants. The parts from 0 to {@code partCount - 1} cover each benchmark once. */
+    public void retainPart(final int part, final int partCount) {
+        final List<List<PlannedRow>> scenarios = new ArrayList<>();
+        for (int i = part; i < schedule.scenarios().size(); i += partCount) {
+            scenarios.add(schedule.scenarios().get(i));
+        }
+        schedule = new Schedule(
+                scenarios,
+                schedule.rounds(),
+                schedule.seed(),
+                schedule.forkTime(),
+                schedule.slicedRows(),
+                schedule.unslicedReasons());
     }
 
     /** Returns the rows and their order. */

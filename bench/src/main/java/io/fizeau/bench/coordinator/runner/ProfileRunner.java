@@ -1,26 +1,22 @@
 package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.profile.ProfiledFork;
-import io.fizeau.bench.coordinator.plan.Experiment;
-import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.runfolder.ProfileFiles;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
-import io.fizeau.bench.suite.LinkUse;
-import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.error.TransportException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Runs the extra forks of {@code --flamegraph}, after the measured rounds. They are not in the manifest, so no verdict
@@ -30,44 +26,32 @@ public final class ProfileRunner {
     /** The number of profiled forks of each row. Their variance is part of the test whether a frame grew. */
     public static final int ROUNDS = 3;
 
-    private final RunPlan plan;
-    private final Map<String, ForkLaunch> launches;
+    private final Schedule schedule;
+    private final ForkProfiler profiler;
 
-    /**
-     * Creates a runner.
-     *
-     * @param launches the launch configuration by variant name, for the variants that are built already.
-     * @throws ExperimentException if the experiment cannot be profiled.
-     */
-    public ProfileRunner(final RunPlan plan, final Experiment experiment, final Map<String, ForkLaunch> launches) {
-        this.plan = plan;
-        this.launches = launches;
-        if (experiment.server().isExternal()) {
-            throw rejection("cannot profile a server that this run does not start: use --hosts instead of --server");
-        }
-        if (plan.rows().stream()
-                .anyMatch(row -> !plan.jmh(row).options().getProfilers().isEmpty())) {
-            throw rejection("cannot be combined with JMH's -prof: use one profiler in each run");
-        }
-        for (final PlannedRow row : plan.rows()) {
-            if (!row.params().containsKey("server")
-                    || Suites.forPlanning(row.benchmark()).linkUse() == LinkUse.REPLACED) {
-                throw rejection("needs one client and one server, so it does not apply to "
-                        + Suites.of(row.benchmark())
-                                .map(suite -> "suite " + suite.label())
-                                .orElse(row.benchmark())
-                        + ": select others with --suites");
-            }
-        }
+    /** Runs one profiled fork. */
+    public interface ForkProfiler {
+
+        /**
+         * Blocks until the fork has ended, and returns its profile.
+         *
+         * @param round the zero-based round.
+         * @throws TransportException if the fork fails or returns no profile.
+         */
+        ProfiledFork profile(PlannedRow row, int round);
     }
 
-    private static ExperimentException rejection(final String reason) {
-        return new ExperimentException("flamegraph", "--flamegraph " + reason);
+    /** Creates a runner for the rows of a schedule. */
+    public ProfileRunner(final Schedule schedule, final ForkProfiler profiler) {
+        this.schedule = schedule;
+        this.profiler = profiler;
     }
 
-    /** Returns the number of forks if all rows are profiled. */
-    public int forkCount() {
-        return ROUNDS * plan.rows().size();
+    /** Returns the line of the plan that announces the extra forks. */
+    public static String describe(final Schedule schedule, final Function<Duration, String> format) {
+        final int forkCount = ROUNDS * schedule.rows().size();
+        return "flame graphs from " + forkCount + " extra forks, about "
+                + format.apply(schedule.forkTime().multipliedBy(forkCount));
     }
 
     /**
@@ -81,12 +65,11 @@ public final class ProfileRunner {
             final Set<PlannedRow> rows,
             final RunOutcome measured,
             final RunFolder folder,
-            final RunLink link,
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
         final ProfileFiles files = new ProfileFiles(folder);
         final Set<PlannedRow> failedRows = new HashSet<>();
-        final List<PlannedRow> order = new ArrayList<>(plan.schedule().executionOrder(0).stream()
+        final List<PlannedRow> order = new ArrayList<>(schedule.executionOrder(0).stream()
                 .flatMap(List::stream)
                 .filter(rows::contains)
                 .toList());
@@ -99,9 +82,8 @@ public final class ProfileRunner {
                         continue;
                     }
                     progress.onStep("profiling " + startedCount + '/' + ROUNDS * order.size() + ": " + row);
-                    final ForkLaunch launch = Objects.requireNonNull(launches.get(row.variant()));
-                    try (ForkRunner runner = new ForkRunner(plan::jmh, folder, link, launch)) {
-                        files.write(row, profileWithOneRetry(runner, row, round, progress, shutdown));
+                    try {
+                        files.write(row, profileWithOneRetry(row, round, progress, shutdown));
                     } catch (final TransportException e) {
                         failedRows.add(row);
                         files.writeFailure(
@@ -118,20 +100,16 @@ public final class ProfileRunner {
     }
 
     /** Repeats a failed fork once, and reports that. A profile enters no verdict, so the repetition cannot bias one. */
-    private static ProfiledFork profileWithOneRetry(
-            final ForkRunner runner,
-            final PlannedRow row,
-            final int round,
-            final ProgressListener progress,
-            final GracefulShutdown shutdown) {
+    private ProfiledFork profileWithOneRetry(
+            final PlannedRow row, final int round, final ProgressListener progress, final GracefulShutdown shutdown) {
         try {
-            return runner.profile(row, round);
+            return profiler.profile(row, round);
         } catch (final TransportException e) {
             if (shutdown.isRequested()) {
                 throw e;
             }
             progress.onStep("profiling " + row + " again, because it failed: " + TransportException.messageOf(e));
-            return runner.profile(row, round);
+            return profiler.profile(row, round);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.coordinator.plan.Experiment;
+import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -10,11 +12,13 @@ import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
+import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.openjdk.jmh.results.RunResult;
@@ -87,5 +91,40 @@ public final class SuiteRunner {
                     progress.onStep("creating a class data archive, so that forks start faster");
                     runner.archiveClasses(row);
                 });
+    }
+
+    /** Throws an {@link ExperimentException} if {@code --flamegraph} cannot profile an experiment. */
+    public static void checkProfiling(final RunPlan plan, final Experiment experiment) {
+        if (experiment.server().isExternal()) {
+            throw rejection("cannot profile a server that this run does not start: use --hosts instead of --server");
+        }
+        if (plan.rows().stream()
+                .anyMatch(row -> !plan.jmh(row).options().getProfilers().isEmpty())) {
+            throw rejection("cannot be combined with JMH's -prof: use one profiler in each run");
+        }
+        for (final PlannedRow row : plan.rows()) {
+            if (!row.params().containsKey("server")
+                    || Suites.forPlanning(row.benchmark()).linkUse() == LinkUse.REPLACED) {
+                throw rejection("needs one client and one server, so it does not apply to "
+                        + Suites.of(row.benchmark())
+                                .map(suite -> "suite " + suite.label())
+                                .orElse(row.benchmark())
+                        + ": select others with --suites");
+            }
+        }
+    }
+
+    private static ExperimentException rejection(final String reason) {
+        return new ExperimentException("flamegraph", "--flamegraph " + reason);
+    }
+
+    /** Returns the profiler of the plan's rows, for the same launch configurations as {@link #run}. */
+    public ProfileRunner.ForkProfiler profiler(final RunFolder folder, final Map<String, ForkLaunch> launches) {
+        return (row, round) -> {
+            try (ForkRunner runner =
+                    new ForkRunner(plan::jmh, folder, link, Objects.requireNonNull(launches.get(row.variant())))) {
+                return runner.profile(row, round);
+            }
+        };
     }
 }

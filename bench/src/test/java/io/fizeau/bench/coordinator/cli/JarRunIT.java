@@ -1,13 +1,17 @@
 package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -88,6 +92,8 @@ class JarRunIT {
                 "run JARS/new.jar --against self -- -p size=1 | no selected benchmark has that parameter",
                 "run JARS/new.jar --against self -- -f 2 | use --rounds",
                 "run JARS/new.jar --against JARS/old.jar --fail-on-regression | cannot compare demo.Demo.changed,",
+                "run JARS/new.jar --against self --flamegraph -- -prof gc | one profiler in each run",
+                "run JARS/new.jar --against self --slurm 2 --strict | after the job",
                 "sweep JARS/new.jar | takes no jar"
             })
     void shouldRejectBeforeMeasuring(String command, String reason) {
@@ -156,6 +162,46 @@ class JarRunIT {
                 .hasSize(9);
         // JMH's SampleBuffer rounds down to 10 bits, so a spin of 1 ms can read as 999,424 ns.
         assertThat(output).containsPattern("Demo.sampled \\(2 threads\\) +p50 +(999 us|[\\d.]+ ms)");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldNameTheFrameThatGrew() throws Exception {
+        String output =
+                run("run JARS/new.jar --against JARS/old.jar --rounds 1 --flamegraph -- planted" + SHORT_FORKS, 0);
+
+        assertThat(output.replaceAll("\\s+", " ")).containsPattern("grew Demo.planted .*: Demo.spin \\+[\\d.]+ ms");
+        assertThat(runFolder().resolve("report.html"))
+                .content()
+                .contains("Flame graphs", "Per operation")
+                .doesNotContain("Per message");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldDivideTheBenchmarksAmongSlurmNodes() throws Exception {
+        try (NamespaceHosts hosts = NamespaceHosts.startSlurm(2)) {
+            Path jar = hosts.share(jars.resolve("old.jar"));
+            FizeauProcess submitted = hosts.fizeau(
+                    "run " + jar + " --against self --slurm 2 --rounds 1 -- planted once removed" + SHORT_FORKS,
+                    List.of());
+            assertThat(submitted.exitStatus()).as(submitted.out()).isZero();
+            await().forever().pollInterval(Duration.ofSeconds(1)).until(hosts::isQueueEmpty);
+
+            Run merged = RunReader.read(hosts.runFolder());
+            assertThat(merged.isIntact()).as(hosts.jobLogs()).isTrue();
+            assertThat(merged.rows())
+                    .allMatch(row -> row.successfulForks().size() == 1)
+                    .map(row ->
+                            row.key().simpleName() + ' ' + row.forks().get(0).note("part"))
+                    .containsExactlyInAnyOrder(
+                            "Demo.once 0",
+                            "Demo.once 0",
+                            "Demo.planted 1",
+                            "Demo.planted 1",
+                            "Demo.removed 0",
+                            "Demo.removed 0");
+        }
     }
 
     @Tag("full")

@@ -54,6 +54,26 @@ public final class NamespaceHosts implements AutoCloseable {
         return boxes;
     }
 
+    /** Starts the hosts as the nodes of a Slurm cluster. */
+    public static NamespaceHosts startSlurm(int count) throws IOException {
+        assumeTrue(
+                Files.exists(Path.of("/usr/sbin/slurmctld")) && Files.exists(Path.of("/usr/sbin/munged")),
+                "needs Slurm: install slurmctld, slurmd, slurm-client and munge");
+        NamespaceHosts hosts = start(count, "");
+        try {
+            hosts.sh("slurm", count);
+        } catch (RuntimeException e) {
+            hosts.close();
+            throw e;
+        }
+        return hosts;
+    }
+
+    /** Copies a file to where all hosts can read it. */
+    public Path share(Path file) throws IOException {
+        return Files.copy(file, directory.resolve(file.getFileName()));
+    }
+
     public void sh(String command, int box) {
         int status = sh("sh " + SCRIPT + ' ' + command + ' ' + directory + ' ' + box);
         if (status != 0) {

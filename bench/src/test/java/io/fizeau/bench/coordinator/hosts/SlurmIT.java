@@ -2,13 +2,11 @@ package io.fizeau.bench.coordinator.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,11 +37,7 @@ class SlurmIT {
 
     @Test
     void shouldRunEachPartOnTwoNodesAndRequeueAfterNodeFailure() throws Exception {
-        assumeTrue(
-                Files.exists(Path.of("/usr/sbin/slurmctld")) && Files.exists(Path.of("/usr/sbin/munged")),
-                "needs Slurm: install slurmctld, slurmd, slurm-client and munge");
-        try (NamespaceHosts hosts = NamespaceHosts.start(3, "")) {
-            hosts.sh("slurm", 3);
+        try (NamespaceHosts hosts = NamespaceHosts.startSlurm(3)) {
             FizeauProcess submitted = hosts.fizeau("run --slurm 2 --against self", SHORT_RUN);
             assertThat(submitted.exitStatus()).as(submitted.out()).isZero();
             Path run = hosts.runFolder();

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SlurmTest {
     private static String script(String folder, String... options) {
-        return new SlurmJob("run", "label", 1, 2, List.of(options), 1, Path.of(folder), Path.of("/opt")).script();
+        return new SlurmJob(
+                        "run", Optional.empty(), "label", 1, 2, List.of(options), 1, Path.of(folder), Path.of("/opt"))
+                .script();
     }
 
     @Test
