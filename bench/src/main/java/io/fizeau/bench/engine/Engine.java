@@ -35,7 +35,7 @@ public final class Engine {
     private final BooleanSupplier isInterrupted;
     private final ScenarioRunner scenarioRunner;
     private final Map<PlannedRow, Integer> consecutiveFailures = new HashMap<>();
-    private int failedForkCount; // written by report
+    private int failedForkCount; // written by recordOutcome
 
     /**
      * Creates an engine.
@@ -133,7 +133,7 @@ public final class Engine {
                             return;
                         }
                         writer.add(row, round, orderInRound, outcome);
-                        report(row, outcome);
+                        recordOutcome(row, outcome);
                         if (outcome.result() != null) {
                             onResult.accept(row, outcome.result());
                         }
@@ -167,7 +167,7 @@ public final class Engine {
                 : NO_VALUE;
     }
 
-    private void report(final PlannedRow row, final ForkOutcome outcome) {
+    private void recordOutcome(final PlannedRow row, final ForkOutcome outcome) {
         if (outcome.isOk()) {
             consecutiveFailures.put(row, 0);
             progress.onResult(row, lastValue());

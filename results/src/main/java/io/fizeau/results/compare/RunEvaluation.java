@@ -162,6 +162,7 @@ public final class RunEvaluation {
         final RegressionGate gate = new RegressionGate();
         comparisons.forEach(comparison -> gate.add(fullName(comparison.row()), comparison));
         metricErrors.forEach(gate::addDoubt);
+        run.manifest().comparison().uncompared().forEach(name -> gate.addDoubt(name + " was not compared"));
         if (!run.manifest().complete()) {
             gate.addDoubt("the run is incomplete");
         }

@@ -54,7 +54,7 @@ final class FlameGraph {
         graph.html
                 .append("<div class=\"flame\"><span>all: ")
                 .append(NumberFormats.duration(graph.totalNs))
-                .append(" per message</span>");
+                .append("</span>");
         graph.addCallees(stacks, 0, graph.totalNs);
         return graph.html.append("</div>\n").toString();
     }

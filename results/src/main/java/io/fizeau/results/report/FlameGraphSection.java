@@ -32,7 +32,7 @@ final class FlameGraphSection {
         page.section("flamegraphs", "Flame graphs");
         page.paragraph("A frame's width is its CPU time per " + (isJarRun ? "operation" : "message")
                 + ", and its callees are above it. Point at a frame for its"
-                + " time, and click it to zoom. A differential graph colours the methods whose own time, including their"
+                + " time, and click it to zoom. A differential graph colours the methods whose self time, including their"
                 + " calls into the JDK and the kernel, changed significantly.");
         final StringBuilder keys = new StringBuilder("<div class=\"keys\">");
         Stream.of(CodeCategory.values())
@@ -97,7 +97,7 @@ final class FlameGraphSection {
                 profile.workNs(),
                 stack -> classes.getOrDefault(StackFrames.owner(stack), "unchanged"),
                 frame -> ownNs.containsKey(frame)
-                        ? "; own time " + NumberFormats.duration(ownNs.get(frame)) + ", baseline "
+                        ? "; self time " + NumberFormats.duration(ownNs.get(frame)) + ", baseline "
                                 + NumberFormats.duration(baselineNs.getOrDefault(frame, 0.0))
                         : ""));
         if (changes.isEmpty()) {
@@ -105,7 +105,7 @@ final class FlameGraphSection {
             return;
         }
         page.table(
-                List.of("frame", "baseline", "own time", "change"),
+                List.of("frame", "baseline", "self time", "change"),
                 changes.stream()
                         .sorted(Comparator.comparingDouble(change -> -Math.abs(change.deltaNs())))
                         .limit(MAX_LISTED_CHANGES)

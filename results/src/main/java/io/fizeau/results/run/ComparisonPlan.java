@@ -12,9 +12,14 @@ import java.util.Optional;
  * @param variants the compared variants; empty if the run compares only the parameters that its suites declare.
  * @param order the planned values of each compared parameter.
  * @param checks the options that decide the verdicts and the exit status.
+ * @param uncompared the benchmarks that all variants have, but that could not be compared. The gate cannot pass without them.
  */
 public record ComparisonPlan(
-        String baseline, List<Variant> variants, Map<String, List<String>> order, RunChecks checks) {
+        String baseline,
+        List<Variant> variants,
+        Map<String, List<String>> order,
+        RunChecks checks,
+        List<String> uncompared) {
     /** Returns the variant with the given name, if there is one. */
     public Optional<Variant> variant(final String name) {
         return variants.stream().filter(variant -> variant.name().equals(name)).findFirst();

@@ -85,7 +85,12 @@ final class ManifestReader {
                 text(root, "baseline"),
                 root.path("variants").valueStream().map(ManifestReader::variant).toList(),
                 order,
-                checks(root.path("checks")));
+                checks(root.path("checks")),
+                root.path("skipped")
+                        .valueStream()
+                        .filter(node -> flag(node, "blocksGate", false))
+                        .map(node -> text(node, "spec"))
+                        .toList());
     }
 
     private static RunChecks checks(final JsonNode node) {

@@ -64,8 +64,10 @@ public final class ProfileReader {
         final JsonNode fork = JsonFile.read(file, StoredProfile.SCHEMA);
         final RowKey row = new RowKey(JsonFile.text(fork, "benchmark"), JsonFile.textMap(fork.path("params")));
         if (fork.has("failure")) {
-            throw file.invalid("profiling " + Document.joinNonEmpty(" ", row.transport(), row.variant()) + " failed: "
-                    + JsonFile.text(fork, "failure"));
+            throw file.invalid("profiling "
+                    + Document.joinNonEmpty(
+                            " ", row.transport().isEmpty() ? row.simpleName() : row.transport(), row.variant())
+                    + " failed: " + JsonFile.text(fork, "failure"));
         }
         final double messages = JsonFile.number(fork, "messages");
         if (!(messages >= 1 && Double.isFinite(messages))) {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.document.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.IntBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +33,10 @@ public final class RunParts {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Pattern PART_MANIFEST = Pattern.compile("(parts/(\\d{1,9})/[^/]+/)manifest\\.json");
+
+    /** Optional stopping biases confidence intervals. */
+    private static final ForkFinding UNFINISHED = new ForkFinding(
+            "PART_INCOMPLETE", ForkImpact.DISTORTION, "part incomplete", "its Slurm part has not finished");
 
     private final RunFiles files;
     private final JsonNode job;
@@ -105,7 +109,9 @@ public final class RunParts {
     /** Returns the number of complete parts. */
     public int completeCount() {
         return (int) startedParts.stream()
-                .filter(part -> part.manifest().path("complete").asBoolean())
+                .filter(part -> part.manifest().path("complete").asBoolean() && part.number() < plannedCount)
+                .map(Part::number)
+                .distinct()
                 .count();
     }
 
@@ -143,26 +149,24 @@ public final class RunParts {
         final ArrayNode forks = merged.putArray(FORKS);
         int firstRound = 0;
         for (final Part part : startedParts) {
-            final int nextRound = addForks(forks, part, firstRound);
+            final int nextRound = addForks(forks, part, firstRound, isDivided);
             firstRound = isDivided ? 0 : nextRound;
         }
         return merged;
     }
 
+    /** A divided run counts all rounds as finished, because {@link #addForks} marks the forks of its unfinished parts. */
     private static ObjectNode rounds(final List<JsonNode> manifests, final boolean isDivided) {
-        final IntBinaryOperator combine = isDivided ? Math::max : Integer::sum;
         int planned = 0;
-        int missing = 0;
+        int finished = 0;
         for (final JsonNode manifest : manifests) {
             final int partPlanned = manifest.path(ROUNDS).path("planned").asInt();
-            planned = combine.applyAsInt(planned, partPlanned);
-            missing = combine.applyAsInt(
-                    missing,
-                    partPlanned - manifest.path(ROUNDS).path("finished").asInt());
+            planned = isDivided ? Math.max(planned, partPlanned) : planned + partPlanned;
+            finished += manifest.path(ROUNDS).path("finished").asInt();
         }
         return shallowCopy(manifests.get(0).path(ROUNDS))
                 .put("planned", planned)
-                .put("finished", planned - missing);
+                .put("finished", isDivided ? planned : finished);
     }
 
     /** Keeps the first reason to stop other than a verdict. A jar that was rebuilt during the job makes the run incomplete. */
@@ -238,7 +242,7 @@ public final class RunParts {
     }
 
     /** Appends the forks of a part and returns the first round of the next part. */
-    private static int addForks(final ArrayNode forks, final Part part, final int firstRound) {
+    private static int addForks(final ArrayNode forks, final Part part, final int firstRound, final boolean isDivided) {
         final JsonNode manifest = part.manifest();
         int nextRound = firstRound;
         for (final JsonNode partFork : manifest.path(FORKS)) {
@@ -253,6 +257,10 @@ public final class RunParts {
                     shallowCopy(fork.path("notes"))
                             .put("part", part.number())
                             .put("host", manifest.path("host").path("hostName").asText()));
+            if (isDivided && !manifest.path("complete").asBoolean()) {
+                final ArrayNode findings = fork.putArray("findings").add(Json.MAPPER.<JsonNode>valueToTree(UNFINISHED));
+                partFork.path("findings").forEach(findings::add);
+            }
             forks.add(fork);
             nextRound = Math.max(nextRound, round + 1);
         }

@@ -83,7 +83,10 @@ final class JarDocument {
             return "Nothing was compared.";
         }
         final StringJoiner text = new StringJoiner(", ", "", ".");
-        counts.forEach((verdict, count) -> text.add(count + " " + verdict.label()));
+        counts.forEach((verdict, count) -> text.add(
+                verdict.isTested()
+                        ? count + " " + verdict.label()
+                        : count + " without a verdict (" + verdict.label() + ')'));
         final MetricComparison largest = comparisons.get(0);
         return largest.verdict().isDifference()
                 ? text + " Largest change: " + name(largest) + ", " + largest.valuesText() + '.'

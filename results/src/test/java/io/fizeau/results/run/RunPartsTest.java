@@ -153,6 +153,20 @@ class RunPartsTest {
     }
 
     @Test
+    void shouldInvalidateOnlyTheBenchmarksOfAnUnfinishedPart() {
+        for (int part = 0; part < 2; part++) {
+            RunFolderBuilder builder = new RunFolderBuilder(run.resolve("parts/" + part + "/run"));
+            builder.manifest().put("topology", JarRows.TOPOLOGY).put("complete", part == 0);
+            builder.fork(0, "x.Y.z" + part, Map.of(), "avgt", "{\"scoreUnit\": \"ns/op\", \"rawData\": [[1]]}")
+                    .write();
+        }
+
+        Run merged = RunReader.read(run);
+
+        assertThat(merged.rows()).map(row -> Validity.of(merged, row).isValid()).containsExactly(true, false);
+    }
+
+    @Test
     void shouldRejectRunWithoutParts() throws IOException {
         Files.delete(run.resolve("job.json"));
 

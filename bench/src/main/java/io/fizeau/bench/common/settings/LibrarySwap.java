@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,16 +70,30 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
         final Set<Path> sources = sources(directory);
         final Map<String, Long> originalCrcs = crcs(originals);
         final StringJoiner usedLibraries = new StringJoiner(" ");
+        final Map<Path, Map<String, Long>> crcsByLibrary = new LinkedHashMap<>();
+        boolean hasAnyClasses = false;
+        boolean hasAnyRun = false;
         for (final Path library : libraries) {
             final Map<String, Long> crcs = crcs(List.of(library));
-            // Compares all files, because a release may change only its native code, which may have its own jar.
-            final boolean differs = !originalCrcs.entrySet().containsAll(crcs.entrySet());
-            final boolean hasClasses = crcs.keySet().stream().anyMatch(name -> name.endsWith(".class"));
-            if (differs && (!hasClasses || sources.contains(library.toRealPath()))) {
-                usedLibraries.add(String.valueOf(library.getFileName()));
+            crcsByLibrary.put(library, crcs);
+            hasAnyClasses |= hasClasses(crcs);
+            hasAnyRun |= sources.contains(library.toRealPath());
+        }
+        for (final Map.Entry<Path, Map<String, Long>> library : crcsByLibrary.entrySet()) {
+            final Map<String, Long> crcs = library.getValue();
+            // No log shows resources, such as native code. They count if they replace files, and their classes ran.
+            final boolean isUsed = hasClasses(crcs)
+                    ? sources.contains(library.getKey().toRealPath())
+                    : (hasAnyRun || !hasAnyClasses) && !Collections.disjoint(crcs.keySet(), originalCrcs.keySet());
+            if (isUsed && !originalCrcs.entrySet().containsAll(crcs.entrySet())) {
+                usedLibraries.add(String.valueOf(library.getKey().getFileName()));
             }
         }
         return Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString());
+    }
+
+    private static boolean hasClasses(final Map<String, Long> crcs) {
+        return crcs.keySet().stream().anyMatch(name -> name.endsWith(".class"));
     }
 
     /** Returns the libraries of which a class path has some version. */

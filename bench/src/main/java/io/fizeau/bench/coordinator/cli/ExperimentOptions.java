@@ -68,7 +68,7 @@ final class ExperimentOptions {
             names = "--java",
             paramLabel = "JDK",
             description =
-                    "the JDK of client and server: a path, or a version such as 25; default: the JDK that runs Fizeau")
+                    "the JDK of all measured processes: a path, or a version such as 25; default: the JDK that runs Fizeau")
     String java = "";
 
     @Option(
@@ -76,7 +76,7 @@ final class ExperimentOptions {
             hideParamSyntax = true,
             paramLabel = "OPTIONS",
             description =
-                    "JVM options of client and server, quoted as in a shell; a collector or heap size replaces the default ("
+                    "JVM options of all measured processes, quoted as in a shell; a collector or heap size replaces a JAR's annotation, or the suites' default ("
                             + BenchmarkJvm.COLLECTOR + ' ' + BenchmarkJvm.HEAP_MIN + ' ' + BenchmarkJvm.HEAP_MAX + ')')
     List<String> jvmArgs = new ArrayList<>();
 
@@ -103,7 +103,7 @@ final class ExperimentOptions {
             order = 1,
             paramLabel = "N",
             description =
-                    "submit a Slurm job array of N parts (array tasks); each part runs all rounds on its own nodes, for a JAR with a share of its benchmarks")
+                    "submit a Slurm job array of N parts (array tasks); each part runs all rounds on its own nodes, for a JAR with a subset of its benchmarks")
     @Nullable
     Integer slurmParts;
 
@@ -111,7 +111,7 @@ final class ExperimentOptions {
             names = "--nodes",
             order = 1,
             paramLabel = "N",
-            description = "the number of nodes for each Slurm part; default: 2")
+            description = "the number of nodes for each Slurm part; default: 2, and always 1 for a JAR")
     @Nullable
     Integer nodes;
 
@@ -227,6 +227,9 @@ final class ExperimentOptions {
         }
         if (slurmParts != null && (slurmParts < 1 || nodeCount() < 2)) {
             throw new ExperimentException("slurm", "--slurm must be at least 1, and --nodes at least 2");
+        }
+        if (part != null && (part.size() != 2 || part.get(0) < 0 || part.get(0) >= part.get(1))) {
+            throw new ExperimentException("slurm", "--part takes I/N, with I from 0 to N - 1");
         }
         if (slurmParts != null && hostCount > 0) {
             throw new ExperimentException("hosts", "--hosts cannot be combined with --slurm, which selects the hosts");

@@ -225,9 +225,14 @@ final class JarRun {
                     "slurm", "--slurm " + parts + " exceeds the number of benchmarks, which is " + benchmarkCount);
         }
         final PrintStream out = settings.terminal().out();
-        out.println("Slurm divides the benchmarks and the time among " + NumberFormats.pluralize(parts, "node") + '.');
+        out.println("Slurm: " + NumberFormats.pluralize(parts, "node") + ", about "
+                + PreparedRun.formatRounded(plan.schedule().estimatedDuration().dividedBy(parts)) + " each");
         final SlurmJob job = options.slurmJob("run", Optional.of(jar.toAbsolutePath()), settings);
         if (options.isDryRun) {
+            final List<String> lines = plan.describeBenchmarks();
+            for (int i = 0; i < lines.size(); i++) {
+                out.println("  part " + i % parts + ": " + lines.get(i));
+            }
             out.print(job.script());
         } else {
             final Map<String, Object> partExperiment = new LinkedHashMap<>(experiment);
@@ -254,10 +259,15 @@ final class JarRun {
         }
         final Revision revision = Revision.ofJar(
                 build, jar, buildCommand, settings.cacheDirectory().resolve("against"));
-        final Path builtJar = options.isDryRun && !revision.isBuilt()
-                ? jar
-                // The build would disturb another measurement.
-                : options.lockOption.withLock(settings.terminal(), () -> revision.buildJar(settings.terminal()));
+        final Path builtJar;
+        if (revision.isBuilt()) {
+            builtJar = revision.buildJar(settings.terminal());
+        } else if (options.isDryRun) {
+            builtJar = jar;
+        } else {
+            // The build would disturb another measurement.
+            builtJar = options.lockOption.withLock(settings.terminal(), () -> revision.buildJar(settings.terminal()));
+        }
         return new JarVariant(variant, builtJar, List.of(), revision.commit());
     }
 
@@ -288,7 +298,7 @@ final class JarRun {
                 + NumberFormats.pluralize(schedule.rounds(), "round") + ", about "
                 + PreparedRun.formatRounded(schedule.estimatedDuration())
                 + method.sequentialStop()
-                        .map(stop -> "; more rounds for unclear results, for at most "
+                        .map(stop -> "; more rounds for inconclusive results, for at most "
                                 + PreparedRun.formatRounded(stop.timeLimit()))
                         .orElse("")
                 + "; seed " + schedule.seed());
@@ -348,6 +358,7 @@ final class JarRun {
             try (ProgressListener progress = ProgressListeners.create(settings.terminal(), schedule)) {
                 final RunRecorder recorder =
                         new RunRecorder(folder, schedule, method.baseline(), plan.omissions(), metadata);
+                plan.uncompared().forEach(recorder::addUncompared);
                 final Set<PlannedRow> measuredRows = new HashSet<>();
                 final RunOutcome measured = new Engine(schedule, launchers, recorder, progress, shutdown::isRequested)
                         .run(method.sequentialStop(), (row, result) -> measuredRows.add(row));

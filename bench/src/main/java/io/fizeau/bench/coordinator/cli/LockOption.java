@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** The {@code --wait} option of the commands that measure. Written by picocli. */
 final class LockOption {
-    private static final int LOG_INTERVAL_SECONDS = 60;
+    private static final int LOG_INTERVAL_SECONDS = 30;
 
     @Option(names = "--wait", order = 1, description = "wait until no other measurement runs on this machine")
     private boolean shouldWait;

@@ -213,6 +213,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
     private int execute(final List<PlannedVariant> declaredVariants) {
         options.validate();
+        if (options.part != null) {
+            throw new ExperimentException("slurm", "--part has no effect without a JAR");
+        }
         final VariantSet variants = variants(declaredVariants);
         if (!variants.missingClassPath().isEmpty()) {
             return Relaunch.withClassPath(variants.missingClassPath(), settings.commandLine());

@@ -173,9 +173,7 @@ final class RunCommand extends MeasuringCommand {
 
     @Override
     Experiment experiment(final VariantSet variants, final List<String> jmhArguments) {
-        if (options.part != null) {
-            throw new ExperimentException("slurm", "--part has no effect without a JAR");
-        }
+
         if (!buildCommand.isEmpty()) {
             throw new ExperimentException("buildCommand", "--build-command has no effect without a JAR");
         }

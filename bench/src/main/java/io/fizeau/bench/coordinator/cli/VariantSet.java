@@ -346,7 +346,8 @@ final class VariantSet {
         if (libraries.containsKey(variant.build())) {
             return Optional.of(ExperimentException.attributeTo(
                     variant.key("build"),
-                    () -> Deployment.ofOtherBuild(variant, rows, ownBuild, withLibraries(launch, variant))));
+                    () -> Deployment.ofOtherBuild(
+                            variant, rows, ownBuild.withoutDependencies(), withLibraries(launch, variant))));
         }
         return externalBuild.map(build -> ExperimentException.attributeTo(variant.key("build"), () -> {
             build.requireSameJmh(ownBuild);

@@ -38,11 +38,13 @@ public record JarCatalog(
         if (workspace.start(variant, BenchmarkListMain.class, directory).waitFor() != 0) {
             final String output = AgentWorkspace.lines(AgentWorkspace.log(directory)).stream()
                     .filter(line -> BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\tat "))
+                    .filter(line -> !line.startsWith("Caused by: "))
                     .limit(2)
                     .map(String::strip)
                     .collect(Collectors.joining(": "));
             throw TransportException.badRequest(
-                    variant.jar() + " does not run; it must contain JMH and its libraries: " + output);
+                    variant.jar() + " does not run; use the shaded jar, which contains JMH and all libraries: "
+                            + output.replace("Exception in thread \"main\" ", ""));
         }
         final List<String> lines = Files.readAllLines(ForkFile.RESULT.in(directory));
         final List<BenchmarkListEntry> entries = new ArrayList<>();

@@ -193,6 +193,9 @@ public final class JarPlan {
         for (int i = part; i < schedule.scenarios().size(); i += partCount) {
             scenarios.add(schedule.scenarios().get(i));
         }
+        if (scenarios.isEmpty()) {
+            throw TransportException.badRequest("part " + part + " has no benchmark: use fewer parts");
+        }
         schedule = new Schedule(
                 scenarios,
                 schedule.rounds(),
@@ -205,6 +208,11 @@ public final class JarPlan {
     /** Returns the rows and their order. */
     public Schedule schedule() {
         return schedule;
+    }
+
+    /** Returns the benchmarks that all variants have, but whose mode, threads or parameters changed. */
+    public Set<String> uncompared() {
+        return Collections.unmodifiableSet(uncompared);
     }
 
     /** Maps each benchmark that some variant lacks to the variants that have it. */

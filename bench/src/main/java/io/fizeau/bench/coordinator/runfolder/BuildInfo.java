@@ -168,4 +168,9 @@ public record BuildInfo(
             return new GitState(HostFiles.UNAVAILABLE + reason, HostFiles.UNAVAILABLE + reason);
         }
     }
+
+    /** Returns a copy that states no library versions, for a variant that replaces some. */
+    public BuildInfo withoutDependencies() {
+        return new BuildInfo(version, gitCommit, gitDirty, jarSha256, Map.of());
+    }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,9 @@ public record Revision(String name, String commit, Path root, Path jar, String c
             "JAVA_HOME=\"$FIZEAU_JAVA_HOME\" sh ./mvnw -B -ntp -Dfast -pl bench -am package";
     private static final int PLAIN_PROGRESS_INTERVAL_S = 10;
     private static final int MAX_REASON_LENGTH = 180;
+
+    /** The exit status of a POSIX shell for a missing program. */
+    private static final int COMMAND_NOT_FOUND = 127;
 
     /**
      * Resolves a revision of Fizeau.
@@ -111,7 +115,9 @@ public record Revision(String name, String commit, Path root, Path jar, String c
         try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-revision"))) {
             Files.createDirectories(directory);
             Files.deleteIfExists(log());
-            terminal.out().println("Building " + name + " (" + shortCommit() + "), once; log: " + log());
+            terminal.out()
+                    .println("Building " + name + " (" + shortCommit() + "); the jar and the log are cached in "
+                            + directory);
             final Path clone = workspace.root().resolve("source");
             run(
                     workspace,
@@ -123,6 +129,7 @@ public record Revision(String name, String commit, Path root, Path jar, String c
                     terminal,
                     new ProcessBuilder("git", "-C", clone.toString(), "checkout", "-q", "--detach", commit));
             final ProcessBuilder build = command.isEmpty() ? defaultBuild(clone) : shell(clone, command);
+            Files.writeString(log(), "$ " + build.command().get(2) + '\n', StandardOpenOption.APPEND);
             build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
             run(workspace, terminal, build);
             // Publishes only a complete jar. A concurrent build of the same commit produces an equivalent one.
@@ -193,12 +200,15 @@ public record Revision(String name, String commit, Path root, Path jar, String c
             terminal.out().print("\r\033[K");
         }
         if (process.exitValue() != 0) {
-            throw new IOException(reason() + "; the full log is in " + log());
+            final String hint = process.exitValue() == COMMAND_NOT_FOUND && command.isEmpty()
+                    ? "; install it, or use --build-command"
+                    : "";
+            throw new IOException(reason(workspace.root().resolve("source")) + hint + "; the full log is in " + log());
         }
     }
 
     /** Returns the first error of Maven or of the compiler, or else the last line. */
-    private String reason() throws IOException {
+    private String reason(final Path clone) throws IOException {
         final List<String> lines = new String(Files.readAllBytes(log()), StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.isBlank())
@@ -208,7 +218,8 @@ public record Revision(String name, String commit, Path root, Path jar, String c
                         || line.contains(": error: "))
                 .findFirst()
                 .orElse(lines.isEmpty() ? "the build failed" : lines.get(lines.size() - 1))
-                .replace("[ERROR] ", "");
+                .replace("[ERROR] ", "")
+                .replace(clone + File.separator, "");
         return reason.substring(0, Math.min(MAX_REASON_LENGTH, reason.length()));
     }
 

@@ -181,6 +181,11 @@ public final class RunRecorder implements RunWriter {
         skipped.add(new SkippedEntry(row.name(), row.scenarioLabel() + " failed repeatedly: " + reason));
     }
 
+    /** Records a benchmark that all variants have, but in forms that cannot be compared. It keeps the gate from passing. */
+    public void addUncompared(final String benchmark) {
+        skipped.add(new SkippedEntry(benchmark, "its mode, threads or parameters changed", true));
+    }
+
     /** Records the current state of a sweep. The state is written to the manifest with the next fork. */
     public void onSweep(final SweepEntry state) {
         sweep = state;
@@ -208,6 +213,9 @@ public final class RunRecorder implements RunWriter {
     }
 
     private Map<String, String> serverJvm(final String variant) {
+        if (metadata.topology().equals(JarRows.TOPOLOGY)) {
+            return Map.of();
+        }
         return serverJvmByVariant.getOrDefault(
                 variant, Map.of("server", "unavailable: no server process reported its metadata"));
     }

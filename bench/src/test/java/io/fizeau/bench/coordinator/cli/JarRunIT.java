@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.File;
@@ -141,6 +142,15 @@ class JarRunIT {
         assertThat(DryRun.of(home, arguments("run JARS/new.jar " + runFolder().resolve("experiment.yaml")))
                         .plan())
                 .contains("1 benchmark, ", "old.jar");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldNotPassALaterGateWithoutAChangedBenchmark() throws Exception {
+        run("run JARS/new.jar --against JARS/old.jar --rounds 1 -- once changed" + SHORT_FORKS, 0);
+
+        assertThat(RunEvaluation.of(RunReader.read(runFolder())).gate().lines())
+                .contains("Undecided: demo.Demo.changed was not compared.");
     }
 
     @Tag("full")

@@ -15,6 +15,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ForkLaunchTest {
 
@@ -61,6 +63,23 @@ class ForkLaunchTest {
         assertThat(new LibrarySwap(List.of(json, identical, directory.resolve("unused.jar")), List.of(build))
                         .notes(directory))
                 .containsOnly(Map.entry(Variant.LIBRARIES_NOTE, "json-1.jar"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, wire-1.jar linux-1.jar", "false, ''"})
+    void shouldCountNativeCodeOnlyIfItReplacesAFileAndItsClassesRan(boolean hasRun, String expected)
+            throws IOException {
+        Path build = jar("build", "wire/Poller.class", "wire.so");
+        List<Path> libraries =
+                List.of(jar("wire-1", "wire/Poller.class"), jar("linux-1", "wire.so"), jar("windows-1", "wire.dll"));
+        Files.writeString(
+                directory.resolve("1.classes"),
+                hasRun
+                        ? "1 Initializing 'wire/Poller'\nwire.Poller source: file:"
+                                + libraries.get(0).toRealPath()
+                        : "");
+
+        assertThat(new LibrarySwap(libraries, List.of(build)).notes(directory)).containsValue(expected);
     }
 
     private Path jar(String name, String... entries) throws IOException {
