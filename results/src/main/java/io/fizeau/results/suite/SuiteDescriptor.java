@@ -130,7 +130,8 @@ public record SuiteDescriptor(
      * @param fullName package, class and method.
      */
     public static boolean matchesName(final String fullName, final String name) {
-        return fullName.equals(name) || fullName.endsWith('.' + name) || fullName.contains('.' + name + '.');
+        final String className = fullName.substring(0, Math.max(0, fullName.lastIndexOf('.')));
+        return ('.' + fullName).endsWith('.' + name) || ('.' + className).endsWith('.' + name);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.Suites;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rows that depend on the traits of a suite, with the installed benchmarks and transports. */
@@ -56,6 +57,15 @@ class SuiteRowsTest {
                         "tcp-nio+aes-gcm",
                         "tcp-nio?noDelay=false",
                         "tcp-nio?noDelay=false+crc32c");
+    }
+
+    @Test
+    void shouldSelectByALabelNoBenchmarkOfAPackageWithThatName() {
+        for (String label : Suites.labels(any -> true)) {
+            assertThat(BenchmarkCatalog.installed().find(label))
+                    .map(benchmark -> Suites.forPlanning(benchmark).label())
+                    .containsOnly(label);
+        }
     }
 
     private static RunPlan plan(String suites, SuiteSettings selection) {
