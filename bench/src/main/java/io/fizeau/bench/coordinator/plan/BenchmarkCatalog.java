@@ -55,10 +55,12 @@ public final class BenchmarkCatalog {
 
     /** Returns whether a suite label, {@code Class} or {@code Class.method} selects a benchmark. */
     static boolean selects(final String suite, final String benchmark) {
-        return SuiteDescriptor.matchesName(benchmark, suite)
-                || Suites.installed().stream()
-                        .anyMatch(installed -> installed.label().equals(suite)
-                                && installed.descriptor().containsBenchmark(benchmark));
+        if (Suites.labels(any -> true).contains(suite)) {
+            return Suites.of(benchmark)
+                    .filter(owner -> owner.label().equals(suite))
+                    .isPresent();
+        }
+        return SuiteDescriptor.matchesName(benchmark, suite);
     }
 
     /**

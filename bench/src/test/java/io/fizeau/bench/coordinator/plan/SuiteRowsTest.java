@@ -60,7 +60,7 @@ class SuiteRowsTest {
     }
 
     @Test
-    void shouldSelectByALabelNoBenchmarkOfAPackageWithThatName() {
+    void shouldNotTakeALabelForTheNameOfAPackageOrMethod() {
         for (String label : Suites.labels(any -> true)) {
             assertThat(BenchmarkCatalog.installed().find(label))
                     .map(benchmark -> Suites.forPlanning(benchmark).label())
