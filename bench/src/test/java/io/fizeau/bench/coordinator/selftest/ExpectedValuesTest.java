@@ -9,6 +9,7 @@ import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.error.TransportException;
 import java.util.List;
+import java.util.ServiceLoader;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,8 +73,8 @@ class ExpectedValuesTest {
                 .extracting(SelfTest::name)
                 .containsExactly("clock", "window");
         assertThat(SelfTests.named(List.of()))
+                .hasSize(18 + (int) ServiceLoader.load(SelfTest.class).stream().count())
                 .extracting(SelfTest::name)
-                .contains("clock", "window")
                 .doesNotHaveDuplicates();
         assertThatThrownBy(() -> SelfTests.named(List.of("nope")))
                 .isInstanceOf(TransportException.class)
