@@ -152,16 +152,19 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     }
 
     private static Grid throughputGrid(final Row row) {
+        final boolean isTime = !Double.isNaN(RowMetrics.value(row, Metrics.TIME).value());
         final Grid grid = new Grid(
                 GridColumn.right("round"),
-                GridColumn.right("ops/s"),
+                GridColumn.right(isTime ? "time/op" : "ops/s"),
                 GridColumn.right("JIT"),
                 GridColumn.right("warm-up"),
                 GridColumn.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
-                        NumberFormats.count(ForkMetrics.throughputPerSecond(fork)),
+                        isTime
+                                ? NumberFormats.duration(ForkMetrics.timeNs(fork))
+                                : NumberFormats.count(ForkMetrics.throughputPerSecond(fork)),
                         NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
