@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * advances handshakes and checks for closed connections.
  */
 final class AeronNode implements Node {
+    private static final int MAX_DRIVER_CYCLES_PER_POLL = 64;
+
     private static final AeronConnection[] NO_CONNECTIONS = {};
     private static final long LOSS_GRACE_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(30);
@@ -160,10 +162,16 @@ final class AeronNode implements Node {
         }
         try {
             final AgentInvoker driverInvoker = driverClients.driverInvoker();
-            if (driverInvoker != null) {
-                driverInvoker.invoke();
-            }
-            final int messageCount = connection.deliver(limit);
+            // A driver cycle reads one datagram, which delivers nothing behind a gap. The caller idles after an empty
+            // poll,
+            // so returning now would let the socket's backlog grow and delay the retransmission.
+            int cycles = 0;
+            int driverWorkCount;
+            int messageCount;
+            do {
+                driverWorkCount = driverInvoker == null ? 0 : driverInvoker.invoke();
+                messageCount = connection.deliver(limit);
+            } while (messageCount == 0 && driverWorkCount > 0 && ++cycles < MAX_DRIVER_CYCLES_PER_POLL);
             // Aeron's client conductor must keep running even if the caller polls only the connection.
             if (needsHousekeeping || (messageCount == 0 && housekeepingTimer.isDue())) {
                 doHousekeeping();
