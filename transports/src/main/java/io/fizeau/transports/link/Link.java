@@ -3,6 +3,7 @@ package io.fizeau.transports.link;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.PlantedLoss;
 import java.time.Duration;
 import java.util.List;
 
@@ -49,6 +50,28 @@ public interface Link extends AutoCloseable {
      */
     Blackout blackout(Duration duration);
 
+    /** Plants a loss among the packets to the server, in addition to the schedule. Its clock is {@link System#nanoTime()}. */
+    default void plant(final PlantedLoss loss) {
+        throw TransportException.badRequest("this link cannot plant a loss: use --link tun");
+    }
+
+    /**
+     * Returns the packets to the server that have entered the link, in order. They show whether it applied a planted loss.
+     *
+     * @param startNs the time of the earliest packet, by {@link System#nanoTime()}.
+     */
+    default List<LinkPacket> packetsToServer(final long startNs) {
+        throw TransportException.badRequest("this link does not see single packets: use --link tun");
+    }
+
+    /**
+     * Returns a pcapng file with the first bytes of the latest packets between client and server since {@link #apply}. A
+     * comment marks each dropped packet. Forwarding pauses meanwhile.
+     */
+    default byte[] capture() {
+        throw TransportException.badRequest("this link cannot capture packets: use --link tun");
+    }
+
     /**
      * Returns the address that a server must bind to be reachable through the link, with an ephemeral port, such as
      * {@code 10.88.1.1:0}.
@@ -61,6 +84,14 @@ public interface Link extends AutoCloseable {
      * @param serverAddress the server's host and port.
      */
     Address routeTo(Address serverAddress);
+
+    /**
+     * Adds a second server address, to which TCP uses CUBIC whatever {@link #configureTcp} sets. Its packets share the paths
+     * between client and server.
+     */
+    default CubicRoute cubicRoute() {
+        throw TransportException.badRequest("this link cannot carry a competing TCP flow: use --link tun");
+    }
 
     /**
      * Gives each cluster node and the cluster's client their own addresses, so that all their traffic crosses the link.

@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.PlantedLoss;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -48,6 +49,24 @@ public record LinkClient(Path socketPath) {
     public Blackout blackout(final Duration duration) {
         final List<String> lines = call(LinkControlServer.BLACKOUT + ' ' + duration.toMillis());
         return new Blackout(Long.parseLong(line(lines, 0)), Long.parseLong(line(lines, 1)));
+    }
+
+    /** Calls {@link Link#cubicRoute}. */
+    public CubicRoute cubicRoute() {
+        final List<String> lines = call(LinkControlServer.CUBIC);
+        return new CubicRoute(line(lines, 0), line(lines, 1));
+    }
+
+    /** Calls {@link Link#plant}. */
+    public void plant(final PlantedLoss loss) {
+        call(LinkControlServer.PLANT + ' ' + loss.text());
+    }
+
+    /** Calls {@link Link#packetsToServer}. */
+    public List<LinkPacket> packetsToServer(final long startNs) {
+        return call(LinkControlServer.PACKETS + ' ' + startNs).stream()
+                .map(LinkPacket::parse)
+                .toList();
     }
 
     /** Returns the client for this process's link, or empty if it uses none. */

@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,6 +35,9 @@ public final class LinkControlServer implements AutoCloseable {
     static final String REACH = "reach";
     static final String APPLY = "apply";
     static final String BLACKOUT = "blackout";
+    static final String PLANT = "plant";
+    static final String PACKETS = "packets";
+    static final String CUBIC = "cubic";
     static final String PARTITION = "partition";
     static final String REPORT = "report";
     static final String NODES = "nodes";
@@ -159,6 +163,13 @@ public final class LinkControlServer implements AutoCloseable {
                 case REACH -> lines.add(link.routeTo(Address.parse(fields[1])).text());
                 case APPLY -> link.apply(Impairment.parse(fields[1]));
                 case BLACKOUT -> addTimes(lines, link.blackout(Duration.ofMillis(Long.parseLong(fields[1]))));
+                case PLANT -> link.plant(PlantedLoss.parse(fields[1]));
+                case PACKETS ->
+                    link.packetsToServer(Long.parseLong(fields[1])).forEach(packet -> lines.add(packet.text()));
+                case CUBIC -> {
+                    final CubicRoute route = link.cubicRoute();
+                    lines.addAll(List.of(route.bindHost(), route.connectHost()));
+                }
                 case PARTITION -> {
                     final List<String> words = List.of(fields[1].split(" ", -1));
                     addTimes(

@@ -37,10 +37,16 @@ public interface LinkKind {
     Optional<String> unsupportedReason(Impairment impairment, String transportSpec);
 
     /**
-     * Returns whether a user-space thread relays each packet, which limits the packet rate. The default is false, for
-     * in-kernel links that are as fast as loopback.
+     * Returns whether a user-space thread relays each packet, which limits the packet rate. Only such a link can
+     * {@linkplain Link#plant plant losses} and measure its queueing delay. The default is false, for in-kernel links that are as
+     * fast as loopback.
      */
     default boolean hasUserSpaceRelay() {
+        return false;
+    }
+
+    /** Returns whether the relay sees whole IP packets, which {@link Link#capture} and {@link Link#cubicRoute} need. The default is false. */
+    default boolean forwardsIpPackets() {
         return false;
     }
 

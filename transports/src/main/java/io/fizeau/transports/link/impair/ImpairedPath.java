@@ -1,13 +1,14 @@
 package io.fizeau.transports.link.impair;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.impair.PlantedLossProcess.PlantedAction;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
  * Applies an impairment to the packets of one direction. It reads no clock; all times are nanoseconds on the caller's
- * clock, with any origin. The stages are, in order: blackouts, drop list, loss model, queue and rate limit, delay with
+ * clock, with any origin. The stages are, in order: blackouts, planted loss, drop list, loss model, queue and rate limit, delay with
  * jitter, reordering, and finally duplication and corruption.
  *
  * <p>Random decisions are a function of seed, direction and packet index. Time-based bursts use the time since the
@@ -17,6 +18,8 @@ import org.agrona.DirectBuffer;
  * <p>Not thread-safe. A packet that exceeds the {@link PathLimits} is counted as overflow and causes no exception.
  */
 public final class ImpairedPath {
+    private static final int NO_SLOT = -1;
+
     private final PathImpairment impairment;
     private final PathLimits limits;
     private final LossProcess lossProcess;
@@ -30,7 +33,9 @@ public final class ImpairedPath {
     private final long corruptStream;
     private final long corruptBitStream;
     private final DispositionCounts dispositions = new DispositionCounts();
+    private final PlantedLossProcess plantedLoss = new PlantedLossProcess();
 
+    private int heldBackSlot = NO_SLOT;
     private int nextDropIndex;
     private long offeredCount;
     private long corruptedCount;
@@ -57,7 +62,7 @@ public final class ImpairedPath {
      * Offers a packet, which is copied unless it is lost.
      *
      * @param nowNs the current time. If it is earlier than in the previous call, the previous time is used.
-     * @return {@link PacketDisposition#QUEUED}, or the cause of the loss.
+     * @return what happens to the packet.
      */
     public PacketDisposition offer(final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
         if (offeredCount == 0) {
@@ -68,16 +73,38 @@ public final class ImpairedPath {
             lastOfferNs = nowNs;
         }
         final long index = offeredCount;
-        final PacketDisposition disposition = decide(index, length);
+        final PlantedAction action = plantedLoss.onPacket(lastOfferNs, length);
+        PacketDisposition disposition = decide(index, length, action == PlantedAction.DROP);
         offeredCount++;
-        dispositions.add(disposition);
         if (disposition == PacketDisposition.QUEUED) {
             final int slot = queue.allocate(
                     length, lastOfferNs, RandomStreams.isSelected(impairment.duplicatePpm(), duplicateStream, index));
             queue.slab().putBytes(queue.offset(slot), buffer, offset, length);
-            enqueue(slot, length, index);
+            if (action == PlantedAction.HOLD_BACK) {
+                heldBackSlot = slot;
+                disposition = PacketDisposition.HELD_BACK;
+            } else {
+                enqueue(slot, length, index);
+            }
         }
+        if (action == PlantedAction.RELEASE) {
+            releaseHeldBack();
+        }
+        dispositions.add(disposition);
         return disposition;
+    }
+
+    /** Plants a loss. It replaces one that is not complete, whose held-back packet is then released. */
+    public void plant(final PlantedLoss loss) {
+        releaseHeldBack();
+        plantedLoss.arm(loss);
+    }
+
+    private void releaseHeldBack() {
+        if (heldBackSlot != NO_SLOT) {
+            queue.enqueue(heldBackSlot, lastReleaseNs);
+            heldBackSlot = NO_SLOT;
+        }
     }
 
     /**
@@ -114,7 +141,7 @@ public final class ImpairedPath {
     }
 
     /** Decides whether a packet is lost. After {@link PacketDisposition#QUEUED}, {@link #lastReleaseNs} is its release time. */
-    private PacketDisposition decide(final long index, final int length) {
+    private PacketDisposition decide(final long index, final int length, final boolean isPlanted) {
         final long elapsedNs = lastOfferNs - firstPacketNs;
         // The loss process and the drop list see every packet, even one lost for another cause, so that their decisions
         // stay independent.
@@ -122,6 +149,9 @@ public final class ImpairedPath {
         final boolean isInDropList = isInDropList(index);
         if (blackouts.isActive(lastOfferNs, elapsedNs)) {
             return PacketDisposition.BLACKOUT;
+        }
+        if (isPlanted) {
+            return PacketDisposition.PLANTED;
         }
         if (isInDropList) {
             return PacketDisposition.DROP_LIST;

@@ -180,7 +180,7 @@ final class PacketDelayQueue {
                 offeredCount,
                 passedCount,
                 dispositions.get(PacketDisposition.LOST),
-                dispositions.get(PacketDisposition.DROP_LIST),
+                dispositions.get(PacketDisposition.DROP_LIST) + dispositions.get(PacketDisposition.PLANTED),
                 dispositions.get(PacketDisposition.BLACKOUT),
                 dispositions.get(PacketDisposition.TAIL_DROP),
                 dispositions.get(PacketDisposition.OVERFLOW),
@@ -189,7 +189,7 @@ final class PacketDelayQueue {
                 reorderedCount,
                 reorderTimeoutCount,
                 delayedCount,
-                queueSize + heldBackCount - (isDuplicatePending ? 1 : 0), // packets not released at all yet
+                freeSlots.length - freeCount - (isDuplicatePending ? 1 : 0), // packets not released at all yet
                 intendedDelayNs,
                 delayErrorNs,
                 maxDelayErrorNs);

@@ -4,6 +4,10 @@ package io.fizeau.transports.link.impair;
 public enum PacketDisposition {
     /** Queued until its release time. */
     QUEUED,
+    /** Held back by a {@link PlantedLoss}, until later packets have overtaken it. */
+    HELD_BACK,
+    /** Dropped by a {@link PlantedLoss}. */
+    PLANTED,
     /** Lost by the loss model. */
     LOST,
     /** Lost because its index is in the drop list. */
@@ -13,5 +17,10 @@ public enum PacketDisposition {
     /** Dropped because the queue of the rate limiter is full. */
     TAIL_DROP,
     /** Dropped by the emulator itself, not by the impairment: there is no free slot, or the packet is too large. */
-    OVERFLOW
+    OVERFLOW;
+
+    /** Returns whether the packet never leaves the path. */
+    public boolean isDropped() {
+        return this != QUEUED && this != HELD_BACK;
+    }
 }

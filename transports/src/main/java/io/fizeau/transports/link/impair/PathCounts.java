@@ -10,7 +10,7 @@ import java.util.Map;
  * @param seen packets offered.
  * @param passed packets released, including duplicates.
  * @param lostByLoss packets lost by the loss model.
- * @param lostByDropList packets lost by the drop list.
+ * @param lostByDropList packets lost by the drop list, and planted losses.
  * @param lostByBlackout packets lost in blackouts.
  * @param lostByQueue packets tail-dropped by the queue of the rate limiter.
  * @param lostByOverflow packets dropped by the emulator itself for lack of capacity, not by the impairment.

@@ -21,6 +21,8 @@ final class AddressReflector {
     static final String CLIENT_ALIAS = "10.88.0.2";
     static final String SERVER_ADDRESS = "10.88.1.1";
     static final String SERVER_ALIAS = "10.88.1.2";
+    static final String SECOND_SERVER_ADDRESS = "10.88.1.3";
+    static final String SECOND_SERVER_ALIAS = "10.88.1.4";
 
     /** Length of an IPv4 header without options. */
     static final int IP_HEADER_BYTES = 20;
@@ -29,6 +31,7 @@ final class AddressReflector {
     private static final int DESTINATION_OFFSET = 16;
     private static final int CLIENT_ALIAS_BITS = 10 << 24 | 88 << 16 | 2;
     private static final int SERVER_ALIAS_BITS = 10 << 24 | 88 << 16 | 1 << 8 | 2;
+    private static final int SECOND_SERVER_ALIAS_BITS = SERVER_ALIAS_BITS + 2;
 
     private static final int NODE_NETWORK = 10 << 24 | 89 << 16;
     private static final int NODE_ALIAS_NETWORK = 10 << 24 | 90 << 16;
@@ -77,7 +80,7 @@ final class AddressReflector {
             return null;
         }
         return switch (packet.getInt(DESTINATION_OFFSET, ByteOrder.BIG_ENDIAN)) {
-            case SERVER_ALIAS_BITS -> LinkDirection.TO_SERVER;
+            case SERVER_ALIAS_BITS, SECOND_SERVER_ALIAS_BITS -> LinkDirection.TO_SERVER;
             case CLIENT_ALIAS_BITS -> LinkDirection.TO_CLIENT;
             default -> null;
         };
@@ -94,8 +97,19 @@ final class AddressReflector {
             packet.putInt(DESTINATION_OFFSET, NODE_NETWORK | (alias & (BYTE_MASK << 8)) | 1, ByteOrder.BIG_ENDIAN);
             return;
         }
-        packet.putInt(SOURCE_OFFSET, packet.getInt(SOURCE_OFFSET, ByteOrder.BIG_ENDIAN) + 1, ByteOrder.BIG_ENDIAN);
+        shift(packet, 1);
+    }
+
+    /** Restores the addresses of a packet between client and server. */
+    static void undoReflect(final MutableDirectBuffer packet) {
+        shift(packet, -1);
+    }
+
+    private static void shift(final MutableDirectBuffer packet, final int step) {
+        packet.putInt(SOURCE_OFFSET, packet.getInt(SOURCE_OFFSET, ByteOrder.BIG_ENDIAN) + step, ByteOrder.BIG_ENDIAN);
         packet.putInt(
-                DESTINATION_OFFSET, packet.getInt(DESTINATION_OFFSET, ByteOrder.BIG_ENDIAN) - 1, ByteOrder.BIG_ENDIAN);
+                DESTINATION_OFFSET,
+                packet.getInt(DESTINATION_OFFSET, ByteOrder.BIG_ENDIAN) - step,
+                ByteOrder.BIG_ENDIAN);
     }
 }

@@ -1,9 +1,12 @@
 package io.fizeau.transports.link.namespace;
 
 import io.fizeau.transports.link.impair.ImpairedPath;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PacketDisposition;
 import io.fizeau.transports.link.impair.PacketSink;
 import io.fizeau.transports.link.relay.LinkPaths;
 import io.fizeau.transports.link.relay.PacketForwarder;
+import io.fizeau.transports.link.relay.PacketLog;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,6 +27,7 @@ final class TunForwarder implements PacketForwarder, PacketSink {
 
     private final TunDevice device;
     private final UnsafeBuffer packet = new UnsafeBuffer(ByteBuffer.allocateDirect(PACKET_BYTES));
+    private final PacketLog log = new PacketLog();
     private long readCount;
     private long foreignCount;
     private long writeFailureCount;
@@ -53,9 +57,13 @@ final class TunForwarder implements PacketForwarder, PacketSink {
                 foreignCount++;
                 continue;
             }
+            final @Nullable LinkDirection direction = AddressReflector.direction(packet, length);
             AddressReflector.reflect(packet);
             final long nowNs = System.nanoTime();
-            path.offer(nowNs, packet, 0, length);
+            final PacketDisposition disposition = path.offer(nowNs, packet, 0, length);
+            if (direction != null) {
+                log.record(nowNs, direction, disposition, packet, length);
+            }
             if (path.nextReleaseNs() - nowNs <= 0) {
                 path.poll(nowNs, this);
             }
@@ -85,6 +93,11 @@ final class TunForwarder implements PacketForwarder, PacketSink {
         } else {
             device.await(Math.min(MAX_WAIT_NS, timeToReleaseNs - SPIN_NS / 2));
         }
+    }
+
+    @Override
+    public PacketLog log() {
+        return log;
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
+import io.fizeau.transports.link.CubicRoute;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.LinkPacket;
 import io.fizeau.transports.link.LinkReport;
 import io.fizeau.transports.link.LinkWarmUp;
 import io.fizeau.transports.link.Links;
@@ -16,6 +18,7 @@ import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.PathCounts;
+import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.relay.LinkPaths;
 import io.fizeau.transports.link.relay.RelayThread;
 import java.nio.file.Files;
@@ -54,8 +57,7 @@ public final class TunKind implements LinkKind {
             return Availability.unavailable("no " + DEVICE + ": modprobe tun (docker: --device=/dev/net/tun)");
         }
         if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
-            return Availability.unavailable(
-                    DEVICE + " is not accessible to this user: run as root, or chmod 666 " + DEVICE);
+            return Availability.unavailable(DEVICE + " is not accessible to this user: sudo chmod 666 " + DEVICE);
         }
         if (Native.POINTER_SIZE != Long.BYTES) {
             return Availability.unavailable("a 64-bit JVM is required");
@@ -76,6 +78,11 @@ public final class TunKind implements LinkKind {
 
     @Override
     public boolean connectsClusters() {
+        return true;
+    }
+
+    @Override
+    public boolean forwardsIpPackets() {
         return true;
     }
 
@@ -116,8 +123,8 @@ public final class TunKind implements LinkKind {
         private final TcpRoutes routes;
         /** Counters at the last apply. Guarded by this. */
         private TunCounters baseline = new TunCounters(0, 0, 0, 0, 0);
-        /** The commands that have added the addresses and routes of clusters. Guarded by this. */
-        private final Set<String> clusterCommands = new HashSet<>();
+        /** The commands that have added further addresses and routes. Guarded by this. */
+        private final Set<String> appliedCommands = new HashSet<>();
 
         private TunLink(final TunForwarder forwarder, final RelayThread relay, final TcpRoutes routes) {
             this.forwarder = forwarder;
@@ -206,6 +213,21 @@ public final class TunKind implements LinkKind {
         }
 
         @Override
+        public void plant(final PlantedLoss loss) {
+            relay.plant(loss);
+        }
+
+        @Override
+        public List<LinkPacket> packetsToServer(final long startNs) {
+            return relay.packetsToServer(startNs);
+        }
+
+        @Override
+        public byte[] capture() {
+            return relay.call(() -> Pcapng.encode(forwarder.log()));
+        }
+
+        @Override
         public String serverBindAddress() {
             return new HostPort(AddressReflector.SERVER_ADDRESS, 0).text();
         }
@@ -235,8 +257,16 @@ public final class TunKind implements LinkKind {
             });
         }
 
+        @Override
+        public synchronized CubicRoute cubicRoute() {
+            configureOnce("ip address add " + AddressReflector.SECOND_SERVER_ADDRESS + "/32 dev " + DEVICE);
+            configureOnce("ip route add " + AddressReflector.SECOND_SERVER_ALIAS + " dev " + DEVICE + " src "
+                    + AddressReflector.CLIENT_ADDRESS + " congctl cubic");
+            return new CubicRoute(AddressReflector.SECOND_SERVER_ADDRESS, AddressReflector.SECOND_SERVER_ALIAS);
+        }
+
         private void configureOnce(final String command) {
-            if (clusterCommands.add(command)) {
+            if (appliedCommands.add(command)) {
                 SystemCommand.runChecked(command);
             }
         }

@@ -5,8 +5,11 @@ public interface PacketForwarder {
     /** Called once before the first {@link #forward}. */
     default void onStart() {}
 
-    /** Forwards available packets and returns the number received or sent. */
+    /** Forwards available packets, logs those between client and server, and returns the number received or sent. */
     int forward(LinkPaths paths);
+
+    /** Returns the log, which is always the same object. */
+    PacketLog log();
 
     /**
      * Waits briefly for work.

@@ -47,6 +47,7 @@ final class ProxyForwarder implements PacketForwarder {
     private static final long NS_PER_MS = 1_000_000;
 
     private final Selector selector;
+    private final PacketLog log = new PacketLog();
     private final ByteBuffer packet = ByteBuffer.allocateDirect(SESSION_ID_BYTES + MAX_DATAGRAM_BYTES);
     private final UnsafeBuffer packetView = new UnsafeBuffer(packet);
     private final List<Frontend> frontends = new ArrayList<>();
@@ -143,6 +144,11 @@ final class ProxyForwarder implements PacketForwarder {
     }
 
     @Override
+    public PacketLog log() {
+        return log;
+    }
+
+    @Override
     public void onClose() {
         try {
             reset();
@@ -202,7 +208,8 @@ final class ProxyForwarder implements PacketForwarder {
         packet.putInt(0, session.id());
         final ImpairedPath path = paths.path(direction);
         final long nowNs = System.nanoTime();
-        path.offer(nowNs, packetView, 0, packet.position());
+        final int length = packet.position();
+        log.record(nowNs, direction, path.offer(nowNs, packetView, 0, length), packetView, length);
         if (path.nextReleaseNs() - nowNs <= 0) {
             release(paths, nowNs);
         }

@@ -9,16 +9,19 @@ import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.LinkPacket;
 import io.fizeau.transports.link.LinkReport;
 import io.fizeau.transports.link.LinkWarmUp;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.namespace.ProcNet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -135,6 +138,16 @@ public final class ProxyKind implements LinkKind {
         @Override
         public Blackout blackout(final Duration duration) {
             return relay.blackout(duration);
+        }
+
+        @Override
+        public void plant(final PlantedLoss loss) {
+            relay.plant(loss);
+        }
+
+        @Override
+        public List<LinkPacket> packetsToServer(final long startNs) {
+            return relay.packetsToServer(startNs);
         }
 
         @Override

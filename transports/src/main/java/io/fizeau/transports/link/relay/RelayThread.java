@@ -3,7 +3,11 @@ package io.fizeau.transports.link.relay;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.Blackout;
+import io.fizeau.transports.link.LinkPacket;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PlantedLoss;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -79,9 +83,10 @@ public final class RelayThread implements AutoCloseable {
         return new TransportException(RecoveryAction.FAIL_BENCHMARK, message, cause);
     }
 
-    /** Replaces the paths. Must be called from a task passed to {@link #call}. */
+    /** Replaces the paths, and clears the packet log. Must be called from a task passed to {@link #call}. */
     public void setPaths(final LinkPaths newPaths) {
         paths = newPaths;
+        forwarder.log().clear();
     }
 
     /** Returns the paths. Must be called from a task passed to {@link #call}. */
@@ -98,6 +103,19 @@ public final class RelayThread implements AutoCloseable {
             paths.toClient().blackout(nowNs, nowNs + durationNs);
             return new Blackout(nowNs, nowNs + durationNs);
         });
+    }
+
+    /** Implements {@link io.fizeau.transports.link.Link#plant}. */
+    public void plant(final PlantedLoss loss) {
+        call(() -> {
+            paths.toServer().plant(loss);
+            return loss;
+        });
+    }
+
+    /** Implements {@link io.fizeau.transports.link.Link#packetsToServer}. */
+    public List<LinkPacket> packetsToServer(final long startNs) {
+        return call(() -> forwarder.log().since(LinkDirection.TO_SERVER, startNs));
     }
 
     /** Returns the error that stopped forwarding, or an empty string. */
