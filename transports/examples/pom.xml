@@ -19,7 +19,6 @@
   <modules>
     <module>zeromq</module>
     <module>websocket</module>
-    <module>quic</module>
   </modules>
 
   <properties>

@@ -12,8 +12,8 @@
   </parent>
 
   <artifactId>fizeau-plugin-netty</artifactId>
-  <name>Fizeau plug-in for Netty and gRPC</name>
-  <description>The transports netty and grpc. Fizeau loads them from target/plugin, in their own class loader.</description>
+  <name>Fizeau plug-in for Netty, gRPC and QUIC</name>
+  <description>The transports netty, grpc and quic. Fizeau loads them from target/plugin, in their own class loader.</description>
 
   <properties>
     <netty.allowed>true</netty.allowed>
@@ -49,6 +49,12 @@
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- For KeyDirectory. -->
+    <dependency>
+      <groupId>io.fizeau</groupId>
+      <artifactId>fizeau-transports</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -89,6 +95,22 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-io_uring</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-classes-quic</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-native-quic</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-native-quic</artifactId>
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
     </dependency>

@@ -3,6 +3,7 @@ package io.fizeau.plugins.grpc;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.plugins.loop.ChannelListener;
 import io.fizeau.plugins.loop.LoopNode;
@@ -45,9 +46,8 @@ final class GrpcNode extends LoopNode {
     }
 
     @Override
-    protected void bind(
-            final InetSocketAddress address, final ChannelListener listener, final ConnectionHandler handler)
-            throws IOException {
+    protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) throws IOException {
+        final ChannelListener listener = new ChannelListener(this);
         final NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .directExecutor()
                 .bossEventLoopGroup(driver().eventLoop())
@@ -71,6 +71,7 @@ final class GrpcNode extends LoopNode {
             throw started.cause() instanceof IOException failure ? failure : new IOException(started.cause());
         }
         servers.add(server);
+        return listener.onBound();
     }
 
     @Override

@@ -21,7 +21,8 @@ public final class ChannelListener implements Listener {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile @Nullable Address address; // written once, after the bind
 
-    ChannelListener(final LoopNode node) {
+    /** Creates a listener whose channel is not yet bound. */
+    public ChannelListener(final LoopNode node) {
         this.node = node;
         this.channel = node.settings().io().newServerChannel();
     }
@@ -41,8 +42,10 @@ public final class ChannelListener implements Listener {
         rejectedCount.incrementAndGet();
     }
 
-    void onBound() {
+    /** Records the address of the bound channel, and returns this listener. */
+    public Listener onBound() {
         address = HostPort.of((InetSocketAddress) channel.localAddress());
+        return this;
     }
 
     @Override

@@ -1,18 +1,21 @@
 package io.fizeau.plugins.loop;
 
-import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.uring.IoUring;
+import io.netty.channel.uring.IoUringDatagramChannel;
 import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
@@ -45,6 +48,15 @@ public enum IoType {
         };
     }
 
+    /** Returns a new, unregistered UDP channel. */
+    public DatagramChannel newDatagramChannel() {
+        return switch (this) {
+            case NIO -> new NioDatagramChannel();
+            case EPOLL -> new EpollDatagramChannel();
+            case URING -> new IoUringDatagramChannel();
+        };
+    }
+
     /** Returns a factory of I/O handlers with Netty's default configuration. */
     IoHandlerFactory handlerFactory() {
         return switch (this) {
@@ -64,15 +76,6 @@ public enum IoType {
     }
 
     static Availability availability(final String name, final @Nullable Throwable failure) {
-        if (failure == null) {
-            return Availability.available();
-        }
-        Throwable rootCause = failure;
-        while (rootCause.getCause() != null) {
-            rootCause = rootCause.getCause();
-        }
-        final String reason =
-                TransportException.messageOf(rootCause).lines().findFirst().orElse("");
-        return Availability.unavailable(name + " is unavailable (" + reason + "); use io=nio");
+        return NativeLibrary.availability(name, failure, "use io=nio");
     }
 }

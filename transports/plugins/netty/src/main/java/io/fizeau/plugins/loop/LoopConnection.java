@@ -5,7 +5,10 @@ import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The base class of a connection on a Netty event loop. It implements batching, back pressure and flushing. A caller may
@@ -106,6 +109,16 @@ public abstract class LoopConnection extends CallbackConnection {
         int iterations = 0;
         while (iterations < MAX_CLOSE_ITERATIONS && driver.runIo()) {
             iterations++;
+        }
+    }
+
+    /** Makes a view cover a region of a buffer, without a copy. */
+    protected static void wrap(final UnsafeBuffer view, final ByteBuf buffer, final int index, final int length) {
+        if (buffer.hasMemoryAddress()) {
+            view.wrap(buffer.memoryAddress() + index, length);
+        } else {
+            final ByteBuffer region = buffer.nioBuffer(index, length);
+            view.wrap(region, region.position(), length);
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 public abstract class LoopNode extends CallbackNode {
     private final LoopSettings settings;
     private final LoopDriver driver;
-    private final List<ChannelListener> listeners = new CopyOnWriteArrayList<>();
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     /** Creates the event loop. In caller-driven mode, the calling thread becomes its owner. */
     protected LoopNode(final LoopSettings settings, final NodeContext context) {
@@ -47,9 +47,9 @@ public abstract class LoopNode extends CallbackNode {
     public final Listener listen(final Address address, final ConnectionHandler handler) {
         driver.checkThread();
         final InetSocketAddress localAddress = hostPort(address).resolve();
-        final ChannelListener listener = new ChannelListener(this);
+        final Listener listener;
         try {
-            bind(localAddress, listener, handler);
+            listener = bind(localAddress, handler);
         } catch (final IOException e) {
             throw new TransportException(
                     RecoveryAction.RETRY,
@@ -58,7 +58,6 @@ public abstract class LoopNode extends CallbackNode {
                             + "; choose another port, or 0",
                     e);
         }
-        listener.onBound();
         listeners.add(listener);
         return listener;
     }
@@ -72,12 +71,11 @@ public abstract class LoopNode extends CallbackNode {
     }
 
     /**
-     * Binds {@link ChannelListener#channel()} to an address, and blocks until it accepts connections.
+     * Binds a new listener to an address, and blocks until it accepts connections.
      *
      * @throws IOException if the address cannot be bound.
      */
-    protected abstract void bind(InetSocketAddress address, ChannelListener listener, ConnectionHandler handler)
-            throws IOException;
+    protected abstract Listener bind(InetSocketAddress address, ConnectionHandler handler) throws IOException;
 
     /** Registers a connection and starts to connect it, without blocking. */
     protected abstract Connection startConnect(HostPort address, ConnectionHandler handler);
@@ -103,7 +101,7 @@ public abstract class LoopNode extends CallbackNode {
     @Override
     protected final synchronized void closeLibrary() {
         if (!driver.eventLoop().isTerminated()) {
-            listeners.forEach(ChannelListener::close);
+            listeners.forEach(Listener::close);
             beforeLoopCloses();
             driver.close();
         }

@@ -43,12 +43,14 @@ public abstract class LoopTransport implements Transport {
     /** The kernel reports a closed or killed peer at once. This bound leaves room for a loaded host. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(5);
 
-    // Netty reads both properties when its classes initialise. A value from --jvm-args takes precedence.
+    // Netty reads these properties when its classes initialise. A value from --jvm-args takes precedence.
     static {
         // A fork's heap of 512 MiB would select the low-memory mode, which has no thread-local buffer caches.
         System.getProperties().putIfAbsent("io.netty.allocator.lowMemory", "false");
         // The leak detector samples stack traces, so its cost would depend on the depth of the harness's stack.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+        // Only channel IDs use it. A network namespace has no hardware address, for which Netty would log a warning.
+        System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:01");
     }
 
     /** Creates the transport. */
@@ -60,7 +62,7 @@ public abstract class LoopTransport implements Transport {
     }
 
     @Override
-    public final WireProtocol wireProtocol() {
+    public WireProtocol wireProtocol() {
         return WireProtocol.TCP;
     }
 
@@ -89,14 +91,14 @@ public abstract class LoopTransport implements Transport {
     }
 
     @Override
-    public final ThreadingSupport threadingSupport(final Settings settings) {
+    public ThreadingSupport threadingSupport(final Settings settings) {
         return settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN
                 ? new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER))
                 : ThreadingSupport.BOTH;
     }
 
     @Override
-    public final Availability availability(final Settings settings) {
+    public Availability availability(final Settings settings) {
         return settings.isExplicit(IO) ? settings.get(IO).availability() : Availability.available();
     }
 

@@ -19,7 +19,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
-import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -158,16 +157,6 @@ final class NettyConnection extends LoopConnection {
     @Override
     protected void resumeReading() {
         channel.config().setAutoRead(true);
-    }
-
-    /** Makes a view cover a region of a buffer, without a copy. */
-    private static void wrap(final UnsafeBuffer view, final ByteBuf buffer, final int index, final int length) {
-        if (buffer.hasMemoryAddress()) {
-            view.wrap(buffer.memoryAddress() + index, length);
-        } else {
-            final ByteBuffer region = buffer.nioBuffer(index, length);
-            view.wrap(region, region.position(), length);
-        }
     }
 
     /** The last handler of the pipeline. Confined to the event loop. */

@@ -4,6 +4,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.plugins.loop.ChannelListener;
 import io.fizeau.plugins.loop.LoopNode;
@@ -25,9 +26,8 @@ final class NettyNode extends LoopNode {
     }
 
     @Override
-    protected void bind(
-            final InetSocketAddress address, final ChannelListener listener, final ConnectionHandler handler)
-            throws IOException {
+    protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) throws IOException {
+        final ChannelListener listener = new ChannelListener(this);
         final ChannelFactory<ServerChannel> channelFactory = listener::channel;
         final ChannelFuture bound = new ServerBootstrap()
                 .group(driver().eventLoop())
@@ -45,6 +45,7 @@ final class NettyNode extends LoopNode {
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause());
         }
+        return listener.onBound();
     }
 
     @Override

@@ -1,0 +1,106 @@
+package io.fizeau.plugins.quic;
+
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.plugins.loop.LoopTransport;
+import io.fizeau.plugins.loop.NativeLibrary;
+import io.fizeau.transports.keys.KeyDirectory;
+import io.netty.handler.codec.quic.Quic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Length-prefixed messages over QUIC (RFC 9000). One stream delivers them in order. With several streams, consecutive
+ * messages take different streams, so a lost packet delays only the later messages of its own stream. Stateless.
+ */
+public final class QuicTransport extends LoopTransport {
+    private static final Option<Integer> STREAMS = Option.integer(
+            "streams",
+            1,
+            1,
+            128,
+            "the number of independent streams that messages or batches take in turn; only 1 keeps their order; must match the peer");
+    private static final Option<Duration> LIVENESS =
+            StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofHours(1));
+
+    /** Creates the transport. Called by the service loader. */
+    public QuicTransport() {}
+
+    @Override
+    public String name() {
+        return "quic";
+    }
+
+    @Override
+    public String description() {
+        return "QUIC over Netty and quiche: one ordered stream, or independent ones with streams=N";
+    }
+
+    @Override
+    public List<Option<?>> options() {
+        final List<Option<?>> options = new ArrayList<>(List.of(STREAMS));
+        options.addAll(super.options());
+        options.addAll(List.of(LIVENESS, KeyDirectory.KEYS));
+        return List.copyOf(options);
+    }
+
+    @Override
+    public WireProtocol wireProtocol() {
+        return WireProtocol.UDP;
+    }
+
+    @Override
+    public Guarantees guarantees(final Settings settings) {
+        final Guarantees common = super.guarantees(settings);
+        final Set<Guarantee> guarantees = EnumSet.of(Guarantee.DUPLEX, Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED);
+        for (final Guarantee guarantee : Guarantee.values()) {
+            if (common.has(guarantee) && (guarantee != Guarantee.ORDERED || settings.get(STREAMS) == 1)) {
+                guarantees.add(guarantee);
+            }
+        }
+        return Guarantees.connected(
+                common.maxMessageBytes(), settings.get(LIVENESS).toNanos(), guarantees.toArray(Guarantee[]::new));
+    }
+
+    @Override
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER));
+    }
+
+    @Override
+    public Availability availability(final Settings settings) {
+        for (final Availability part : List.of(
+                NativeLibrary.availability(
+                        "Netty's native QUIC library",
+                        Quic.unavailabilityCause(),
+                        "it needs Linux with glibc, on x86-64 or ARM64"),
+                super.availability(settings))) {
+            if (!part.isAvailable()) {
+                return part;
+            }
+        }
+        return KeyDirectory.availability(settings);
+    }
+
+    @Override
+    public Node open(final Settings settings, final NodeContext context) {
+        return new QuicNode(
+                loopSettings(settings),
+                settings.get(STREAMS),
+                settings.get(LIVENESS),
+                KeyDirectory.openOrCreate(settings),
+                context);
+    }
+}

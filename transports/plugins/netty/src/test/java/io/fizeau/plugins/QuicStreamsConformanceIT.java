@@ -1,0 +1,12 @@
+package io.fizeau.plugins;
+
+import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
+
+@Tag("full")
+final class QuicStreamsConformanceIT extends TransportConformance {
+    @Override
+    protected String spec() {
+        return "quic?streams=8&liveness=2s";
+    }
+}
