@@ -21,7 +21,21 @@ perSuite:
     rounds: 4
     warmup: 4s # most of the JDK's TLS code is not yet compiled after one second
 
-  # A fork of less than 5 s sees too few losses. TCP gets Linux's default settings, whatever the host uses.
+  # Over a link, TCP gets Linux's default settings, whatever the host uses.
+  recovery: # stop-and-wait cannot sustain the rate
+    transports: [tcp-nio, aeron-udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]
+    # A row is invalid if the emulator lags by 10% of the delay, and CPU steal time has caused lags of 0.6 ms.
+    impair: delay=10ms
+    rounds: 4
+    jmh: -w 100ms -r 1s -p congestion=cubic -p rtoMin=200ms # -w turns off the adaptive warm-up
+    perLink: # the first of these link emulators that this host has
+      tun: {}
+      udp-proxy: {transports: [arq-go-back-n, arq-selective, arq-nak, arq-fec]}
+  competing:
+    transports: [tcp-nio, aeron-udp, 'aeron-udp?windowBytes=128k', 'aeron-udp?windowBytes=128k&cc=cubic']
+    impair: delay=10ms:rate=20mbit:queue=50k # the queue holds one bandwidth-delay product
+    rounds: 4
+    jmh: -w 2s -r 8s -p congestion=cubic -p rtoMin=200ms
   losses:
     impair: loss=1%:delay=10ms
     rounds: 4

@@ -3,6 +3,7 @@ package io.fizeau.bench.jmh;
 import io.fizeau.bench.common.latency.Disturbance;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.protocol.AtomicFile;
+import io.fizeau.results.run.SequenceEvent;
 import io.fizeau.results.run.TimelineBin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import org.HdrHistogram.HistogramLogWriter;
 
 /**
  * Writes a fork's histograms to {@code PREFIX-LABEL.hlog}, in HdrHistogram's log format with one interval per
- * measurement iteration, and its latency over time to {@code PREFIX-timeline.csv}. The benchmark and its parameters are
+ * measurement iteration, and its latency over time to {@code PREFIX-timeline.csv}. {@code PREFIX-sequence.csv} has the last iteration's recovery. The benchmark and its parameters are
  * in each log's header comment. Files are replaced atomically after each iteration. Not thread-safe.
  *
  * <p>If a write fails, all of the fork's files are deleted and the error is printed to JMH's log. JMH's results are
@@ -71,6 +72,7 @@ final class HistogramLogs {
                 AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms));
             }
             addTimeline(metrics, disturbances);
+            writeSequence(metrics.sequence());
         } catch (final IOException e) {
             hasFailed = true;
             intervals.keySet().forEach(label -> deleteIncomplete(logFile(label)));
@@ -103,6 +105,16 @@ final class HistogramLogs {
             Timelines.of(latencies.timeline(), disturbances, System.currentTimeMillis() * 1_000_000 - System.nanoTime())
                     .forEach(bin -> timelineCsv.append(bin.csvLine()).append('\n'));
             AtomicFile.write(timelineFile(), timelineCsv.toString().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private void writeSequence(final List<SequenceEvent> events) throws IOException {
+        if (!events.isEmpty()) {
+            final StringBuilder csv = new StringBuilder(SequenceEvent.CSV_HEADER + '\n');
+            events.forEach(event -> csv.append(event.csvLine()).append('\n'));
+            AtomicFile.write(
+                    directory.resolve(prefix + '-' + SequenceEvent.FILE_SUFFIX),
+                    csv.toString().getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -3,6 +3,7 @@ package io.fizeau.bench.jmh;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.OpenLoopCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
+import io.fizeau.results.run.SequenceEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,9 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param distributions the latency distributions by label, in display order.
  * @param counts the message counters; {@link OpenLoopCounts#NONE} for a closed loop, which cannot lose messages.
  * @param scalars the scalar metrics, such as the cost per message and protocol counters.
+ * @param sequence the packets and responses around one loss; usually empty.
  */
 public record IterationMetrics(
-        Map<String, LatencyDistribution> distributions, OpenLoopCounts counts, List<SecondaryMetric> scalars) {
+        Map<String, LatencyDistribution> distributions,
+        OpenLoopCounts counts,
+        List<SecondaryMetric> scalars,
+        List<SequenceEvent> sequence) {
     /** The label of the response time: from the intended send time to the response. */
     public static final String RESPONSE = "response";
 
@@ -57,7 +62,7 @@ public record IterationMetrics(
     public IterationMetrics with(final List<SecondaryMetric> additionalScalars) {
         final List<SecondaryMetric> allScalars = new ArrayList<>(scalars);
         allScalars.addAll(additionalScalars);
-        return new IterationMetrics(distributions, counts, allScalars);
+        return new IterationMetrics(distributions, counts, allScalars, sequence);
     }
 
     /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
@@ -67,12 +72,17 @@ public record IterationMetrics(
         }
         final Map<String, LatencyDistribution> allDistributions = new LinkedHashMap<>(distributions);
         allDistributions.put(label, distribution);
-        return new IterationMetrics(allDistributions, counts, scalars);
+        return new IterationMetrics(allDistributions, counts, scalars, sequence);
     }
 
     /** Returns a copy with other message counters. */
     public IterationMetrics withCounts(final OpenLoopCounts newCounts) {
-        return new IterationMetrics(distributions, newCounts, scalars);
+        return new IterationMetrics(distributions, newCounts, scalars, sequence);
+    }
+
+    /** Returns a copy with the events of a time-sequence chart. */
+    public IterationMetrics withSequence(final List<SequenceEvent> events) {
+        return new IterationMetrics(distributions, counts, scalars, events);
     }
 
     /** Returns the metrics of an open loop. */
@@ -83,7 +93,7 @@ public record IterationMetrics(
         distributions.put(SCHEDULE_LAG, report.scheduleLag());
         distributions.put(SEND_LAG, report.sendLag());
         distributions.put(FLIGHT, report.flightTime());
-        return new IterationMetrics(distributions, report.counts(), costMetrics);
+        return new IterationMetrics(distributions, report.counts(), costMetrics, List.of());
     }
 
     /**
@@ -94,12 +104,15 @@ public record IterationMetrics(
     public static IterationMetrics ofClosedLoop(
             final LatencyDistribution service, final List<SecondaryMetric> costMetrics) {
         return new IterationMetrics(
-                service.count() == 0 ? Map.of() : Map.of(SERVICE, service), OpenLoopCounts.NONE, costMetrics);
+                service.count() == 0 ? Map.of() : Map.of(SERVICE, service),
+                OpenLoopCounts.NONE,
+                costMetrics,
+                List.of());
     }
 
     /** Returns the metrics of a load that records no latencies. */
     public static IterationMetrics ofCostMetrics(final List<SecondaryMetric> costMetrics) {
-        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics);
+        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics, List.of());
     }
 
     /** Publishes these as the metrics of the iteration that has just ended. */

@@ -1,17 +1,14 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.counters.ProtocolCounts;
-import io.fizeau.bench.fork.fixture.AdaptiveSendWindow;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.ModelMetrics;
-import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.bench.protocol.MessageCheck;
-import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
-import java.util.Locale;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
@@ -21,6 +18,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Measures goodput and wire overhead over an impaired link.
@@ -37,69 +36,46 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)
 @Measurement(iterations = 2, time = 5)
-public class GoodputBenchmark extends ImpairedLoopState {
-    private static final int VERIFIED_MESSAGES = 4;
-    private static final double BITS_PER_BYTE = 8;
-    /** Converts bits per nanosecond (Gbit/s) to Mbit/s. */
-    private static final double MBIT_PER_GBIT = 1_000;
+public class GoodputBenchmark extends BulkStreamState {
+    /** Each loss starts a new cycle of the congestion window. The mean of this many cycles is within about 10%. */
+    private static final int MIN_LOSS_EVENTS = 30;
 
-    /** The length of each message in bytes, header included. */
-    @Param("8192")
-    public int messageBytes;
+    private static final double PACKET_PAYLOAD_BYTES = 1448;
 
-    /** The send mode: each or batched. */
-    @Param("batched")
-    public String sends;
-
-    /** The maximum number of bytes in flight: a number, or auto to adapt to the measured rate. */
-    @Param(AdaptiveSendWindow.AUTO)
-    public String windowBytes;
-
-    private CreditBasedStream stream;
-    private AdaptiveSendWindow window;
-    private long startNs;
-    private long lastAckNs;
-    private long acknowledgedCount;
+    /** How much longer than JMH's time an iteration may run, to meet enough losses. */
+    @Param(IterationExtension.DEFAULT_LIMIT)
+    public String maxExtension;
 
     /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        window = AdaptiveSendWindow.parse(windowBytes, messageBytes);
-        open(impairedSettings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes), () -> {
-            stream = fixture.connectStream();
-            stream.limitWindow(window.maxInFlight());
-        });
-    }
-
-    @Override
-    void verify() {
-        stream.verify(VERIFIED_MESSAGES);
+        openStream();
     }
 
     /** Resets the counters. */
     @Setup(Level.Iteration)
     public void beginIteration() {
-        fixture.warmUpInOnePhase(
-                () -> {
-                    stream.begin(MessageCheck.SEQUENCE);
-                    window.begin(System.nanoTime());
-                },
-                this::oneWay,
-                stream::endPhase);
-        stream.begin(MessageCheck.SEQUENCE);
+        beginPhase();
         fixture.protocolCounters().begin();
         fixture.beginIteration();
-        startNs = System.nanoTime();
-        lastAckNs = startNs;
-        acknowledgedCount = 0;
-        window.begin(startNs);
+        startStream();
     }
 
-    /** Waits for in-flight messages. Fails if a message was invalid, or a reliable transport lost one. */
+    /**
+     * Goes on until the data sent should have met enough random losses, and waits for in-flight messages. Fails if a message
+     * was invalid, or a reliable transport lost one.
+     */
     @TearDown(Level.Iteration)
-    public void endIteration() {
-        final double goodput =
-                acknowledgedCount * messageBytes * BITS_PER_BYTE * MBIT_PER_GBIT / Math.max(1, lastAckNs - startNs);
+    public void endIteration(final IterationParams iteration) {
+        final double lossEventRate =
+                ModelMetrics.lossEventRate(Impairment.parse(impair).toServer().loss());
+        if (iteration.getType() == IterationType.MEASUREMENT && lossEventRate > 0) {
+            IterationExtension.run(
+                    maxExtension,
+                    this::advance,
+                    () -> acknowledgedBytes() / PACKET_PAYLOAD_BYTES * lossEventRate >= MIN_LOSS_EVENTS);
+        }
+        final double goodput = goodputMbit();
         final int inFlight = stream.window();
         final PhaseCounts counts = stream.endPhase();
         fixture.stopMeter();
@@ -126,9 +102,6 @@ public class GoodputBenchmark extends ImpairedLoopState {
     /** Sends until one more message is acknowledged. Returns the number received in this iteration. */
     @Benchmark
     public long oneWay() {
-        acknowledgedCount = stream.advance(1);
-        lastAckNs = System.nanoTime();
-        stream.limitWindow(window.update(lastAckNs, acknowledgedCount));
-        return acknowledgedCount;
+        return advance();
     }
 }

@@ -3,8 +3,7 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
-import io.fizeau.bench.fork.fixture.LossAffectedEstimate;
-import io.fizeau.bench.fork.fixture.ModelMetrics;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.fixture.TrialSettings;
@@ -14,11 +13,11 @@ import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
 import io.fizeau.bench.jmh.IterationMetrics;
-import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.settings.SendMode;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleToLongFunction;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -32,19 +31,20 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Measures latency under packet loss, and the additional latency of loss-affected messages.
+ * Measures latency under random packet loss, which includes the effects of congestion control.
  *
  * <p>{@link #offered} is the open loop of {@link OpenLoopBenchmark} over an impaired link. Latency counts from the
  * intended send time, so it includes head-of-line blocking. {@link #closed} is a closed loop with one message in
  * flight: no later packet reveals a loss, so recovery depends on the RTO. The baseline of each is the same
  * configuration with {@code loss} 0.
  *
- * <p>Secondary results: the percentiles of all messages; {@code affected.estimated}, the estimated percentiles of
- * loss-affected messages ({@link LossAffectedEstimate}); the protocol counters
- * ({@link io.fizeau.bench.fork.counters.TransportCounters}); and the model predictions {@code model:*}
- * ({@link ModelMetrics}).
+ * <p>Secondary results: the percentiles of all messages, and the protocol counters
+ * ({@link io.fizeau.bench.fork.counters.TransportCounters}). An iteration goes on until enough separate losses lie beyond
+ * its p99.
  */
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 2, time = 5)
@@ -53,6 +53,11 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
      * The number of messages whose full payload is verified. It is small because each may take a second at 20% loss.
      */
     private static final int VERIFIED_MESSAGES = 10;
+
+    /** The episodes beyond p99 that end an iteration. The margin covers the messages that are still in flight. */
+    static final int TAIL_EPISODES = LatencyDistribution.MIN_TAIL_COUNT + 2;
+
+    private static final double TAIL_PERCENTILE = 99;
 
     /** The messages of both loops. */
     @State(Scope.Thread)
@@ -68,6 +73,21 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         /** The content hash of the samples that fill the messages; set by --payload. */
         @Param(Workload.RANDOM_PAYLOAD)
         public String payload;
+
+        /** How much longer than JMH's time an iteration may run, to meet enough losses. */
+        @Param(IterationExtension.DEFAULT_LIMIT)
+        public String maxExtension;
+
+        /** Continues a measurement iteration. A trace is not continued, because it sets the length. */
+        final void extend(
+                final IterationParams iteration, final Runnable operation, final DoubleToLongFunction episodes) {
+            if (iteration.getType() == IterationType.MEASUREMENT
+                    && TrialImpairment.parse(impair, congestion, rtoMin).hasRandomLoss()
+                    && fixture.workload().trace().isEmpty()) {
+                IterationExtension.run(
+                        maxExtension, operation, () -> episodes.applyAsLong(TAIL_PERCENTILE) >= TAIL_EPISODES);
+            }
+        }
 
         final TrialSettings trialSettings(final String spec) {
             return impairedSettings(spec, SendMode.EACH, messageBytes)
@@ -104,7 +124,6 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public long seed;
 
         private OpenLoop loop;
-        private double sendIntervalNs;
 
         /**
          * Opens client and server, and verifies the full payload of a few messages.
@@ -115,11 +134,11 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public void open(final BenchmarkParams params) {
             final OpenLoopParams openLoopParams =
                     OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed);
-            sendIntervalNs =
-                    TimeUnit.SECONDS.toNanos(1) / openLoopParams.arrivals().ratePerSecond();
             open(trialSettings(openLoopParams.specFor(transport)), () -> {
                 loop = fixture.connectOpenLoop(openLoopParams);
-                loop.reserve(OpenLoopParams.maxIterationSeconds(params));
+                loop.reserve(OpenLoopParams.maxIterationSeconds(params)
+                        + IterationExtension.limit(Map.of(IterationExtension.PARAM, maxExtension))
+                                .toSeconds());
             });
         }
 
@@ -138,7 +157,8 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
 
         /** Waits for in-flight messages and publishes the metrics. */
         @TearDown(Level.Iteration)
-        public void endIteration() {
+        public void endIteration(final IterationParams iteration) {
+            extend(iteration, loop::sendNext, loop::tailEpisodes);
             loop.finish();
             fixture.stopMeter();
             final PhaseReport report = loop.report();
@@ -148,9 +168,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                     WorkloadMetrics.addTo(
                             IterationMetrics.ofOpenLoop(
                                     report, fixture.costMetrics(sentCount, loop.usefulPollFraction())),
-                            loop),
-                    report.responseTime(),
-                    sendIntervalNs);
+                            loop));
         }
     }
 
@@ -183,7 +201,8 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
 
         /** Publishes the metrics. Fails if either side received an invalid message. */
         @TearDown(Level.Iteration)
-        public void endIteration() {
+        public void endIteration(final IterationParams iteration) {
+            extend(iteration, loop::recordedRoundTrip, loop::tailEpisodes);
             final PhaseCounts counts = loop.endPhase();
             fixture.stopMeter();
             final LatencyDistribution serviceTimes = loop.drainServiceTimes();
@@ -192,9 +211,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                     WorkloadMetrics.addTo(
                             IterationMetrics.ofClosedLoop(
                                     serviceTimes, fixture.costMetrics(counts.received(), loop.usefulPollFraction())),
-                            loop),
-                    serviceTimes,
-                    Double.POSITIVE_INFINITY);
+                            loop));
         }
     }
 
@@ -204,35 +221,9 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         fixture.beginIteration();
     }
 
-    /**
-     * Publishes an iteration's metrics, with protocol counters, model predictions and loss-affected latencies.
-     *
-     * @param latencies the latencies of all messages.
-     * @param sendIntervalNs the interval between sends; infinite for a closed loop.
-     */
-    private static void publishMetrics(
-            final BenchmarkFixture fixture,
-            final IterationMetrics metrics,
-            final LatencyDistribution latencies,
-            final double sendIntervalNs) {
-        final TrialImpairment impairment = fixture.impairment();
-        final List<SecondaryMetric> modelMetrics =
-                ModelMetrics.recovery(fixture.protocolCounters().protocol(), impairment, sendIntervalNs);
-        // For a closed loop, the only model prediction is the RTO.
-        final double rtoMs = Double.isInfinite(sendIntervalNs) && !modelMetrics.isEmpty()
-                ? modelMetrics.get(0).value()
-                : 0;
-        // The models assume equal messages at a constant interval. The estimate would count large messages, and those
-        // that queue in a burst, as loss-affected.
-        final Workload workload = fixture.workload();
-        final boolean isEstimated =
-                workload.hasConstantSizes() && workload.trace().isEmpty();
-        final IterationMetrics combinedMetrics = metrics.with(
-                        fixture.protocolCounters().end().metrics())
-                .with(workload.sizes().isEmpty() ? modelMetrics : List.of());
-        final LossAffectedEstimate estimate =
-                LossAffectedEstimate.of(latencies, impairment, rtoMs * TimeUnit.MILLISECONDS.toNanos(1));
-        (isEstimated ? estimate.addTo(combinedMetrics) : combinedMetrics).publish();
+    /** Publishes an iteration's metrics, with the protocol counters. */
+    private static void publishMetrics(final BenchmarkFixture fixture, final IterationMetrics metrics) {
+        metrics.with(fixture.protocolCounters().end().metrics()).publish();
         fixture.endIteration();
     }
 

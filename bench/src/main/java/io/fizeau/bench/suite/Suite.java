@@ -3,9 +3,12 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.SliceableTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.link.LinkKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +56,21 @@ public class Suite {
         return false;
     }
 
+    /** Returns whether an emulator has all that the suite asks of its link. */
+    public boolean supportsLink(final LinkKind link) {
+        return true;
+    }
+
+    /** Returns whether a fork reports its costs per message, which {@code --flamegraph} explains. */
+    public boolean countsMessageCosts() {
+        return true;
+    }
+
+    /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */
+    public Duration minIterationTime(final Map<String, String> params) {
+        return Duration.ZERO;
+    }
+
     /** Returns the layers under test. A transport whose spec names none gets one row for each. */
     public List<String> layers() {
         return List.of();
@@ -77,6 +95,11 @@ public class Suite {
     /** Returns the {@link #unmetRequirement} of a suite that a lost message would stall. */
     protected static Optional<String> requireReliable(final ConfiguredTransport transport) {
         return transport.guarantees().has(Guarantee.RELIABLE) ? Optional.empty() : Optional.of("guaranteed delivery");
+    }
+
+    /** Returns the {@link #unmetRequirement} of a one-way stream, whose server takes an overtaken message for a lost one. */
+    protected static Optional<String> requireOrderIfReliable(final ConfiguredTransport transport) {
+        return CreditBasedStream.supports(transport.guarantees()) ? Optional.empty() : Optional.of("in-order delivery");
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
@@ -7,8 +9,13 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.link.impair.Impairment;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The suites that measure the latency, throughput, loss recovery and security overhead of transports. */
 public final class TransportSuites implements SuiteProvider {
@@ -52,6 +59,9 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of(Metrics.MISSING))
                     .build());
 
+    /** One planted loss at a time. */
+    public static final Suite RECOVERY = new RecoverySuite();
+
     private static final Suite BATCHED = new SlicedSuite(SuiteDescriptor.builder(
                     "batch", "RoundTripBenchmark.closedBatch", "Batched round trips")
             .primary(Metrics.TIME)
@@ -59,7 +69,7 @@ public final class TransportSuites implements SuiteProvider {
             .build());
 
     private static final Suite ONE_WAY =
-            new SlicedSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
+            new StreamSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
                     .primary(Metrics.THROUGHPUT)
                     .table(
                             "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload.",
@@ -83,7 +93,7 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of("spurious", Metric.descriptive("goodput:spurious", "#")))
                     .build(),
             LinkUse.REQUIRED,
-            false);
+            Suite::requireOrderIfReliable);
 
     private static final Suite BLACKOUT = new LinkSuite(
             SuiteDescriptor.builder("blackout", "BlackoutBenchmark", "Blackout")
@@ -95,7 +105,7 @@ public final class TransportSuites implements SuiteProvider {
                             RETRANSMISSIONS)
                     .build(),
             LinkUse.CONTROLLED,
-            false);
+            any -> Optional.empty());
 
     private static final Suite SECURE_ROUND_TRIP =
             new SlicedSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.closed", "Security, round trip")
@@ -106,7 +116,7 @@ public final class TransportSuites implements SuiteProvider {
                     .build());
 
     private static final Suite SECURE_ONE_WAY =
-            new SlicedSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
+            new StreamSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
                     .primary(Metrics.THROUGHPUT)
                     .table(SECURITY_LEGEND, SuiteColumn.of(Metrics.BANDWIDTH), BATCH, SuiteColumn.ALLOCATION)
@@ -126,9 +136,11 @@ public final class TransportSuites implements SuiteProvider {
                 handWritten("closed", "Hand-written round trip", Metrics.P50, Metrics.P99),
                 handWritten("closedBatch", "Hand-written batched round trips", Metrics.TIME),
                 handWritten("oneWay", "Hand-written throughput", Metrics.THROUGHPUT),
-                lossRecovery("LossRecoveryBenchmark.offered", "Loss recovery, open loop", LoadModel.OPEN),
-                lossRecovery("LossRecoveryBenchmark.closed", "Loss recovery, closed loop", LoadModel.CLOSED),
+                RECOVERY,
+                randomLoss("LossRecoveryBenchmark.offered", "Random loss, open loop", LoadModel.OPEN),
+                randomLoss("LossRecoveryBenchmark.closed", "Random loss, closed loop", LoadModel.CLOSED),
                 GOODPUT,
+                new CompetingSuite(),
                 BLACKOUT,
                 SECURE_ROUND_TRIP,
                 SECURE_ONE_WAY);
@@ -141,32 +153,37 @@ public final class TransportSuites implements SuiteProvider {
                 .build());
     }
 
-    private static Suite lossRecovery(final String benchmark, final String title, final LoadModel loadModel) {
+    private static Suite randomLoss(final String benchmark, final String title, final LoadModel loadModel) {
         final SuiteDescriptor descriptor = SuiteDescriptor.builder("losses", benchmark, title)
                 .messageLatency()
                 .loop(loadModel)
                 .compares(SuiteDescriptor.TRANSPORT, TCP_SETTINGS)
                 .primary(Metrics.P99, Metrics.P50)
                 .table(
-                        "Loss recovery: affected: the fraction of loss-affected messages, estimated as those slower than the median by"
-                                + " half an RTT (closed loop: half of the model); delay: their extra latency; model: the"
-                                + " delay of one loss that sack, nak, rto or tail recovers; /model: delay p50 over model.",
+                        "Random loss: the latency of all messages, with the effects of congestion control.",
                         SuiteColumn.of(Metrics.P50),
                         SuiteColumn.of(Metrics.P99),
                         SuiteColumn.of(Metrics.MAX),
-                        SuiteColumn.of("affected", Metrics.fraction("affected.estimated:fraction")),
-                        SuiteColumn.of(
-                                "delay p50/p99",
-                                Metrics.percentile("affected.estimated:p50"),
-                                Metrics.percentile("affected.estimated:p99")),
-                        SuiteColumn.of("model", Metrics.MODEL_DELAY),
-                        MODEL_RATIO,
                         RETRANSMISSIONS)
                 .build();
-        return new LinkSuite(descriptor, LinkUse.REQUIRED, loadModel == LoadModel.CLOSED);
+        return new LinkSuite(
+                descriptor,
+                LinkUse.REQUIRED,
+                loadModel == LoadModel.CLOSED ? Suite::requireReliable : any -> Optional.empty()) {
+            /** A loss delays the messages of about one RTT, and only every hundredth message lies beyond p99. */
+            @Override
+            public Duration minIterationTime(final Map<String, String> params) {
+                final TrialImpairment impairment = TrialImpairment.of(params, Impairment.NONE);
+                final Duration time =
+                        Duration.ofNanos(100L * LossRecoveryBenchmark.TAIL_EPISODES * impairment.roundTripNs());
+                return impairment.hasRandomLoss()
+                        ? Collections.min(List.of(time, IterationExtension.limit(params)))
+                        : Duration.ZERO;
+            }
+        };
     }
 
-    private static final class SlicedSuite extends Suite {
+    private static class SlicedSuite extends Suite {
 
         SlicedSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
@@ -178,15 +195,30 @@ public final class TransportSuites implements SuiteProvider {
         }
     }
 
-    private static final class LinkSuite extends Suite {
+    private static final class StreamSuite extends SlicedSuite {
+
+        StreamSuite(final SuiteDescriptor descriptor) {
+            super(descriptor);
+        }
+
+        @Override
+        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+            return requireOrderIfReliable(transport);
+        }
+    }
+
+    private static class LinkSuite extends Suite {
 
         private final LinkUse linkUse;
-        private final boolean needsDelivery;
+        private final Function<ConfiguredTransport, Optional<String>> requirement;
 
-        LinkSuite(final SuiteDescriptor descriptor, final LinkUse linkUse, final boolean needsDelivery) {
+        LinkSuite(
+                final SuiteDescriptor descriptor,
+                final LinkUse linkUse,
+                final Function<ConfiguredTransport, Optional<String>> requirement) {
             super(descriptor);
             this.linkUse = linkUse;
-            this.needsDelivery = needsDelivery;
+            this.requirement = requirement;
         }
 
         @Override
@@ -196,7 +228,7 @@ public final class TransportSuites implements SuiteProvider {
 
         @Override
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-            return needsDelivery ? requireReliable(transport) : Optional.empty();
+            return requirement.apply(transport);
         }
     }
 }

@@ -22,7 +22,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 class AllocationIT {
     /** These need a link or a cluster, allocate by design (connections), or do not report allocation. */
     private static final Pattern EXCLUDED = Pattern.compile(
-            "Blackout|Compression|Failover|Consensus|setUp|handshakes|Balancing|Caching|Baseline|Layer|Recording");
+            "PlantedLoss|Competing|Blackout|Compression|Failover|Consensus|setUp|handshakes|Balancing|Caching|Baseline|Layer|Recording");
 
     private static final int BYTES = 1_024;
 

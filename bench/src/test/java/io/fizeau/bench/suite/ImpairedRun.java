@@ -6,6 +6,7 @@ import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.namespace.ProcNet;
 import java.time.Duration;
 import java.util.List;
 import org.openjdk.jmh.results.RunResult;
@@ -27,7 +28,7 @@ final class ImpairedRun {
      * Runs the benchmark.
      *
      * @param args the link type, the benchmark, the notes file, the iteration time in ms, then parameters as
-     *     name=value.
+     *     name=value, and sysctls of the namespace as ipv4/name=value.
      */
     public static void main(final String[] args) throws RunnerException {
         final ChainedOptionsBuilder options = new OptionsBuilder()
@@ -45,6 +46,12 @@ final class ImpairedRun {
         for (int i = 4; i < args.length; i++) {
             final String name = args[i].substring(0, args[i].indexOf('='));
             final String value = args[i].substring(name.length() + 1);
+            if (name.startsWith("ipv4/")) {
+                if (!ProcNet.setSysctl(name, value)) {
+                    throw new IllegalStateException("cannot set " + args[i]);
+                }
+                continue;
+            }
             options.param(name, value);
             impairment = name.equals("impair") ? Impairment.parse(value) : impairment;
             congestion = name.equals("congestion") && !value.equals("host") ? value : congestion;

@@ -10,6 +10,33 @@ import org.junit.jupiter.api.Test;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 class ImpairedSuitesIT extends ImpairedJmhRuns {
+    private static final String NO_EXTENSION = "maxExtension=0s";
+
+    @Test
+    void shouldGoOnUntilEnoughLossesLieBeyondP99() throws Exception {
+        run("LossRecoveryBenchmark.closed", 100, "transport=arq-selective", "impair=loss=2%:delay=1ms:seed=42");
+
+        assertThat(linkLosses()).isGreaterThan(LossRecoveryBenchmark.TAIL_EPISODES);
+        assertThat(rows.get("service:p99"))
+                .as("reported only if ten episodes support it")
+                .isPositive();
+    }
+
+    @Tag("alone")
+    @Test
+    void shouldShareABottleneckAboutEquallyBetweenTwoCubicFlows() throws Exception {
+        run(
+                "CompetingBenchmark",
+                12_000,
+                "transport=tcp-nio",
+                "impair=delay=5ms:rate=20mbit:queue=50k",
+                "congestion=cubic");
+
+        assertThat(rows.get("competing:share")).isBetween(0.4, 0.6);
+        assertThat(rows.get("goodput") + rows.get("competing:goodput")).isBetween(17.0, 20.0);
+        // CUBIC keeps the queue, which holds 20.5 ms, more than half full.
+        assertThat(rows.get("competing:queueingDelay")).isBetween(10e6, 20.5e6);
+    }
 
     @Test
     void shouldMeasureTcpLossRecovery() throws Exception {
@@ -19,13 +46,12 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
                 "transport=tcp-nio",
                 "impair=loss=5%:delay=1ms:seed=42",
                 "congestion=cubic",
-                "rate=500");
+                "rate=500",
+                NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
         assertThat(rows.get("tcp:RetransSegs")).isPositive();
-        assertThat(rows).containsKeys("response:p50", "affected.estimated", "tcpinfo.client:rtt", "model:extra.sack");
-        assertThat(rows.get("affected.estimated:count")).isPositive();
-        assertThat(rows.get("affected.estimated:fraction")).isBetween(0.001, 0.9);
+        assertThat(rows).containsKeys("response:p50", "tcpinfo.client:rtt");
         assertThat(rows.get("messages:lost")).as("TCP recovers all losses").isZero();
         assertThat(rows.get("response:p50")).isGreaterThan(2e6);
         assertThat(note("tcpCongestion")).isEqualTo("cubic");
@@ -37,29 +63,38 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Tag("alone")
     @Test
     void shouldMeasureAeronLossRecovery() throws Exception {
-        run("LossRecoveryBenchmark.closed", 2_000, "transport=aeron-udp", "impair=loss=5%:delay=1ms:seed=42");
+        run(
+                "LossRecoveryBenchmark.closed",
+                2_000,
+                "transport=aeron-udp",
+                "impair=loss=5%:delay=1ms:seed=42",
+                NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
         assertThat(rows.get("aeron.client:retransmits") + rows.get("aeron.server:retransmits"))
                 .isPositive();
         assertThat(rows.get("aeron.client:naksSent") + rows.get("aeron.server:naksSent"))
                 .isPositive();
-        assertThat(rows).containsKeys("service:p50", "affected.estimated:count", "model:extra.tail");
+        assertThat(rows).containsKeys("service:p50");
         assertThat(rows).doesNotContainKey("tcp:RetransSegs");
         assertThat(note("clientSettings")).contains("windowBytes=131072");
         assertThat(note("serverSettings")).contains("windowBytes=131072");
     }
 
     @Test
-    void shouldReportArqCountersAndLossAffectedMessages() throws Exception {
-        run("LossRecoveryBenchmark.offered", 2_000, "transport=arq-selective", "impair=loss=5%:delay=1ms:seed=42");
+    void shouldReportArqCounters() throws Exception {
+        run(
+                "LossRecoveryBenchmark.offered",
+                2_000,
+                "transport=arq-selective",
+                "impair=loss=5%:delay=1ms:seed=42",
+                NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
         assertThat(rows.get("messages:lost")).isZero();
         assertThat(rows.get("datagrams.client:retransmitted") + rows.get("datagrams.server:retransmitted"))
                 .isPositive();
         assertThat(rows.get("datagrams.client:corrupt")).isZero();
-        assertThat(rows.get("affected.estimated:count")).isPositive();
         assertThat(note("protocolCountersServer")).isEqualTo("the server's nodes");
     }
 
@@ -80,12 +115,14 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     void shouldCompareGoodputWithModel() throws Exception {
         run(
                 "GoodputBenchmark.oneWay",
-                3_000,
+                500,
                 "transport=tcp-nio",
                 "impair=loss=1%:delay=10ms:seed=42",
                 "congestion=reno");
 
-        assertThat(rows.get("goodput:retransmissions")).isPositive();
+        assertThat(rows.get("goodput:retransmissions"))
+                .as("the iteration goes on for 30 losses")
+                .isGreaterThan(15);
         assertThat(rows.get("goodput:lost")).isZero();
         assertThat(rows).containsKeys("model:mathis", "model:pftk", "goodput:spurious");
         assertThat(rows.get("goodput")).isBetween(rows.get("model:mathis") / 10, rows.get("model:mathis") * 10);

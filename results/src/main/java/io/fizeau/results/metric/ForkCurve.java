@@ -7,8 +7,7 @@ import java.util.List;
  * The distribution of one latency in one fork.
  *
  * @param latencyName the name of the distribution: {@code response}, {@code service}, {@code scheduleLag}, {@code send}
- *     (send lag), {@code flight} (flight time), or {@code affected.estimated} (messages
- *     affected by packet loss); {@link PercentileCurves#SAMPLED} if only JMH's samples exist.
+ *     (send lag) or {@code flight} (flight time); {@link PercentileCurves#SAMPLED} if only JMH's samples exist.
  * @param count the number of samples.
  * @param points the {@link PercentileCurves#PERCENTILES} in ascending order, followed by the maximum.
  */

@@ -15,10 +15,8 @@ public final class MetricReaders {
     /** The id of a JMH primary result that is neither a time nor a rate. */
     static final String SCORE = "score";
 
-    private static final double NS_PER_MS = 1e6;
     private static final double BYTES_PER_MB = 1e6;
     private static final String MODEL_PREFIX = "model:";
-    private static final String DELAY_PREFIX = "extra.";
 
     private MetricReaders() {}
 
@@ -38,7 +36,7 @@ public final class MetricReaders {
             case "batchBytes" -> MetricReaders::batchBytes;
             case "missing" -> OpenLoopMetrics::missingCount;
             case "retransmissions" -> MetricReaders::retransmissions;
-            case "model:goodput", "model:delay" -> modelValue(row);
+            case "model:goodput" -> modelValue(row);
             case "model:ratio" -> modelRatio(row);
             default -> secondary(id, metric.unit());
         };
@@ -82,39 +80,27 @@ public final class MetricReaders {
                 .orElse(Double.NaN);
     }
 
-    /** Returns the name of the model that applies to a row, such as {@code pftk} or {@code sack}; empty if none does. */
+    /** Returns the name of the goodput model that applies to a row, such as {@code pftk}; empty if none does. */
     public static String modelName(final Row row) {
-        return selectModel(row).replace(DELAY_PREFIX, "");
-    }
-
-    /**
-     * Selects the model for a row. Prefers the loss recovery mechanism that acts first: later packets reveal a loss
-     * sooner than a timer does.
-     */
-    private static String selectModel(final Row row) {
-        final Stream<String> goodputModels = switch (row.key().param("congestion")) {
+        final Stream<String> models = switch (row.key().param("congestion")) {
             case "reno" -> Stream.of("pftk", "mathis");
             case "cubic" -> Stream.of("cubic");
             default -> Stream.of();
         };
-        return Stream.concat(Stream.of("sack", "nak", "rto", "tail").map(DELAY_PREFIX::concat), goodputModels)
-                .filter(model -> row.successfulForks().stream()
+        return models.filter(model -> row.successfulForks().stream()
                         .anyMatch(fork -> fork.secondary(MODEL_PREFIX + model).isPresent()))
                 .findFirst()
                 .orElse("");
     }
 
     private static ForkMetric modelValue(final Row row) {
-        final String model = selectModel(row);
-        final double scale = model.startsWith(DELAY_PREFIX) ? NS_PER_MS : 1;
-        return fork -> ForkMetrics.secondary(fork, MODEL_PREFIX + model) * scale;
+        final String label = MODEL_PREFIX + modelName(row);
+        return fork -> ForkMetrics.secondary(fork, label);
     }
 
     private static ForkMetric modelRatio(final Row row) {
         final ForkMetric predictedValue = modelValue(row);
-        final ForkMetric measuredValue = selectModel(row).startsWith(DELAY_PREFIX)
-                ? new Percentile("affected.estimated", "p50")
-                : of(row, Metrics.GOODPUT);
+        final ForkMetric measuredValue = of(row, Metrics.GOODPUT);
         return fork -> measuredValue.applyAsDouble(fork) / predictedValue.applyAsDouble(fork);
     }
 }

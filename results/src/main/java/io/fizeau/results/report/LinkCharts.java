@@ -22,13 +22,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Charts for impaired links: goodput versus loss and loss recovery delay, with model predictions. Stateless. */
+/** Charts for impaired links: goodput versus loss, with model predictions. Stateless. */
 final class LinkCharts {
     private static final String IMPAIR = "impair";
     private static final String MODEL_PREFIX = "model:";
-    private static final String DELAY_MODEL_PREFIX = MODEL_PREFIX + "extra.";
-    private static final double NS_PER_MS = 1e6;
-    /** Matches impairments that lose packets (see docs/reference/impairment.md). Other links have no loss-affected messages. */
+    /** Matches impairments that lose packets (see docs/reference/impairment.md). */
     private static final Pattern LOSSY_LINK = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
 
     private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
@@ -122,60 +120,6 @@ final class LinkCharts {
             series.add(new ChartSeries(
                     "model: " + name.substring(MODEL_PREFIX.length()), Palette.NEUTRAL, SeriesKind.MODEL, points));
         });
-        return series;
-    }
-
-    /** Returns charts of the extra delay of loss-affected messages, with the model predictions for a single loss. */
-    static List<Chart> recoveryCharts(final RunEvaluation evaluation, final CurveCharts curves, final Palette palette) {
-        final Run run = evaluation.run();
-        final List<Scenario> scenarios = evaluation.scenarios().stream()
-                .filter(scenario -> scenario.suite().metrics().contains(Metrics.MODEL_DELAY))
-                .filter(scenario ->
-                        LOSSY_LINK.matcher(scenario.key().param(IMPAIR)).find())
-                .toList();
-        final List<Chart> charts = new ArrayList<>();
-        for (final Scenario scenario : scenarios) {
-            final List<ChartSeries> series = new ArrayList<>();
-            for (final ScenarioMember member : scenario.members()) {
-                final Row row = member.row();
-                final List<ChartPoint> points =
-                        curves.points(run, row, "affected.estimated", isValid(run, row)).stream()
-                                .filter(point -> point.x() > 0)
-                                .toList();
-                if (!points.isEmpty()) {
-                    final String colour = palette.colour(member.name());
-                    series.add(new ChartSeries(member.name(), colour, SeriesKind.MEASURED, points));
-                    series.addAll(delayModelSeries(row, colour, points));
-                }
-            }
-            charts.add(new Chart(
-                    scenario.fullTitle() + ": extra delay of loss-affected messages.",
-                    "A message is estimated to be loss-affected if it exceeds the median by half an RTT. Dotted: a single loss"
-                            + " recovered by SACK or NAK (sack, nak), the retransmission timeout (rto) or the tail loss timer (tail).",
-                    new ChartAxis("percentile of loss-affected messages", AxisUnit.PERCENT, AxisScale.PERCENTILE),
-                    new ChartAxis("extra delay", AxisUnit.TIME, AxisScale.LOG),
-                    List.of(),
-                    series));
-        }
-        return charts;
-    }
-
-    private static List<ChartSeries> delayModelSeries(
-            final Row row, final String colour, final List<ChartPoint> points) {
-        final List<ChartSeries> series = new ArrayList<>();
-        for (final RowMetric rowMetric : RowMetrics.of(row)) {
-            if (rowMetric.id().startsWith(DELAY_MODEL_PREFIX)) {
-                final double delayNs = RowMetrics.value(row, rowMetric.metric()).value() * NS_PER_MS;
-                series.add(new ChartSeries(
-                        "model: " + rowMetric.id().substring(DELAY_MODEL_PREFIX.length()) + " of "
-                                + row.key().transport(),
-                        colour,
-                        SeriesKind.MODEL,
-                        List.of(
-                                ChartPoint.at(points.get(0).x(), delayNs),
-                                ChartPoint.at(points.get(points.size() - 1).x(), delayNs))));
-            }
-        }
         return series;
     }
 

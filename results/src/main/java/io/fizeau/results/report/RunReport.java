@@ -65,7 +65,7 @@ public final class RunReport {
         section(page, "percentiles", "Percentiles", curves.charts(evaluation, plottedRows, palette));
         final List<String> problems = new ArrayList<>(TimelineSection.write(page, evaluation, plottedRows, palette));
         section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(evaluation, palette));
-        section(page, "recovery", "Loss recovery", LinkCharts.recoveryCharts(evaluation, curves, palette));
+        problems.addAll(SequenceSection.write(page, evaluation, palette));
         FlameGraphSection.write(page, evaluation);
 
         page.section("order", "Round order");

@@ -6,6 +6,8 @@ enum SeriesKind {
     MEASURED,
     /** The prediction of an analytical model. */
     MODEL,
+    /** Separate measurements, drawn as dots without a line. */
+    POINTS,
     /** Separate events, drawn as rings. */
     EVENTS,
     /** Shaded ranges of x. Points have no value, and alternate between the start and the end of a range. */

@@ -18,18 +18,19 @@ import org.HdrHistogram.Histogram;
  */
 public final class RecordedLatencies {
     /** The instance for a fork without logs. */
-    static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), Optional.empty(), "", 0);
+    static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), Optional.empty(), Optional.empty(), "", 0);
 
     private static final Pattern JMH_FILE = Pattern.compile("jmh/([^/]+)\\.json$");
     private static final String SUFFIX = ".hlog";
     /** The estimated heap size of a {@link RunFile}, excluding its names. */
     private static final long HANDLE_BYTES = 128;
 
-    private static final long TIMELINE_HEAP_PER_BYTE = 12;
-    private static final int MAX_TIMELINE_LINES = 1 << 18;
+    private static final long CSV_HEAP_PER_BYTE = 12;
+    private static final int MAX_CSV_LINES = 1 << 18;
 
     private final Map<String, RunFile> logs;
     private final Optional<RunFile> timelineFile;
+    private final Optional<RunFile> sequenceFile;
     private final String benchmark;
     private final int intervalCount;
     private final Map<String, Samples> cache = new ConcurrentHashMap<>();
@@ -37,9 +38,11 @@ public final class RecordedLatencies {
     private RecordedLatencies(
             final Map<String, RunFile> logs,
             final Optional<RunFile> timelineFile,
+            final Optional<RunFile> sequenceFile,
             final String benchmark,
             final int intervalCount) {
         this.timelineFile = timelineFile;
+        this.sequenceFile = sequenceFile;
         this.logs = logs;
         this.benchmark = benchmark;
         this.intervalCount = intervalCount;
@@ -64,6 +67,9 @@ public final class RecordedLatencies {
         return new RecordedLatencies(
                 Map.copyOf(logs),
                 Optional.of(prefix + TimelineBin.FILE_SUFFIX)
+                        .filter(files::contains)
+                        .map(files::file),
+                Optional.of(prefix + SequenceEvent.FILE_SUFFIX)
                         .filter(files::contains)
                         .map(files::file),
                 fork.key().benchmark(),
@@ -93,8 +99,8 @@ public final class RecordedLatencies {
         if (log == null) {
             throw new CorruptLogException("does not exist");
         }
-        // An iteration without loss-affected messages, or without messages of a size class, has no interval.
-        final boolean isSparse = latencyName.startsWith("affected.") || latencyName.startsWith(SizeClass.ID_PREFIX);
+        // An iteration without messages of a size class, has no interval.
+        final boolean isSparse = latencyName.startsWith(SizeClass.ID_PREFIX);
         return HistogramLog.read(log, benchmark, isSparse ? 0 : intervalCount);
     }
 
@@ -109,23 +115,47 @@ public final class RecordedLatencies {
      * @throws CorruptLogException if the file is missing or unusable.
      */
     public List<TimelineBin> timeline() throws CorruptLogException {
-        final RunFile file = timelineFile.orElseThrow(() -> new CorruptLogException("does not exist"));
+        final List<TimelineBin> bins = new ArrayList<>();
+        for (final String line : csvLines(timelineFile, TimelineBin.CSV_HEADER)) {
+            bins.add(TimelineBin.parse(line));
+        }
+        bins.sort(Comparator.comparingLong(TimelineBin::startEpochUs));
+        return bins;
+    }
+
+    /** Returns whether the fork recorded the packets and responses around a loss. */
+    public boolean hasSequence() {
+        return sequenceFile.isPresent();
+    }
+
+    /**
+     * Reads the packets and responses around a loss, in chronological order.
+     *
+     * @throws CorruptLogException if the file is missing or unusable.
+     */
+    public List<SequenceEvent> sequence() throws CorruptLogException {
+        final List<SequenceEvent> events = new ArrayList<>();
+        for (final String line : csvLines(sequenceFile, SequenceEvent.CSV_HEADER)) {
+            events.add(SequenceEvent.parse(line));
+        }
+        events.sort(Comparator.comparingLong(SequenceEvent::timeUs));
+        return events;
+    }
+
+    private static List<String> csvLines(final Optional<RunFile> csvFile, final String header)
+            throws CorruptLogException {
+        final RunFile file = csvFile.orElseThrow(() -> new CorruptLogException("does not exist"));
         try {
             final byte[] bytes = file.readAllBytes();
-            file.budget().reserve(TIMELINE_HEAP_PER_BYTE * bytes.length);
+            file.budget().reserve(CSV_HEAP_PER_BYTE * bytes.length);
             final List<String> lines = new String(bytes, StandardCharsets.US_ASCII)
                     .lines()
-                    .limit(MAX_TIMELINE_LINES)
+                    .limit(MAX_CSV_LINES)
                     .toList();
-            if (lines.isEmpty() || !lines.get(0).equals(TimelineBin.CSV_HEADER)) {
+            if (lines.isEmpty() || !lines.get(0).equals(header)) {
                 throw new CorruptLogException("has an unknown header");
             }
-            final List<TimelineBin> bins = new ArrayList<>();
-            for (final String line : lines.subList(1, lines.size())) {
-                bins.add(TimelineBin.parse(line));
-            }
-            bins.sort(Comparator.comparingLong(TimelineBin::startEpochUs));
-            return bins;
+            return lines.subList(1, lines.size());
         } catch (final IOException e) {
             throw new CorruptLogException("cannot be read", e);
         }

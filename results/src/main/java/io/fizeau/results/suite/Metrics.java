@@ -65,9 +65,6 @@ public final class Metrics {
     /** Derived: the goodput that the model of the row's congestion control predicts. */
     public static final Metric MODEL_GOODPUT = descriptive("model:goodput", MBIT);
 
-    /** Derived: the delay that the model of the row's loss recovery predicts for one loss. */
-    public static final Metric MODEL_DELAY = descriptive("model:delay", NS);
-
     /** Derived: the measured value divided by the model's value. */
     public static final Metric MODEL_RATIO = descriptive("model:ratio", "ratio");
 
@@ -119,8 +116,7 @@ public final class Metrics {
     public static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9", "p99.99", "max");
 
     /** The latency distributions that benchmarks write as {@code distribution:percentile}. */
-    private static final List<String> DISTRIBUTIONS =
-            List.of("response", "service", "send", "flight", "affected.estimated");
+    private static final List<String> DISTRIBUTIONS = List.of("response", "service", "send", "flight");
 
     private static final List<Metric> COMMON = Stream.concat(
                     Stream.of(

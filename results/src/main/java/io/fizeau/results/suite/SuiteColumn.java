@@ -1,5 +1,6 @@
 package io.fizeau.results.suite;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 
@@ -7,8 +8,12 @@ import java.util.Objects;
  * A column of a suite's table. Its metrics also appear in CSV and JSON. A column without any value is omitted.
  *
  * @param metrics at least one; a cell separates their values with slashes.
+ * @param abridged whether the abridged table has the column too. Such columns replace its CPU time.
  */
-public record SuiteColumn(String heading, List<Metric> metrics) {
+public record SuiteColumn(
+        String heading,
+        List<Metric> metrics,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean abridged) {
     /** The CPU time per message of client and server. */
     public static final SuiteColumn CPU = of("CPU/msg", Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
 
@@ -26,7 +31,12 @@ public record SuiteColumn(String heading, List<Metric> metrics) {
 
     /** Creates a column. */
     public static SuiteColumn of(final String heading, final Metric... metrics) {
-        return new SuiteColumn(heading, List.of(metrics));
+        return new SuiteColumn(heading, List.of(metrics), false);
+    }
+
+    /** Returns a copy that the abridged table has too. */
+    public SuiteColumn inAbridgedTable() {
+        return new SuiteColumn(heading, metrics, true);
     }
 
     /** Creates a column that is headed by the label of its metric. */

@@ -133,15 +133,17 @@ final class SuiteTable {
                         suite.primaryMetrics().stream(), scenarios.stream().map(evaluation::leadMetric))
                 .toList();
         final Set<String> keyMetricIds = keyMetrics.stream().map(Metric::id).collect(Collectors.toSet());
-        final List<SuiteColumn> declaredColumns = isFull
-                ? suite.columns()
-                : Stream.concat(
-                                suite.columns().stream()
-                                        .filter(column -> column.metrics().size() == 1
-                                                && keyMetricIds.contains(
-                                                        column.metrics().get(0).id())),
-                                Stream.of(SuiteColumn.CPU))
-                        .toList();
+        final List<SuiteColumn> declaredColumns = new ArrayList<>();
+        for (final SuiteColumn column : suite.columns()) {
+            final boolean isKeyColumn = column.metrics().size() == 1
+                    && keyMetricIds.contains(column.metrics().get(0).id());
+            if (isFull || isKeyColumn || column.abridged()) {
+                declaredColumns.add(column);
+            }
+        }
+        if (!isFull && suite.columns().stream().noneMatch(SuiteColumn::abridged)) {
+            declaredColumns.add(SuiteColumn.CPU);
+        }
         final Set<String> presentMetricIds = declaredColumns.stream()
                 .flatMap(column -> column.metrics().stream())
                 .map(Metric::id)
@@ -181,8 +183,7 @@ final class SuiteTable {
         if (values.stream().noneMatch(MetricValue::isPresent)) {
             return NumberFormats.NONE;
         }
-        final boolean isModel = column.metrics().contains(Metrics.MODEL_DELAY)
-                || column.metrics().contains(Metrics.MODEL_GOODPUT);
+        final boolean isModel = column.metrics().contains(Metrics.MODEL_GOODPUT);
         return values.stream().map(MetricValue::text).collect(Collectors.joining("/"))
                 + (isModel ? ' ' + MetricReaders.modelName(member.row()) : "");
     }

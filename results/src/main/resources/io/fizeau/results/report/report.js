@@ -165,6 +165,8 @@
       data.push(column(marksByLine[n], 1), column(marksByLine[n], 3), column(marksByLine[n], 2));
       series.push(line.kind === 'events' ? {
         stroke, paths: () => null, points: {show: true, size: 9, width: 1.5, fill: 'transparent'},
+      } : line.kind === 'points' ? {
+        stroke, paths: () => null, points: {show: true, size: 5, fill: stroke},
       } : {
         stroke, dash, width: isMeasured && !isDense ? 2 : 1.5,
         points: {show: hasPoints, size: isDense ? 3 : 6, fill: stroke, filter: () => hasPoints ? indices(1) : null},
@@ -251,7 +253,8 @@
       swatch.setAttribute('height', 10);
       swatch.setAttribute('aria-hidden', 'true');
       const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
-      path.setAttribute('d', line.kind === 'events' ? 'M11 5a4 4 0 1 0 8 0a4 4 0 1 0-8 0' : 'M0 5H30');
+      path.setAttribute('d', line.kind === 'events' ? 'M11 5a4 4 0 1 0 8 0a4 4 0 1 0-8 0'
+        : line.kind === 'points' ? 'M14 5a1 1 0 1 0 2 0a1 1 0 1 0-2 0' : 'M0 5H30');
       path.setAttribute('fill', 'none');
       path.setAttribute('stroke-width', {measured: 2.5, intervals: 10}[line.kind] || 1.5);
       path.setAttribute('stroke-opacity', line.kind === 'intervals' ? 0.3 : 1);

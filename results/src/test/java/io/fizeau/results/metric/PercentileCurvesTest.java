@@ -67,11 +67,11 @@ class PercentileCurvesTest {
     @Test
     void shouldOrderLatenciesAndApplyFilter() throws IOException {
         twoForks();
-        HistogramLogFixture.write(folder, 0, "affected.estimated", RunFolderBuilder.CLOSED, THOUSAND);
+        HistogramLogFixture.write(folder, 0, "flight", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
         HistogramLogFixture.write(folder, 0, "response", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
 
-        assertThat(curves()).extracting(ForkCurve::latencyName).startsWith("response", "service", "affected.estimated");
+        assertThat(curves()).extracting(ForkCurve::latencyName).startsWith("response", "service", "flight");
         final Run run = RunReader.read(folder);
         assertThat(PercentileCurves.read(run, run.rows().get(0), "service"::equals)
                         .curves())

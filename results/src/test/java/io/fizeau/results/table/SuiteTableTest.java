@@ -3,6 +3,7 @@ package io.fizeau.results.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.RunResults;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
@@ -41,19 +42,16 @@ class SuiteTableTest {
     }
 
     @Test
-    void shouldCompareTheDelayOfALossWithTheRecoveryThatActsFirst() {
+    void shouldShowTheCausesOfARecoveryInsteadOfCpuTimeInTheAbridgedTable() {
         builder.overLink(
                 0,
-                "LossRecoveryBenchmark.offered",
-                link("loss=1%", "cubic"),
-                Map.of("affected.estimated:p50", 6e6, "model:extra.sack", 3.0, "model:extra.rto", 200.0));
-        builder.overLink(
-                0,
-                "LossRecoveryBenchmark.closed",
-                link("loss=1%", "cubic"),
-                Map.of("affected.estimated:p50", 2e8, "model:extra.rto", 200.0));
+                "PlantedLossBenchmark.recover",
+                link("delay=10ms", "cubic"),
+                Map.of("recovery:time", 23e6, "recovery:rtts", 1.15, "recovery:delayed", 23.0, "recovery:rtt", 20e6));
 
-        assertThat(text()).contains("3.00 ms sack 2.00 ", "200 ms rto 1.00 ");
+        String abridged = RunResults.read(builder.write()).summaryText().replaceAll("\\s+", " ");
+
+        assertThat(abridged).contains("time RTTs delayed", "23.0 ms 1.15 23").doesNotContain("20.0 ms");
     }
 
     @Test

@@ -131,6 +131,18 @@ public final class LatencyRecorder {
         return values.recentMedian();
     }
 
+    /**
+     * Returns the number of episodes above a percentile of the values so far; 0 if episodes are not counted. Takes tens of
+     * microseconds and does not allocate. While another thread records, the result is approximate.
+     */
+    public long tailEpisodes(final double percentile) {
+        if (riseStarts == null || riseEnds == null) {
+            return 0;
+        }
+        final int index = values.indexOfPercentile(percentile);
+        return riseStarts.countUpTo(index) - riseEnds.countUpTo(index);
+    }
+
     private void resetSequence() {
         timeline.reset();
         previousIndex = 0;
@@ -193,6 +205,23 @@ public final class LatencyRecorder {
             target.add(overflowHistogram);
             overflowHistogram.reset();
             Arrays.fill(snapshotCounts, 0);
+        }
+
+        long countUpTo(final int maxIndex) {
+            long total = 0;
+            for (int index = 0; index <= maxIndex; index++) {
+                total += counts[index];
+            }
+            return total;
+        }
+
+        int indexOfPercentile(final double percentile) {
+            final double rank = countUpTo(counts.length - 1) * percentile / 100;
+            int index = 0;
+            for (long total = counts[0]; total < rank && index < counts.length - 1; total += counts[index]) {
+                index++;
+            }
+            return index;
         }
 
         double recentMedian() {

@@ -50,6 +50,12 @@ final class ExperimentOptions {
     String link = "";
 
     @Option(
+            names = "--pcap",
+            order = 1,
+            description = "store the packets of the emulated link for Wireshark, for the first fork of each row")
+    boolean isCaptured;
+
+    @Option(
             names = "--against",
             paramLabel = "BASELINE",
             description =
@@ -237,6 +243,14 @@ final class ExperimentOptions {
         if (isRemote() && !link.isEmpty()) {
             throw new ExperimentException(
                     "link", "--link cannot be combined with --hosts or --slurm: links are emulated on one host only");
+        }
+        if (isCaptured && usesHosts()) {
+            throw new ExperimentException(
+                    "pcap", "--pcap cannot be combined with --hosts or --slurm: it captures the emulated link");
+        }
+        if (isCaptured && redact) {
+            throw new ExperimentException(
+                    "pcap", "--pcap cannot be combined with --redact: packets cannot be redacted");
         }
         if (!serverManifest.isEmpty() && !serverLocation().isExternal()) {
             throw new ExperimentException(

@@ -11,6 +11,7 @@ import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.WorkloadFiles;
@@ -114,8 +115,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
 
     /** Returns a line of the plan for each suite that falls back to the settings of a less capable link emulator. */
-    final List<String> linkNotes() {
-        return settingsYaml.notes();
+    final List<String> linkNotes(final RunPlan plan) {
+        return settingsYaml.notes(plan);
     }
 
     @Override

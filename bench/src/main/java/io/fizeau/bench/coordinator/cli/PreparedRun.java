@@ -110,7 +110,7 @@ final class PreparedRun {
         this.planner = new RunPlanner(BenchmarkCatalog.installed(), variants::registry);
         this.plan = planner.plan(experiment);
         variants.checkUse(plan);
-        this.linkRequirements = new LinkRequirements(plan.rows());
+        this.linkRequirements = new LinkRequirements(plan.rows(), options.isCaptured);
         this.link = experiment.usesHosts()
                 ? Optional.empty()
                 : ExperimentException.attributeTo(
@@ -299,7 +299,8 @@ final class PreparedRun {
                 + (serverManifest.isEmpty()
                         ? ""
                         : " on " + ControlCharacters.escape(RemoteManifest.hostName(serverManifest))));
-        link.ifPresent(kind -> out.println("Link emulator: " + kind.name()));
+        link.ifPresent(kind ->
+                out.println("Link emulator: " + kind.name() + (options.isCaptured ? ", with packet capture" : "")));
         deployments.forEach((name, deployment) -> {
             final String benchmark = plan.rows(deployment.variant()).get(0).benchmark();
             final List<String> displayedOptions = deployment.launch().jvmArgs(benchmark).stream()
@@ -479,6 +480,9 @@ final class PreparedRun {
             out.println(e.getMessage());
         }
         out.println(outcome.notice() + "Run folder: " + folder);
+        if (Files.isDirectory(folder.resolve(RunFolder.CAPTURE_DIRECTORY))) {
+            out.println("Packet captures: " + folder.resolve(RunFolder.CAPTURE_DIRECTORY));
+        }
         if (!outcome.isComplete()) {
             return exitStatus(outcome);
         }

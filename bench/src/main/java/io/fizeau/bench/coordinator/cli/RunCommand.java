@@ -424,7 +424,7 @@ final class RunCommand extends MeasuringCommand {
         if (!enabledOptions.isEmpty()) {
             lines.add("Options: " + enabledOptions);
         }
-        lines.addAll(linkNotes());
+        lines.addAll(linkNotes(plan));
         lines.addAll(options.workloadOptions.coverageNotes(plan));
         return lines;
     }

@@ -1,7 +1,9 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.LinkKind;
@@ -29,16 +31,22 @@ final class SettingsYaml {
     private static final String PER_LINK = "perLink";
 
     private final ExperimentOptions options;
-    private final List<String> notes = new ArrayList<>();
+    private final Map<String, String> notes = new LinkedHashMap<>(); // by suite
 
     /** Creates a reader that selects among the settings of {@code perLink} by the given options and by this host. */
     SettingsYaml(final ExperimentOptions options) {
         this.options = options;
     }
 
-    /** Returns a line for each {@code perLink} whose first choice this host does not have. */
-    List<String> notes() {
-        return notes;
+    /** Returns a line for each planned suite with a {@code perLink} whose first choice this host does not have. */
+    List<String> notes(final RunPlan plan) {
+        final List<String> lines = new ArrayList<>();
+        notes.forEach((suite, line) -> {
+            if (plan.rows().stream().anyMatch(row -> BenchmarkCatalog.selects(suite, row.benchmark()))) {
+                lines.add(line);
+            }
+        });
+        return lines;
     }
 
     /**
@@ -65,7 +73,7 @@ final class SettingsYaml {
         return entries;
     }
 
-    /** Applies the settings of the emulator that {@code --link} names, or else of the one that this host prefers. */
+    /** Applies the settings of the emulator that {@code --link} names, or else of the first listed one that this host has. */
     private SuiteSettings withLinkSettings(
             final SuiteSettings settings, final ExperimentFile file, final String prefix, final Node perLink) {
         final Map<String, SuiteSettings> settingsByLink = new LinkedHashMap<>();
@@ -78,16 +86,18 @@ final class SettingsYaml {
             return settingsByLink.getOrDefault(options.link, settings);
         }
         final List<String> reasons = new ArrayList<>();
-        for (final LinkKind link : Links.all()) {
-            final Availability availability = link.availability();
+        for (final Map.Entry<String, SuiteSettings> entry : settingsByLink.entrySet()) {
+            final Availability availability = Links.named(entry.getKey()).availability();
             if (availability.isAvailable()) {
-                if (!reasons.isEmpty() && settingsByLink.containsKey(link.name())) {
-                    notes.add("Note: " + settings.suite() + " uses its settings for link " + link.name() + "; "
-                            + String.join("; ", reasons));
+                if (!reasons.isEmpty()) {
+                    notes.put(
+                            settings.suite(),
+                            "Note: " + settings.suite() + " measures only what link " + entry.getKey()
+                                    + " supports; for the rest, enable " + String.join("; ", reasons));
                 }
-                return settingsByLink.getOrDefault(link.name(), settings);
+                return entry.getValue();
             }
-            reasons.add(link.name() + ": " + availability.reason());
+            reasons.add(entry.getKey() + ": " + availability.reason());
         }
         return settings;
     }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.agrona.ErrorHandler;
 
@@ -111,6 +112,11 @@ public final class EmulatedRunLink implements RunLink {
         }
         link.release();
         return notes;
+    }
+
+    @Override
+    public Optional<byte[]> capture(final PlannedRow row) {
+        return requirements.isCaptured() && requirements.usesLink(row) ? Optional.of(link.capture()) : Optional.empty();
     }
 
     private static TcpRoute route(final TrialImpairment trialImpairment) {

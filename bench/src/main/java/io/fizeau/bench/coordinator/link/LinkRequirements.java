@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.link;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
@@ -24,8 +25,9 @@ import java.util.stream.Stream;
  * The network emulation that the rows of a plan require. Immutable.
  *
  * @param rows all rows of the plan.
+ * @param isCaptured whether the run stores the packets of its links.
  */
-public record LinkRequirements(List<PlannedRow> rows) {
+public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
     /** A user-space forwarding thread reaches about 0.4 Gbit/s. Kernel emulators reach more. */
     private static final long MAX_USER_SPACE_BITS_PER_SECOND = 300_000_000;
 
@@ -85,11 +87,18 @@ public record LinkRequirements(List<PlannedRow> rows) {
      */
     public Optional<LinkKind> choose(final String name) {
         if (!needsLink()) {
+            if (isCaptured) {
+                throw TransportException.badRequest(
+                        "--pcap captures the emulated link, and this run has none: add --impair, such as --impair delay=1ms");
+            }
             if (!name.isEmpty()) {
                 throw TransportException.badRequest(
                         "--link " + name + " requires --impair, such as --impair" + " loss=1%:delay=2ms");
             }
             return Optional.empty();
+        }
+        if (isCaptured && rows.stream().anyMatch(TransportRows::isCluster)) {
+            throw TransportException.badRequest("--pcap captures one client and one server, not a cluster");
         }
         final List<String> reasons = new ArrayList<>();
         for (final LinkKind kind : name.isEmpty() ? linksByPreference() : List.of(Links.named(name))) {
@@ -119,6 +128,15 @@ public record LinkRequirements(List<PlannedRow> rows) {
     private Optional<String> unsupportedReason(final LinkKind kind) {
         if (!kind.connectsClusters() && rows.stream().anyMatch(row -> TransportRows.isCluster(row) && usesLink(row))) {
             return Optional.of("it cannot connect the nodes of a cluster");
+        }
+        if (isCaptured && !kind.forwardsIpPackets()) {
+            return Optional.of("it cannot capture packets for --pcap");
+        }
+        for (final PlannedRow row : rows) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            if (!suite.supportsLink(kind)) {
+                return Optional.of("it does not support suite " + suite.label());
+            }
         }
         final Optional<String> rowReason = rows.stream()
                 .filter(this::usesLink)

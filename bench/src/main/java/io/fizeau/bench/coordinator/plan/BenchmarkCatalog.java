@@ -54,7 +54,7 @@ public final class BenchmarkCatalog {
     }
 
     /** Returns whether a suite label, {@code Class} or {@code Class.method} selects a benchmark. */
-    static boolean selects(final String suite, final String benchmark) {
+    public static boolean selects(final String suite, final String benchmark) {
         if (Suites.labels(any -> true).contains(suite)) {
             return Suites.of(benchmark)
                     .filter(owner -> owner.label().equals(suite))

@@ -247,7 +247,10 @@ public final class RunPlanner {
 
     private static Duration iterationTime(final PlannedRow row, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final Duration plannedDuration = jmh.forkTime(suite);
+        final Duration extension = suite.minIterationTime(row.params())
+                .minusMillis(jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS));
+        final Duration plannedDuration = jmh.forkTime(suite)
+                .plus(extension.isNegative() ? Duration.ZERO : extension.multipliedBy(jmh.measurementIterations()));
         final String rate = row.params().get(Params.RATE);
         if (rate == null) {
             return plannedDuration;

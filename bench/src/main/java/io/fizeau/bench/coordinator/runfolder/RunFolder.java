@@ -36,6 +36,11 @@ public final class RunFolder {
     /** The file with the resolved experiment. */
     public static final String EXPERIMENT_FILE = "experiment.yaml";
 
+    /** The directory with the files of {@code --pcap}. */
+    public static final String CAPTURE_DIRECTORY = "pcap";
+
+    private static final int MAX_CAPTURE_NAME_LENGTH = 120;
+
     /** The disk space to reserve, which is enough for the files of one fork and the manifest of a long run. */
     private static final int RESERVE_BYTES = 256 << 10;
 
@@ -214,6 +219,25 @@ public final class RunFolder {
             final Object row, final Map<String, String> params, final Collection<BenchmarkResult> forks) {
         mergedJsonByRow.put(row, JmhJson.format(JmhJson.merge(forks, params)));
         write("jmh.json", JmhJson.joinAsArray(mergedJsonByRow.values()));
+    }
+
+    /**
+     * Writes the packets of a fork, and returns the file's path relative to the run folder.
+     *
+     * @param index the fork's position in execution order.
+     * @param rowName text for the file name.
+     */
+    public String writeCapture(final int index, final String rowName, final byte[] pcapng) {
+        final String name = rowName.replaceAll("[^A-Za-z0-9.]+", "-");
+        final String file = CAPTURE_DIRECTORY + '/' + forkPrefix(index) + '-'
+                + name.substring(0, Math.min(name.length(), MAX_CAPTURE_NAME_LENGTH)) + ".pcapng";
+        try {
+            Files.createDirectories(path.resolve(CAPTURE_DIRECTORY));
+        } catch (final IOException e) {
+            throw writeFailure(path.resolve(file), e);
+        }
+        writeAtomically(file, pcapng);
+        return file;
     }
 
     /** Writes the resolved experiment, in YAML. */

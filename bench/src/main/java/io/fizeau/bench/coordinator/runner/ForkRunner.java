@@ -17,6 +17,7 @@ import io.fizeau.bench.engine.JobControl;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SlicedFork;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.FlameGraphProfiler;
@@ -143,7 +144,12 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
         final Options options = options(row, index, folder.histogramDirectory(), Optional.empty())
                 .build();
-        return JobControl.repeatIfSuspended(() -> run(row, round, options), () -> folder.discardFork(index));
+        final ForkOutcome outcome =
+                JobControl.repeatIfSuspended(() -> run(row, round, options), () -> folder.discardFork(index));
+        final Optional<byte[]> capture = round == 0 ? link.capture(row) : Optional.empty();
+        return capture.map(
+                        bytes -> outcome.withNotes(Map.of("pcap", folder.writeCapture(index, row.toString(), bytes))))
+                .orElse(outcome);
     }
 
     /**
@@ -321,9 +327,13 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 ? Duration.ofMillis(userTimeout.get().convertTo(TimeUnit.MILLISECONDS))
                 : jmhByRow.apply(row)
                         .maxIterationTime(Suites.forPlanning(row.benchmark()))
-                        .plus(OpenLoopParams.maxOverrun(row.params()))
+                        .plus(maxOverrun(row))
                         .plus(warmUpLimit(row))
                         .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectTimeSeconds(row));
+    }
+
+    private static Duration maxOverrun(final PlannedRow row) {
+        return OpenLoopParams.maxOverrun(row.params()).plus(IterationExtension.limit(row.params()));
     }
 
     private Duration warmUpLimit(final PlannedRow row) {
@@ -333,7 +343,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private Duration forkTimeout(final PlannedRow row) {
         final Duration plannedDuration = jmhByRow.apply(row)
                 .forkTime(Suites.forPlanning(row.benchmark()))
-                .plus(OpenLoopParams.maxOverrun(row.params())
+                .plus(maxOverrun(row)
                         .multipliedBy(jmhByRow.apply(row).iterations(Suites.forPlanning(row.benchmark()))));
         final Duration userTimeout = jmhByRow.apply(row).options().getTimeout().hasValue()
                 ? iterationTimeout(row)

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.engine.PlannedRow;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The link through which the forks of a run send, either emulated or unimpaired. Used by one thread. */
 public interface RunLink extends AutoCloseable {
@@ -19,6 +20,11 @@ public interface RunLink extends AutoCloseable {
 
     /** Returns the link's statistics since {@link #beforeFork}, as fork notes. */
     Map<String, String> afterFork();
+
+    /** Returns the packets since {@link #beforeFork} as a pcapng file; empty unless the run captures this row's link. */
+    default Optional<byte[]> capture(final PlannedRow row) {
+        return Optional.empty();
+    }
 
     @Override
     void close();

@@ -13,6 +13,7 @@ import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.LinkUse;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import java.util.HashMap;
@@ -82,7 +83,9 @@ public final class SuiteRunner {
         }
         plan.rows().stream()
                 .filter(row -> Suites.of(row.benchmark())
-                        .filter(List.of(TransportSuites.ROUND_TRIP, TransportSuites.OPEN_LOOP)::contains)
+                        .filter(
+                                List.of(TransportSuites.ROUND_TRIP, TransportSuites.OPEN_LOOP, TransportSuites.RECOVERY)
+                                        ::contains)
                         .isPresent())
                 // The last row is selected because an in-process transport, which loads no server classes, is usually
                 // first.
@@ -103,11 +106,15 @@ public final class SuiteRunner {
             throw rejection("cannot be combined with JMH's -prof: use one profiler in each run");
         }
         for (final PlannedRow row : plan.rows()) {
-            if (!row.params().containsKey("server")
-                    || Suites.forPlanning(row.benchmark()).linkUse() == LinkUse.REPLACED) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            if (!suite.countsMessageCosts()) {
+                throw rejection("does not apply to suite " + suite.label()
+                        + ", whose result does not depend on CPU time: select others with --suites");
+            }
+            if (!row.params().containsKey("server") || suite.linkUse() == LinkUse.REPLACED) {
                 throw rejection("needs one client and one server, so it does not apply to "
                         + Suites.of(row.benchmark())
-                                .map(suite -> "suite " + suite.label())
+                                .map(known -> "suite " + known.label())
                                 .orElse(row.benchmark())
                         + ": select others with --suites");
             }

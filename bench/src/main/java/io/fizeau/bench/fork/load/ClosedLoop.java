@@ -177,6 +177,11 @@ public final class ClosedLoop implements AutoCloseable {
         return serviceTimes.drain();
     }
 
+    /** Returns {@link LatencyRecorder#tailEpisodes} of the round-trip times since the last {@link #drainServiceTimes}. */
+    public long tailEpisodes(final double percentile) {
+        return serviceTimes.tailEpisodes(percentile);
+    }
+
     /** Returns the round-trip times of the last phase per size class; empty if the workload has only one class. */
     public List<SizeClassLatency> drainSizeClasses() {
         return sizeClasses == null ? List.of() : sizeClasses.drain(0, 0);

@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
@@ -98,6 +99,11 @@ public final class CreditBasedStream implements AutoCloseable {
         this.controlChannel = ControlChannel.connect(context, new CreditHandler(), DeliveryThread.LOOP);
         this.connection = controlChannel.connection();
         this.isBlocking = controlChannel.isBlocking;
+    }
+
+    /** Returns false for a transport that is reliable but unordered: the server would take an overtaken message for a lost one. */
+    public static boolean supports(final Guarantees guarantees) {
+        return guarantees.has(Guarantee.ORDERED) || !guarantees.has(Guarantee.RELIABLE);
     }
 
     /** Returns the maximum number of unacknowledged messages. */

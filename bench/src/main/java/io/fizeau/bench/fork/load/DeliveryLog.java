@@ -1,6 +1,8 @@
 package io.fizeau.bench.fork.load;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -8,12 +10,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * thread records; any thread may read.
  */
 public final class DeliveryLog {
+    private final long[] intendedTimesNs;
     private final long[] timesNs;
     private final AtomicInteger size = new AtomicInteger();
     private long overflowCount; // written by the recording thread
 
     /** Creates a log for the given number of deliveries. */
     public DeliveryLog(final int capacity) {
+        this.intendedTimesNs = new long[capacity];
         this.timesNs = new long[capacity];
     }
 
@@ -33,12 +37,28 @@ public final class DeliveryLog {
         return Arrays.copyOf(timesNs, size.get());
     }
 
+    /** Returns the number of deliveries in the log. */
+    public int size() {
+        return size.get();
+    }
+
+    /** Returns the deliveries from an index on, in arrival order. */
+    public List<MessageTimes> messages(final int fromIndex) {
+        final List<MessageTimes> messages = new ArrayList<>();
+        final int endIndex = size.get();
+        for (int i = fromIndex; i < endIndex; i++) {
+            messages.add(new MessageTimes(intendedTimesNs[i], timesNs[i]));
+        }
+        return messages;
+    }
+
     /** Records a delivery. Does not allocate. */
-    public void record(final long nowNs) {
+    public void record(final long intendedNs, final long nowNs) {
         final int index = size.getPlain();
         if (index == timesNs.length) {
             overflowCount++;
         } else {
+            intendedTimesNs[index] = intendedNs;
             timesNs[index] = nowNs;
             size.setRelease(index + 1);
         }

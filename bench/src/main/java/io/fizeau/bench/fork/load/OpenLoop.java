@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.protocol.EchoHandler;
@@ -47,6 +48,7 @@ public final class OpenLoop implements AutoCloseable {
     private final ClientContext context;
     private final LoadSettings settings;
     private final OpenLoopSettings loopSettings;
+    private final ThreadFactory threadFactory;
     private final RequestWriter requests;
     private final @Nullable SizeClassRecorder sizeClasses;
     private final PacedSender sender;
@@ -79,6 +81,7 @@ public final class OpenLoop implements AutoCloseable {
         this.stallDetector = context.stallDetector();
         this.settings = context.settings();
         this.loopSettings = loopSettings;
+        this.threadFactory = threadFactory;
         this.requests = new RequestWriter(settings, context.runId());
         this.sizeClasses = SizeClassRecorder.of(settings.workload());
         this.sender = new PacedSender(
@@ -91,11 +94,26 @@ public final class OpenLoop implements AutoCloseable {
                 sink);
         try {
             connectAll();
-            startReceivers(threadFactory);
+            startReceivers();
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
         }
+    }
+
+    /**
+     * Replaces the connections between two phases, so that the transport forgets what it has learnt about the path. The new
+     * ones have no delivery log.
+     *
+     * @throws TransportException if the connection times out.
+     */
+    public void reconnect() {
+        close();
+        receivers.clear();
+        connections.clear();
+        previousStaleCount = 0;
+        connectAll();
+        startReceivers();
     }
 
     /** Preallocates the state for a phase of the given duration, so that the phase does not allocate. */
@@ -213,6 +231,33 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
+    /** Returns the intended send time of the next {@link #sendNext()}. Starts or resumes the schedule. */
+    public long nextIntendedNs() {
+        return sender.nextIntendedNs();
+    }
+
+    /**
+     * Pauses the schedule, and waits for all responses. Sends nothing, not even an overdue message.
+     *
+     * @return false if a response is still missing at the deadline.
+     */
+    public boolean drain() {
+        sender.pause();
+        return awaitResponses(System.nanoTime() + loopSettings.deadlineNs());
+    }
+
+    private boolean awaitResponses(final long endNs) {
+        while (responseCount() < sender.accepted() && System.nanoTime() - endNs < 0) {
+            sink.idle(endNs);
+        }
+        return responseCount() >= sender.accepted();
+    }
+
+    /** Returns {@link LatencyRecorder#tailEpisodes} of this phase's response times, for a loop with one connection. */
+    public long tailEpisodes(final double percentile) {
+        return trackers.get(0).responseTimes.tailEpisodes(percentile);
+    }
+
     /**
      * Returns the median response time since the previous call, in nanoseconds, for a loop with one connection. No message may be in flight.
      */
@@ -247,9 +292,7 @@ public final class OpenLoop implements AutoCloseable {
         final long endNs = System.nanoTime();
         elapsedNs = Math.max(1, endNs - startNs);
         unsentCount += sender.finish(endNs, endNs + loopSettings.deadlineNs());
-        while (responseCount() < sender.accepted() && System.nanoTime() - endNs < loopSettings.deadlineNs()) {
-            sink.idle(endNs + loopSettings.deadlineNs());
-        }
+        awaitResponses(endNs + loopSettings.deadlineNs());
         trackers.forEach(ResponseTracker::close);
         serverCorruptCount = 0;
         for (final OpenLoopConnection connection : connections) {
@@ -374,7 +417,7 @@ public final class OpenLoop implements AutoCloseable {
             case TRANSPORT -> loopSettings.connections() == 1;
         };
         final int trackerCount = isSingleDeliveryThread ? 1 : loopSettings.connections();
-        for (int i = 0; i < trackerCount; i++) {
+        while (trackers.size() < trackerCount) {
             trackers.add(new ResponseTracker(sender, trackerCount, loopSettings.connections()));
         }
         for (int i = 0; i < loopSettings.connections(); i++) {
@@ -388,7 +431,7 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
-    private void startReceivers(final ThreadFactory threadFactory) {
+    private void startReceivers() {
         if (loopSettings.responseThread() != ResponseThread.RECEIVER) {
             return;
         }

@@ -55,13 +55,14 @@ final class OpenLoopConnection extends LoadConnection {
             tracker.onCorrupt();
         } else {
             final long intendedNs = BenchmarkFrame.intendedNs(buffer, offset);
+            // The log comes first, because the tracker's count publishes the response to the sending thread.
+            if (deliveryLog != null) {
+                deliveryLog.record(intendedNs, nowNs);
+            }
             if (tracker.onResponse(BenchmarkFrame.sequence(buffer, offset), intendedNs, nowNs) && sizeClasses != null) {
                 sizeClasses.record(BenchmarkFrame.tag(buffer, offset), intendedNs, nowNs);
             }
             stallDetector.heartbeat(nowNs);
-            if (deliveryLog != null) {
-                deliveryLog.record(nowNs);
-            }
         }
         return Delivery.CONSUMED;
     }

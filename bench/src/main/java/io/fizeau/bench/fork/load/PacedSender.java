@@ -159,6 +159,11 @@ public final class PacedSender {
         return unsentCount;
     }
 
+    /** Pauses the schedule without sending the overdue messages. The next {@link #sendNext()} resumes it. */
+    public void pause() {
+        hasStarted = false;
+    }
+
     /** Waits a little longer than planned, so that JMH has ended the iteration and counts no further operation. */
     private void idleUntilPlannedEnd() {
         final long nowNs = clock.nanoTime();

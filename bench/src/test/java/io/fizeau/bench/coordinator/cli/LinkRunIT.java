@@ -52,7 +52,9 @@ class LinkRunIT {
                 "-r",
                 "2s",
                 "-p",
-                "rtoMin=5ms")) {
+                "rtoMin=5ms",
+                "-p",
+                "maxExtension=0s")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             final JsonNode manifest = manifest();
             assertThat(manifest.get("impairment").asText()).isEqualTo("loss=10%:delay=2ms over tun");

@@ -41,6 +41,7 @@ class OptionEffectIT {
             Map.entry("rates", "333"),
             Map.entry("impair", "delay=7ms"),
             Map.entry("link", "udp-proxy"),
+            Map.entry("pcap", "true"),
             Map.entry("against", "self"),
             Map.entry("plugin", "PLUGIN"),
             Map.entry("java", "JDK"),
@@ -94,6 +95,8 @@ class OptionEffectIT {
     private static final Map<String, Set<String>> REJECTING_SUITES = Map.of(
             "server",
             Set.of(
+                    "recovery",
+                    "competing",
                     "losses",
                     "goodput",
                     "consensus",
@@ -104,15 +107,16 @@ class OptionEffectIT {
                     "compression",
                     "baseline"),
             "impair",
-            Set.of("balancing", "caching", "compression", "baseline"),
+            Set.of("competing", "balancing", "caching", "compression", "baseline"), // competing needs a rate
             "hosts",
-            Set.of("blackout", "compression", "baseline"));
+            Set.of("recovery", "competing", "blackout", "compression", "baseline"));
 
     /** The other options without which an option is rejected. */
     private static final Map<String, Map<String, String>> PREREQUISITES = Map.of(
             "speed", Map.of("replay", "TRACE"),
             "payload", Map.of("sizes", "77"),
             "link", Map.of("impair", "delay=7ms", "transports", "udp"),
+            "pcap", Map.of("impair", "delay=7ms"),
             "serverManifest", Map.of("server", "127.0.0.1:4000", "transports", "tcp-nio"),
             "via", Map.of("hosts", "box1,box2"),
             "nodes", Map.of("slurm", "3"),
@@ -191,7 +195,7 @@ class OptionEffectIT {
         if (key.equals("impair")) {
             options.put("transports", "udp");
         }
-        assumeTrue(!key.equals("link") || HostRequirements.hasTun(), "needs a second link emulator");
+        assumeTrue(!Set.of("link", "pcap").contains(key) || HostRequirements.hasTun(), "needs the link emulator tun");
         String without = dryRun(command, options, keys).plan();
         options.put(key, VALUES.get(key));
 

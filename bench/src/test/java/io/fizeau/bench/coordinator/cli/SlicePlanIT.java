@@ -26,8 +26,8 @@ class SlicePlanIT {
                 "--transports tcp-nio --suites roundtrip      | not sliced (only one row)",
                 "--against self --suites TinyBenchmark.sampled --transports inproc | not sliced (a plain JMH benchmark)",
                 "--baseline aeron-udp                         | Profile overview",
-                "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): losses",
-                "--link udp-proxy                             | arq-selective offered"
+                "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): recovery",
+                "--link udp-proxy                             | arq-selective recover"
             })
     void shouldStateTheMethod(String options, String expected) {
         assertThat(DryRun.of(home, ("run " + options).split(" ")).plan()).contains(expected);

@@ -11,6 +11,7 @@ import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.transports.link.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,10 +32,11 @@ class SuiteRunsIT {
         return BuiltInSuites.all().stream().map(SuiteRunsIT::link).distinct();
     }
 
-    /** Returns the emulator that needs no privileges, unless the suite rejects the transports that it carries. */
+    /** Returns the emulator that needs no privileges, unless the suite rejects it or the transports that it carries. */
     private static String link(Suite suite) {
         boolean isRejected = suite.unmetRequirement(Transports.installed().resolve("arq-selective"))
-                .isPresent();
+                        .isPresent()
+                || !suite.supportsLink(Links.named("udp-proxy"));
         return suite.linkUse().isRequired() && isRejected ? "tun" : "udp-proxy";
     }
 

@@ -19,40 +19,40 @@ class LinkRequirementsTest {
 
     @Test
     void shouldNotNeedLinkWithoutImpairment() {
-        final LinkRequirements requirements = new LinkRequirements(List.of(PLAIN));
+        final LinkRequirements requirements = new LinkRequirements(List.of(PLAIN), false);
         assertThat(requirements.needsLink()).isFalse();
         assertThat(requirements.describe(Optional.empty())).isEqualTo("none");
     }
 
     @Test
     void shouldUseImpairmentOfRow() {
-        final LinkRequirements requirements = new LinkRequirements(List.of(IMPAIRED));
+        final LinkRequirements requirements = new LinkRequirements(List.of(IMPAIRED), false);
         assertThat(requirements.needsLink()).isTrue();
         assertThat(requirements.impairment(IMPAIRED)).isEqualTo(Impairment.parse("loss=1%:delay=2ms"));
     }
 
     @Test
     void shouldUseLinkForUnimpairedRowOfGrid() {
-        assertThat(new LinkRequirements(List.of(UNIMPAIRED, IMPAIRED)).usesLink(UNIMPAIRED))
+        assertThat(new LinkRequirements(List.of(UNIMPAIRED, IMPAIRED), false).usesLink(UNIMPAIRED))
                 .isTrue();
     }
 
     @Test
     void shouldNeedALinkToPinTcp() {
         final PlannedRow pinned = row(Map.of("transport", "tcp-nio", "congestion", "reno"));
-        assertThat(new LinkRequirements(List.of(pinned)).needsLink()).isTrue();
+        assertThat(new LinkRequirements(List.of(pinned), false).needsLink()).isTrue();
     }
 
     @Test
     void shouldRejectLinkWithoutImpairment() {
-        assertThatThrownBy(() -> new LinkRequirements(List.of(PLAIN)).choose("tun"))
+        assertThatThrownBy(() -> new LinkRequirements(List.of(PLAIN), false).choose("tun"))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("--impair");
     }
 
     @Test
     void shouldListKnownLinksWhenNameIsUnknown() {
-        assertThatThrownBy(() -> new LinkRequirements(List.of(IMPAIRED)).choose("rope"))
+        assertThatThrownBy(() -> new LinkRequirements(List.of(IMPAIRED), false).choose("rope"))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("rope")
                 .hasMessageContaining("tun");

@@ -1,0 +1,109 @@
+package io.fizeau.bench.fork.load;
+
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.CubicRoute;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/** A bulk transfer over the kernel's TCP, across the link towards the server. Both ends are blocking threads of this JVM. */
+public final class CompetingTcpFlow implements AutoCloseable {
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int CONNECT_TIMEOUT_MS = 20_000;
+
+    private final SocketChannel sender;
+    private final SocketChannel receiver;
+    private final AtomicLong receivedBytes = new AtomicLong();
+    private volatile @Nullable IOException failure; // written by both threads
+
+    private CompetingTcpFlow(final SocketChannel sender, final SocketChannel receiver) {
+        this.sender = sender;
+        this.receiver = receiver;
+    }
+
+    /**
+     * Connects and starts to send. The caller must close the flow.
+     *
+     * @throws TransportException if it cannot connect.
+     */
+    public static CompetingTcpFlow start(final CubicRoute route) {
+        SocketChannel sender = null;
+        try (ServerSocketChannel listener = ServerSocketChannel.open()) {
+            listener.bind(new InetSocketAddress(route.bindHost(), 0));
+            listener.socket().setSoTimeout(CONNECT_TIMEOUT_MS);
+            sender = SocketChannel.open();
+            sender.socket()
+                    .connect(
+                            new InetSocketAddress(
+                                    route.connectHost(), listener.socket().getLocalPort()),
+                            CONNECT_TIMEOUT_MS);
+            final CompetingTcpFlow flow =
+                    new CompetingTcpFlow(sender, listener.socket().accept().getChannel());
+            startDaemon("competing-sender", flow::send);
+            startDaemon("competing-receiver", flow::receive);
+            return flow;
+        } catch (final IOException e) {
+            CloseHelper.quietClose(sender);
+            throw failure(e);
+        }
+    }
+
+    /**
+     * Returns the bytes that have arrived in order. Thread-safe.
+     *
+     * @throws TransportException if the flow has failed.
+     */
+    public long receivedBytes() {
+        final IOException cause = failure;
+        if (cause != null) {
+            throw failure(cause);
+        }
+        return receivedBytes.get();
+    }
+
+    /** Closes both ends. The sender resets the connection, so that no buffered data reaches the link later. */
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(receiver, sender);
+    }
+
+    private void send() {
+        final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        try {
+            sender.setOption(StandardSocketOptions.SO_LINGER, 0);
+            while (sender.isOpen()) {
+                sender.write(buffer.clear());
+            }
+        } catch (final IOException e) {
+            failure = e;
+        }
+    }
+
+    private void receive() {
+        final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        try {
+            for (int length = 0; length >= 0; length = receiver.read(buffer.clear())) {
+                receivedBytes.addAndGet(length);
+            }
+        } catch (final IOException e) {
+            failure = e;
+        }
+    }
+
+    private static void startDaemon(final String name, final Runnable task) {
+        final Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static TransportException failure(final IOException cause) {
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, "the competing TCP flow failed: " + cause, cause);
+    }
+}

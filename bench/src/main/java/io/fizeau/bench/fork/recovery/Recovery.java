@@ -1,0 +1,17 @@
+package io.fizeau.bench.fork.recovery;
+
+import io.fizeau.results.run.SequenceEvent;
+import java.util.List;
+
+/**
+ * The recovery from one planted loss. Immutable.
+ *
+ * @param timeNs the highest latency of a message that the loss can have hit, minus the round-trip time; positive.
+ * @param roundTripNs the median latency just before the loss.
+ * @param delayedMessages that message, and those that were due before its response but waited for it.
+ * @param extraBytes the bytes to the server beyond those of a loss-free stream. Headers are excluded, because a transport
+ *     saves some whenever it coalesces messages.
+ * @param events the packets and responses from the loss on.
+ */
+public record Recovery(
+        long timeNs, long roundTripNs, int delayedMessages, long extraBytes, List<SequenceEvent> events) {}

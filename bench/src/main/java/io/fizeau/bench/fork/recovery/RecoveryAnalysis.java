@@ -1,0 +1,111 @@
+package io.fizeau.bench.fork.recovery;
+
+import io.fizeau.bench.fork.load.MessageTimes;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.SequenceEvent;
+import io.fizeau.results.run.SequenceEventKind;
+import io.fizeau.transports.link.LinkPacket;
+import io.fizeau.transports.link.impair.PacketDisposition;
+import io.fizeau.transports.link.impair.PlantedLoss;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Derives a {@link Recovery} from the records of the client and of the link. Immutable.
+ *
+ * @param messages the messages from a loss-free lead-in to the end of the recovery, by intended send time.
+ * @param packets the packets to the server from the first of these messages on.
+ */
+record RecoveryAnalysis(
+        MessageFootprint footprint, PlantedLoss loss, List<MessageTimes> messages, List<LinkPacket> packets) {
+    private static final long NS_PER_US = 1000;
+
+    /**
+     * Returns the recovery; empty if the loss delayed no message, because it hit a packet without a new one.
+     *
+     * @throws TransportException if the link did not apply the loss.
+     */
+    Optional<Recovery> recovery() {
+        final PacketDisposition planted = loss.isReordered() ? PacketDisposition.HELD_BACK : PacketDisposition.PLANTED;
+        final List<LinkPacket> hits = packets.stream()
+                .filter(packet -> packet.disposition() == planted)
+                .toList();
+        final int expectedHits = loss.isReordered() ? 1 : loss.packets();
+        if (hits.size() != expectedHits) {
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK,
+                    "the link did not apply the pattern: it hit " + hits.size() + " of " + expectedHits
+                            + " packets of at least " + loss.dataBytes() + " B");
+        }
+        final long firstHitNs = hits.get(0).timeNs();
+        final long lastHitNs = hits.get(hits.size() - 1).timeNs();
+        final int leadInCount = (int) messages.stream()
+                .filter(message -> message.intendedNs() < loss.startNs())
+                .count();
+        final long roundTripNs = medianLatencyNs(messages.subList(0, leadInCount));
+        // Later messages cannot have been hit, so a host stall that delays them does not count.
+        return messages.stream()
+                .filter(message -> message.intendedNs() <= lastHitNs && message.arrivalNs() > firstHitNs)
+                .max(Comparator.comparingLong(MessageTimes::latencyNs))
+                // A repair must cross the link after the loss, so an earlier response did not need the packet.
+                .filter(peak -> peak.latencyNs() > roundTripNs && peak.arrivalNs() - firstHitNs > roundTripNs / 2)
+                .map(peak -> new Recovery(
+                        peak.latencyNs() - roundTripNs,
+                        roundTripNs,
+                        delayedMessages(peak, roundTripNs),
+                        extraBytes(leadInCount),
+                        events(leadInCount, firstHitNs)));
+    }
+
+    static long medianLatencyNs(final List<MessageTimes> sample) {
+        return sample.stream().mapToLong(MessageTimes::latencyNs).sorted().toArray()[sample.size() / 2];
+    }
+
+    private int delayedMessages(final MessageTimes peak, final long roundTripNs) {
+        int count = 0;
+        for (final MessageTimes message : messages) {
+            if (message.intendedNs() + roundTripNs < peak.arrivalNs() && message.arrivalNs() >= peak.arrivalNs()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private long extraBytes(final int leadInCount) {
+        long leadInBytes = 0;
+        long laterBytes = 0;
+        for (final LinkPacket packet : packets) {
+            if (packet.timeNs() < loss.startNs()) {
+                leadInBytes += footprint.payloadBytes(packet);
+            } else {
+                laterBytes += footprint.payloadBytes(packet);
+            }
+        }
+        return Math.max(0, laterBytes - leadInBytes * (messages.size() - leadInCount) / leadInCount);
+    }
+
+    private List<SequenceEvent> events(final int leadInCount, final long originNs) {
+        final List<SequenceEvent> events = new ArrayList<>();
+        long sentBytes = 0;
+        for (final LinkPacket packet : packets) {
+            final boolean isHit = packet.disposition() != PacketDisposition.QUEUED;
+            if (packet.timeNs() >= loss.startNs() && (isHit || packet.lengthBytes() >= footprint.dataBytes())) {
+                sentBytes += footprint.payloadBytes(packet);
+                final SequenceEventKind hit =
+                        packet.disposition().isDropped() ? SequenceEventKind.DROPPED : SequenceEventKind.HELD_BACK;
+                events.add(new SequenceEvent(
+                        isHit ? hit : SequenceEventKind.PACKET, (packet.timeNs() - originNs) / NS_PER_US, sentBytes));
+            }
+        }
+        for (int i = leadInCount; i < messages.size(); i++) {
+            events.add(new SequenceEvent(
+                    SequenceEventKind.RESPONSE,
+                    (messages.get(i).arrivalNs() - originNs) / NS_PER_US,
+                    (i - leadInCount + 1L) * footprint.messageBytes()));
+        }
+        return events;
+    }
+}

@@ -1,0 +1,68 @@
+package io.fizeau.bench.suite;
+
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.impair.Impairment;
+import java.util.Optional;
+
+/** The suite of {@link CompetingBenchmark}. Its verdict is about the competing flow, so taking more than a share is worse. */
+final class CompetingSuite extends Suite {
+    static final Metric TCP_GOODPUT = Metric.higherIsBetter("competing:goodput", "TCP's goodput", "Mbit/s");
+    static final Metric SHARE = Metrics.fraction("competing:share");
+    static final Metric QUEUEING_DELAY = Metric.descriptive("competing:queueingDelay", "ns");
+    static final Metric QUEUE_DROPS = Metrics.fraction("competing:queueDrops");
+
+    CompetingSuite() {
+        super(SuiteDescriptor.builder("competing", "CompetingBenchmark.oneWay", "Competing flow")
+                .compares(SuiteDescriptor.TRANSPORT, "congestion", "rtoMin")
+                .primary(TCP_GOODPUT)
+                .table(
+                        "Competing flow: own: the transport's goodput; TCP: that of a CUBIC flow on the same bottleneck; share: own over"
+                                + " both; queueing: the mean delay in the bottleneck's queue; drops: the packets that it could not hold.",
+                        SuiteColumn.of("own", Metrics.GOODPUT).inAbridgedTable(),
+                        SuiteColumn.of("TCP", TCP_GOODPUT),
+                        SuiteColumn.of("share", SHARE),
+                        SuiteColumn.of("queueing", QUEUEING_DELAY).inAbridgedTable(),
+                        SuiteColumn.of("drops", QUEUE_DROPS))
+                .build());
+    }
+
+    @Override
+    public LinkUse linkUse() {
+        return LinkUse.CONTROLLED;
+    }
+
+    @Override
+    public boolean supportsLink(final LinkKind link) {
+        return link.forwardsIpPackets();
+    }
+
+    @Override
+    public boolean countsMessageCosts() {
+        return false;
+    }
+
+    @Override
+    public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+        return requireReliable(transport).or(() -> requireOrderIfReliable(transport));
+    }
+
+    @Override
+    public void validate(final RowRequest row) {
+        super.validate(row);
+        if (TrialImpairment.of(row.params(), Impairment.NONE)
+                        .impairment()
+                        .toServer()
+                        .rateBitsPerSecond()
+                == 0) {
+            throw TransportException.badRequest(
+                    "suite competing needs a bottleneck: give --impair a rate, such as delay=10ms:rate=20mbit:queue=50k");
+        }
+    }
+}

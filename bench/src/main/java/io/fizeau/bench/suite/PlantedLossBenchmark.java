@@ -1,0 +1,184 @@
+package io.fizeau.bench.suite;
+
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.load.OpenLoop;
+import io.fizeau.bench.fork.recovery.LossPattern;
+import io.fizeau.bench.fork.recovery.LossPlanter;
+import io.fizeau.bench.fork.recovery.Recovery;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.SendMode;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
+import io.fizeau.transports.link.LinkClient;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
+
+/**
+ * Measures how long a transport takes to repair one loss, which the link plants on request.
+ *
+ * <p>One operation is one {@link Recovery}. The secondary results {@code recovery:*} are medians over an iteration's
+ * losses. Round trips and timers determine them, so the benchmark needs no adaptive warm-up. Instead, it checks that the
+ * early and the late losses of an iteration agree. The JVMs use only C1: C2 would save microseconds, but on a small
+ * machine its threads delay a wake-up by milliseconds.
+ */
+@State(Scope.Thread)
+@Fork(
+        value = 2,
+        jvmArgs = {
+            BenchmarkJvm.ADD_OPENS,
+            BenchmarkJvm.NATIVE_ACCESS,
+            BenchmarkJvm.COLLECTOR,
+            BenchmarkJvm.HEAP_MIN,
+            BenchmarkJvm.HEAP_MAX,
+            "-XX:TieredStopAtLevel=1"
+        })
+@Warmup(iterations = 1, time = 1)
+@Measurement(iterations = 1, time = 2)
+public class PlantedLossBenchmark extends ImpairedLoopState {
+    private static final int VERIFIED_MESSAGES = 2;
+
+    /** The median of five losses tolerates two host stalls. */
+    private static final int MIN_LOSSES = 5;
+
+    /** The change between the halves of an iteration that counts as drift, relative to the recovery time plus one RTT. */
+    private static final double MAX_DRIFT = 0.1;
+
+    /** The planted loss; see {@link LossPattern}. */
+    @Param({"gap", "burst", "tail", "reorder"})
+    public String pattern;
+
+    /** The number of packets that a burst or a tail loses, or that overtake a reordered one; auto for 4, 1 and 2. */
+    @Param(LossPattern.AUTO)
+    public String packets;
+
+    /** The length of each message in bytes, header included. */
+    @Param("256")
+    public int messageBytes;
+
+    /** The message rate per second. With the pattern tail, each request also waits for the previous response. */
+    @Param("1k")
+    public String rate;
+
+    /** The longest wait for a recovery, and for a steady state before a loss. */
+    @Param("5s")
+    public String deadline;
+
+    private final List<Recovery> recoveries = new ArrayList<>();
+    private OpenLoop loop;
+    private LossPlanter planter;
+
+    /** Opens client and server, and learns which packets carry a message. */
+    @Setup(Level.Trial)
+    public void open() {
+        final OpenLoopParams params = OpenLoopParams.parse(rate, "constant", 1, "auto", deadline, 0);
+        final LossPattern lossPattern = LossPattern.parse(pattern);
+        open(impairedSettings(params.specFor(transport), SendMode.EACH, messageBytes), () -> {
+            fixture.requireReliable("it would never repair a loss");
+            final LinkClient link = fixture.link()
+                    .orElseThrow(() -> TransportException.badRequest(
+                            "a planted loss requires an emulated link: use ./fizeau run --suites recovery"));
+            loop = fixture.connectOpenLoop(params);
+            planter = new LossPlanter(
+                    loop,
+                    link,
+                    lossPattern,
+                    lossPattern.parsePackets(packets),
+                    messageBytes,
+                    fixture.impairment().jitterNs(),
+                    params.deadlineNs());
+        });
+    }
+
+    @Override
+    void verify() {
+        loop.verify(VERIFIED_MESSAGES);
+    }
+
+    /** Forgets the earlier losses. */
+    @Setup(Level.Iteration)
+    public void beginIteration() {
+        recoveries.clear();
+    }
+
+    /** Plants one loss, and returns the recovery from it. */
+    @Benchmark
+    public Recovery recover() {
+        final Recovery recovery = planter.measure();
+        recoveries.add(recovery);
+        return recovery;
+    }
+
+    /** Plants further losses if the iteration had too few, and publishes the medians. */
+    @TearDown(Level.Iteration)
+    public void endIteration(final IterationParams iteration) {
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            while (recoveries.size() < MIN_LOSSES) {
+                recover();
+            }
+            drift(recoveries).ifPresent(fixture.report()::add);
+        }
+        fixture.recordThreadNotes();
+        final Recovery typical = median(Recovery::timeNs);
+        IterationMetrics.ofCostMetrics(List.of(
+                        SecondaryMetric.mean(RecoverySuite.TIME, (double) typical.timeNs()),
+                        SecondaryMetric.mean(
+                                RecoverySuite.ROUND_TRIPS, (double) typical.timeNs() / typical.roundTripNs()),
+                        SecondaryMetric.mean(
+                                RecoverySuite.DELAYED,
+                                median(Recovery::delayedMessages).delayedMessages()),
+                        SecondaryMetric.mean(RecoverySuite.EXTRA_BYTES, (double)
+                                median(Recovery::extraBytes).extraBytes()),
+                        SecondaryMetric.mean(RecoverySuite.ROUND_TRIP, (double) typical.roundTripNs()),
+                        SecondaryMetric.count(RecoverySuite.LOSSES.id(), recoveries.size()),
+                        // Compilation cannot move a timer, so the check for drift replaces the one for JIT activity.
+                        SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
+                .withSequence(typical.events())
+                .publish();
+    }
+
+    private Recovery median(final ToDoubleFunction<Recovery> value) {
+        return recoveries.stream()
+                .sorted(Comparator.comparingDouble(value))
+                .toList()
+                .get(recoveries.size() / 2);
+    }
+
+    /** Compares the fastest recovery of each half, because a host stall can only add time. */
+    static Optional<ForkFinding> drift(final List<Recovery> losses) {
+        final Comparator<Recovery> byTime = Comparator.comparingLong(Recovery::timeNs);
+        final int half = losses.size() / 2;
+        final Recovery early = losses.subList(0, half).stream().min(byTime).orElseThrow();
+        final Recovery late =
+                losses.subList(half, losses.size()).stream().min(byTime).orElseThrow();
+        if (Math.abs(late.timeNs() - early.timeNs()) <= MAX_DRIFT * (early.timeNs() + early.roundTripNs())) {
+            return Optional.empty();
+        }
+        return Optional.of(new ForkFinding(
+                "RECOVERY_DRIFT",
+                ForkImpact.DISTORTION,
+                "recovery time drifts",
+                "the recovery time changed from " + NumberFormats.duration((double) early.timeNs()) + " to "
+                        + NumberFormats.duration((double) late.timeNs())
+                        + " during a fork; warm up longer with '-- -w 3s'"));
+    }
+}

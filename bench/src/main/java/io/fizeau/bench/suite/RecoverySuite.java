@@ -1,0 +1,102 @@
+package io.fizeau.bench.suite;
+
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.recovery.LossPattern;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PathImpairment;
+import java.util.Optional;
+
+/** The suite of {@link PlantedLossBenchmark}. Its metrics are those of {@link io.fizeau.bench.fork.recovery.Recovery}. */
+final class RecoverySuite extends Suite {
+    static final Metric TIME = Metric.lowerIsBetter("recovery:time", "recovery time", "ns");
+    static final Metric ROUND_TRIPS = Metric.descriptive("recovery:rtts", "ratio");
+    static final Metric DELAYED = Metric.descriptive("recovery:delayed", "#");
+    static final Metric EXTRA_BYTES = Metric.descriptive("recovery:extraBytes", "B");
+    static final Metric ROUND_TRIP = Metric.descriptive("recovery:rtt", "ns");
+    static final Metric LOSSES = Metrics.total("recovery:losses");
+
+    private static final int MIN_RATE_PER_SECOND = 10;
+    private static final double NS_PER_SECOND = 1e9;
+
+    RecoverySuite() {
+        super(SuiteDescriptor.builder("recovery", "PlantedLossBenchmark.recover", "Loss recovery")
+                .compares(SuiteDescriptor.TRANSPORT, "congestion", "rtoMin")
+                .scenario("pattern")
+                .primary(TIME)
+                .table(
+                        "Loss recovery: time: the latency that one planted loss adds; delayed: the messages that waited for it; extra:"
+                                + " the bytes that were sent again, without headers.",
+                        SuiteColumn.of("time", TIME),
+                        SuiteColumn.of("RTTs", ROUND_TRIPS).inAbridgedTable(),
+                        SuiteColumn.of("delayed", DELAYED).inAbridgedTable(),
+                        SuiteColumn.of("extra", EXTRA_BYTES).inAbridgedTable(),
+                        SuiteColumn.of("RTT", ROUND_TRIP),
+                        SuiteColumn.of("losses", LOSSES))
+                .build());
+    }
+
+    @Override
+    public LinkUse linkUse() {
+        return LinkUse.CONTROLLED;
+    }
+
+    @Override
+    public boolean supportsLink(final LinkKind link) {
+        return link.hasUserSpaceRelay();
+    }
+
+    @Override
+    public boolean countsMessageCosts() {
+        return false;
+    }
+
+    @Override
+    public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+        return requireReliable(transport);
+    }
+
+    @Override
+    public void validate(final RowRequest row) {
+        super.validate(row);
+        final TrialImpairment link = TrialImpairment.of(row.params(), Impairment.NONE);
+        checkRate(row, link.roundTripNs());
+        final Impairment impairment = link.impairment();
+        for (final LinkDirection direction : LinkDirection.values()) {
+            final PathImpairment path = impairment.direction(direction);
+            if (path.loss().ratio() > 0
+                    || !path.drops().isEmpty()
+                    || !path.blackouts().isEmpty()
+                    || path.corruptPpm() + path.reorderPpm() > 0) {
+                throw TransportException.badRequest("suite recovery plants its own losses, so --impair "
+                        + impairment.text() + " must not lose or reorder packets: keep delay, jitter and rate, or use"
+                        + " --suites losses");
+            }
+        }
+    }
+
+    /** A burst or a reordering must be over before the transport can react, or it would hit a retransmission. */
+    private static void checkRate(final RowRequest row, final long roundTripNs) {
+        final String patternName = row.params().getOrDefault("pattern", "");
+        final LossPattern pattern = LossPattern.parse(patternName);
+        final int packets = pattern.parsePackets(row.params().getOrDefault("packets", LossPattern.AUTO));
+        final double ratePerSecond = OpenLoopParams.of(row.params()).arrivals().ratePerSecond();
+        if (ratePerSecond < MIN_RATE_PER_SECOND) {
+            throw TransportException.badRequest("suite recovery needs --rates " + MIN_RATE_PER_SECOND + " or more");
+        }
+        final int intervals = pattern == LossPattern.REORDER ? packets : packets - 1;
+        if (intervals > 0 && intervals * NS_PER_SECOND / ratePerSecond >= roundTripNs) {
+            throw TransportException.badRequest("the pattern " + patternName + " spans " + intervals
+                    + " send intervals, which must be shorter than the link's RTT: raise --rates or the delay, or select"
+                    + " -p pattern=gap,tail");
+        }
+    }
+}
