@@ -11,7 +11,7 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.Optional;
 
-/** The suite of {@link CompetingBenchmark}. Its verdict is about the competing flow, so taking more than a share is worse. */
+/** The suite of {@link CompetingBenchmark}. Its first verdict is about the competing flow, so taking more than a share is worse. */
 final class CompetingSuite extends Suite {
     static final Metric TCP_GOODPUT = Metric.higherIsBetter("competing:goodput", "TCP's goodput", "Mbit/s");
     static final Metric SHARE = Metrics.fraction("competing:share");
@@ -21,11 +21,11 @@ final class CompetingSuite extends Suite {
     CompetingSuite() {
         super(SuiteDescriptor.builder("competing", "CompetingBenchmark.oneWay", "Competing flow")
                 .compares(SuiteDescriptor.TRANSPORT, "congestion", "rtoMin")
-                .primary(TCP_GOODPUT)
+                .primary(TCP_GOODPUT, Metrics.GOODPUT)
                 .table(
                         "Competing flow: own: the transport's goodput; TCP: that of a CUBIC flow on the same bottleneck; share: own over"
                                 + " both; queueing: the mean delay in the bottleneck's queue; drops: the packets that it could not hold.",
-                        SuiteColumn.of("own", Metrics.GOODPUT).inAbridgedTable(),
+                        SuiteColumn.of("own", Metrics.GOODPUT),
                         SuiteColumn.of("TCP", TCP_GOODPUT),
                         SuiteColumn.of("share", SHARE),
                         SuiteColumn.of("queueing", QUEUEING_DELAY).inAbridgedTable(),

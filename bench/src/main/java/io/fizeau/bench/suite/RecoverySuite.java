@@ -33,8 +33,8 @@ final class RecoverySuite extends Suite {
                 .scenario("pattern")
                 .primary(TIME)
                 .table(
-                        "Loss recovery: time: the latency that one planted loss adds; delayed: the messages that waited for it; extra:"
-                                + " the bytes that were sent again, without headers.",
+                        "Loss recovery: time: the latency that one planted loss adds; delayed: the messages that were lost or waited for it; extra:"
+                                + " the bytes beyond those of the loss-free flow, without headers.",
                         SuiteColumn.of("time", TIME),
                         SuiteColumn.of("RTTs", ROUND_TRIPS).inAbridgedTable(),
                         SuiteColumn.of("delayed", DELAYED).inAbridgedTable(),

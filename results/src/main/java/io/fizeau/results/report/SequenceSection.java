@@ -71,7 +71,7 @@ final class SequenceSection {
                                 .map(reason -> "INVALID: " + reason.label() + '.')
                                 .orElse(""),
                         new ChartAxis("time since the loss (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),
-                        new ChartAxis("payload bytes", AxisUnit.COUNT, AxisScale.LINEAR),
+                        new ChartAxis("payload (bytes)", AxisUnit.NUMBER, AxisScale.LINEAR),
                         List.of(),
                         series(fork.latencies().sequence(), palette.colour(member.name()))));
             } catch (final CorruptLogException e) {

@@ -152,6 +152,16 @@ class EverySuiteTest {
                 RunTable.of(RunReader.read(run)).document(true).tables().get(0).grid().columns().stream()
                         .map(GridColumn::heading)
                         .toList();
+        List<SuiteColumn> ownColumns =
+                suite.columns().stream().filter(SuiteColumn::abridged).toList();
+        if (!ownColumns.isEmpty()) {
+            // They replace the CPU time, and only explain the primary metrics.
+            assertThat(headings).doesNotContain(SuiteColumn.CPU.heading());
+            assertThat(ownColumns)
+                    .flatExtracting(SuiteColumn::metrics)
+                    .allMatch(metric -> metric.better() == MetricDirection.NEITHER);
+            return;
+        }
         assertThat(headings.subList(1, headings.indexOf(SuiteColumn.CPU.heading())))
                 .hasSameSizeAs(suite.primaryMetrics());
         assertThat(execute("show", run, "--fail-on-regression").errors())

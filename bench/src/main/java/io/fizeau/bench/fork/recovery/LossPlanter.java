@@ -159,7 +159,7 @@ public final class LossPlanter {
     private long awaitSteadyState() {
         final long startNs = System.nanoTime();
         final long limitNs = deadlineNs
-                + 2 * windowMessages * Math.max(intervalNs, pattern == LossPattern.TAIL ? maxSteadyLatencyNs : 0);
+                + 2L * windowMessages * Math.max(intervalNs, pattern == LossPattern.TAIL ? maxSteadyLatencyNs : 0);
         while (System.nanoTime() - startNs < limitNs && deliveries.size() < LOG_CAPACITY / 2) {
             for (int i = 0; i < windowMessages / 2; i++) {
                 loop.sendNext();

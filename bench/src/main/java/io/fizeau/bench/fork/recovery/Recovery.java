@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param timeNs the highest latency of a message that the loss can have hit, minus the round-trip time; positive.
  * @param roundTripNs the median latency just before the loss.
- * @param delayedMessages that message, and those that were due before its response but waited for it.
+ * @param delayedMessages the messages that were hit, and those that were due before that message's response but waited for it.
  * @param extraBytes the bytes to the server beyond those of a loss-free stream. Headers are excluded, because a transport
  *     saves some whenever it coalesces messages.
  * @param events the packets and responses from the loss on.

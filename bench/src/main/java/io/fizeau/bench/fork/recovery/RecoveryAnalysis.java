@@ -55,7 +55,7 @@ record RecoveryAnalysis(
                 .map(peak -> new Recovery(
                         peak.latencyNs() - roundTripNs,
                         roundTripNs,
-                        delayedMessages(peak, roundTripNs),
+                        delayedMessages(peak, roundTripNs, lastHitNs),
                         extraBytes(leadInCount),
                         events(leadInCount, firstHitNs)));
     }
@@ -64,10 +64,16 @@ record RecoveryAnalysis(
         return sample.stream().mapToLong(MessageTimes::latencyNs).sorted().toArray()[sample.size() / 2];
     }
 
-    private int delayedMessages(final MessageTimes peak, final long roundTripNs) {
+    private int delayedMessages(final MessageTimes peak, final long roundTripNs, final long lastHitNs) {
         int count = 0;
         for (final MessageTimes message : messages) {
-            if (message.intendedNs() + roundTripNs < peak.arrivalNs() && message.arrivalNs() >= peak.arrivalNs()) {
+            final boolean isBlocked =
+                    message.intendedNs() + roundTripNs < peak.arrivalNs() && message.arrivalNs() >= peak.arrivalNs();
+            // Without ordering, another message of a burst may be repaired first.
+            final boolean isHit = message.intendedNs() >= loss.startNs()
+                    && message.intendedNs() <= lastHitNs
+                    && message.latencyNs() > (roundTripNs + peak.latencyNs()) / 2;
+            if (isBlocked || isHit) {
                 count++;
             }
         }

@@ -44,6 +44,14 @@ class RecoveryAnalysisTest {
     }
 
     @Test
+    void shouldCountEveryLostMessageOfABurstWithoutOrdering() {
+        Recovery recovery = analyse(4, PacketDisposition.PLANTED, i -> i >= LOST && i < LOST + 4 ? 2 * i - 7 : i + 20)
+                .orElseThrow();
+
+        assertThat(recovery.delayedMessages()).isEqualTo(4);
+    }
+
+    @Test
     void shouldReportNoRecoveryTimeOfZero() {
         assertThat(analyse(PacketDisposition.PLANTED, i -> i + 20)).isEmpty();
     }
@@ -79,14 +87,19 @@ class RecoveryAnalysisTest {
     }
 
     private static Optional<Recovery> analyse(PacketDisposition ofLostPacket, IntUnaryOperator arrivalMs) {
+        return analyse(1, ofLostPacket, arrivalMs);
+    }
+
+    private static Optional<Recovery> analyse(
+            int lostCount, PacketDisposition ofLostPacket, IntUnaryOperator arrivalMs) {
         List<MessageTimes> messages = new ArrayList<>();
         List<LinkPacket> packets = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             messages.add(new MessageTimes(i * MS, arrivalMs.applyAsInt(i) * MS));
-            packets.add(packet(i, 312, i == LOST ? ofLostPacket : PacketDisposition.QUEUED));
+            packets.add(packet(i, 312, i >= LOST && i < LOST + lostCount ? ofLostPacket : PacketDisposition.QUEUED));
             packets.add(packet(i, i == 73 ? 312 : 52, PacketDisposition.QUEUED));
         }
-        PlantedLoss loss = FOOTPRINT.loss(LossPattern.GAP, 1, LOST * MS);
+        PlantedLoss loss = FOOTPRINT.loss(LossPattern.BURST, lostCount, LOST * MS);
         return new RecoveryAnalysis(FOOTPRINT, loss, messages, packets).recovery();
     }
 
