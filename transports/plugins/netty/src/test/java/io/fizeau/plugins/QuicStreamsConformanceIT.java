@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Tag;
 final class QuicStreamsConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "quic?streams=8&liveness=2s";
+        return "quic?streams=32&liveness=2s";
     }
 }

@@ -32,8 +32,10 @@ final class QuicNode extends LoopNode {
     /** Fits an MTU of 1,500 bytes, also with IPv6. The library's default is QUIC's minimum of 1,200 bytes. */
     static final int MAX_DATAGRAM_BYTES = 1452;
 
-    /** The initial flow control window of a stream and of a connection. The library enlarges both as needed. */
+    /** The initial flow control window of a connection, which its streams share. The library enlarges it as needed. */
     private static final int WINDOW_BYTES = 2 << 20;
+
+    private static final int MIN_STREAM_WINDOW_BYTES = 64 << 10;
 
     private static final int KEEP_ALIVES_PER_LIVENESS = 5;
 
@@ -106,13 +108,15 @@ final class QuicNode extends LoopNode {
     private <B extends QuicCodecBuilder<B>> B configure(final B builder, final QuicSslContext tls) {
         // The first keep-alive after the peer's death restarts the idle timer (RFC 9000, section 10.1).
         final long idleTimeoutNs = liveness.toNanos() - keepAliveIntervalNs();
+        // A paused receiver buffered up to the sum of the stream windows, whatever the connection's window was.
+        final int streamWindowBytes = Math.max(MIN_STREAM_WINDOW_BYTES, WINDOW_BYTES / streamCount);
         return builder.sslContext(tls)
                 .maxIdleTimeout(idleTimeoutNs, TimeUnit.NANOSECONDS)
                 .maxSendUdpPayloadSize(MAX_DATAGRAM_BYTES)
                 .maxRecvUdpPayloadSize(MAX_DATAGRAM_BYTES)
                 .initialMaxData(WINDOW_BYTES)
-                .initialMaxStreamDataBidirectionalLocal(WINDOW_BYTES)
-                .initialMaxStreamDataBidirectionalRemote(WINDOW_BYTES)
+                .initialMaxStreamDataBidirectionalLocal(streamWindowBytes)
+                .initialMaxStreamDataBidirectionalRemote(streamWindowBytes)
                 .initialMaxStreamsBidirectional(streamCount)
                 .datagram(1, 1);
     }
