@@ -73,7 +73,10 @@ final class SettingsYaml {
         return entries;
     }
 
-    /** Applies the settings of the emulator that {@code --link} names, or else of the first listed one that this host has. */
+    /**
+     * Applies the settings of the emulator that {@code --link} names, or else of the one that this host prefers. If the host
+     * lacks a listed emulator, only the other listed ones can replace it.
+     */
     private SuiteSettings withLinkSettings(
             final SuiteSettings settings, final ExperimentFile file, final String prefix, final Node perLink) {
         final Map<String, SuiteSettings> settingsByLink = new LinkedHashMap<>();
@@ -86,18 +89,24 @@ final class SettingsYaml {
             return settingsByLink.getOrDefault(options.link, settings);
         }
         final List<String> reasons = new ArrayList<>();
-        for (final Map.Entry<String, SuiteSettings> entry : settingsByLink.entrySet()) {
-            final Availability availability = Links.named(entry.getKey()).availability();
+        for (final LinkKind link : Links.all()) {
+            final SuiteSettings linkSettings = settingsByLink.get(link.name());
+            if (linkSettings == null && !reasons.isEmpty()) {
+                continue;
+            }
+            final Availability availability = link.availability();
             if (availability.isAvailable()) {
                 if (!reasons.isEmpty()) {
                     notes.put(
                             settings.suite(),
-                            "Note: " + settings.suite() + " measures only what link " + entry.getKey()
+                            "Note: " + settings.suite() + " measures only what link " + link.name()
                                     + " supports; for the rest, enable " + String.join("; ", reasons));
                 }
-                return entry.getValue();
+                return linkSettings == null ? settings : linkSettings;
             }
-            reasons.add(entry.getKey() + ": " + availability.reason());
+            if (linkSettings != null) {
+                reasons.add(link.name() + ": " + availability.reason());
+            }
         }
         return settings;
     }

@@ -144,7 +144,7 @@ class OptionPairsIT {
         if (suite.linkUse().isRequired()
                 && suite.linkUse() != LinkUse.REPLACED
                 && combination.get(0).isEmpty()) {
-            lines.add("impair: delay=2ms");
+            lines.add("impair: delay=2ms:rate=20mbit:queue=50k");
         }
         Path file = Files.write(directory.resolve("pairs.yaml"), lines);
         List<String> arguments = new ArrayList<>(List.of("run", file.toString(), "--", "-wi", "0", "-r", "300ms"));

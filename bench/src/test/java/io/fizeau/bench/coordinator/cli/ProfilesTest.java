@@ -48,13 +48,14 @@ class ProfilesTest {
                 .containsExactly(
                         "tcp-nio closed 32 B: 5 x 600 ms",
                         "tcp-nio oneWay 32 B sends=batched: 4 x 600 ms",
-                        "tcp-nio offered 256 B 1k/s cubic loss=1%:delay=10ms: 4 x 2 s",
+                        "tcp-nio recover 256 B 1k/s pattern=gap cubic delay=10ms: 4 x 1 s",
+                        "tcp-nio recover 256 B 1k/s pattern=tail cubic delay=10ms: 4 x 1 s",
                         "tcp-blocking closed 32 B: 5 x 600 ms",
                         "tcp-blocking oneWay 32 B sends=batched: 4 x 600 ms",
-                        "tcp-blocking offered 256 B 1k/s cubic loss=1%:delay=10ms: 4 x 2 s",
                         "aeron-udp closed 32 B: 5 x 600 ms",
                         "aeron-udp oneWay 32 B sends=batched: 4 x 600 ms",
-                        "aeron-udp offered 256 B 1k/s loss=1%:delay=10ms: 4 x 2 s",
+                        "aeron-udp recover 256 B 1k/s pattern=gap delay=10ms: 4 x 1 s",
+                        "aeron-udp recover 256 B 1k/s pattern=tail delay=10ms: 4 x 1 s",
                         "aeron-ipc closed 32 B: 5 x 600 ms",
                         "aeron-ipc oneWay 32 B sends=batched: 4 x 600 ms");
     }
@@ -62,14 +63,13 @@ class ProfilesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"nft | tcp-nio,tcp-blocking,aeron-udp | loss=1%", "udp-proxy | arq-selective | loss=1%:delay=10ms"
-            })
+            value = {"tun | tcp-nio,aeron-udp | delay=10ms", "udp-proxy | arq-selective,arq-nak | delay=10ms"})
     void shouldAdaptTheDefaultRunToTheLinkEmulator(String link, String transports, String impairment) {
         assertThat(plan(Profiles.OVERVIEW, "", link).rows())
                 .filteredOn(row -> row.params().containsKey("impair"))
                 .allSatisfy(row -> assertThat(row.params()).containsEntry("impair", impairment))
                 .map(TransportRows::transport)
-                .containsExactly(transports.split(",", -1));
+                .containsOnly(transports.split(",", -1));
     }
 
     @Test
