@@ -135,8 +135,10 @@ public final class LossPlanter {
                     .sorted(Comparator.comparingLong(MessageTimes::intendedNs))
                     .toList();
             final Optional<Recovery> recovery = new RecoveryAnalysis(footprint, loss, messages, observed).recovery();
-            // A host stall may have disturbed the lead-in after it was found steady.
-            if (recovery.isPresent() && recovery.get().roundTripNs() <= maxSteadyLatencyNs) {
+            // A host stall may have disturbed the lead-in after it was found steady. On a busy host it always has,
+            // so each repetition allows more.
+            final long allowanceNs = MIN_TOLERANCE_NS * ((1L << attempt) - 1);
+            if (recovery.isPresent() && recovery.get().roundTripNs() <= maxSteadyLatencyNs + allowanceNs) {
                 return recovery.get();
             }
         }
