@@ -17,6 +17,8 @@
   <description>Example plug-ins that adapt third-party libraries. They are not part of Fizeau.</description>
 
   <modules>
+    <module>nats</module>
+    <module>redis</module>
     <module>zeromq</module>
     <module>websocket</module>
   </modules>

@@ -256,11 +256,13 @@ class ArchitectureTest {
         "poll, ''",
         "settings, error host poll",
         "address, error",
-        "transport, error settings address",
+        "process, error settings address",
+        "transport, error settings address process",
         "connection, settings address transport",
         "callback, error settings address transport connection memory",
         "layer, error settings address transport host memory",
-        "registry, error settings address transport"
+        "simple, error settings address transport process connection callback",
+        "registry, error settings address transport process simple"
     })
     void shouldRestrictDependenciesOfCorePackages(String name, String others) {
         assertDependsOnlyOn(

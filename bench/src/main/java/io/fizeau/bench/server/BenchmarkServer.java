@@ -40,6 +40,11 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return OptionalLong.empty();
     }
 
+    /** Returns the CPU time so far of the processes that a server on another host has started; otherwise 0. May block. */
+    default long remoteChildCpuNs() {
+        return 0;
+    }
+
     /**
      * Returns the pauses of the server process since its start, or empty if there is no separate process or it does not
      * respond. May block.

@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.host.ChildProcessCpu;
 import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
@@ -9,12 +10,15 @@ import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,6 +44,7 @@ public final class ServerControlProtocol {
     static final String COUNTERS = "counters";
     static final String STALLS = "stalls";
     static final String GC_PAUSES = "gc-pauses";
+    static final String CHILD_CPU = "child-cpu";
     static final String NOTES = "notes";
     static final String BEGIN_WARM_UP = "begin-warm-up";
     static final String END_WARM_UP = "end-warm-up";
@@ -53,7 +58,18 @@ public final class ServerControlProtocol {
     /** The prefix of the line on standard error that states why the server exits. */
     static final String FATAL_ERROR = "fatal server error: ";
 
+    /** The prefix of a managed process's output on standard error. The fork repeats such lines, so JMH's log has them. */
+    static final String PROCESS_OUTPUT = "[process] ";
+
+    /** JMH redirects a fork's {@code System.err} to the user's terminal, but the file descriptor to its log. */
+    private static final PrintStream LOG =
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+
     private ServerControlProtocol() {}
+
+    static void log(final String line) {
+        LOG.println(line);
+    }
 
     /**
      * Reports the server's address, then responds to commands until EOF.
@@ -79,6 +95,9 @@ public final class ServerControlProtocol {
         return switch (command) {
             case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
             case PAUSES -> JvmPauses.read().format();
+            case CHILD_CPU ->
+                Long.toString(
+                        ChildProcessCpu.scan(OptionalLong.empty(), List.of()).totalNs());
             case NOTES -> JsonLine.format(server.notes());
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * of this JVM (see {@link JvmCommand}). It exits when its standard input closes, so it cannot outlive this process.
  */
 public final class ServerProcess implements BenchmarkServer {
-    private static final long START_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
+    private static final long START_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(75); // includes a managed process
     private static final long RESPONSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long PROFILE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
@@ -131,6 +131,13 @@ public final class ServerProcess implements BenchmarkServer {
     @Override
     public synchronized Optional<ServerStatistics> statistics() {
         return request(ServerControlProtocol.STATS).map(ServerStatistics::parse);
+    }
+
+    @Override
+    public synchronized long remoteChildCpuNs() {
+        return isLocal
+                ? 0
+                : request(ServerControlProtocol.CHILD_CPU).map(Long::parseLong).orElse(0L);
     }
 
     @Override
@@ -305,7 +312,9 @@ public final class ServerProcess implements BenchmarkServer {
 
     /** Keeps the fatal error, or else the last line. Of a stack trace, it keeps only the first line. */
     private void onErrorLine(final String line) {
-        if (BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
+        if (line.startsWith(ServerControlProtocol.PROCESS_OUTPUT)) {
+            ServerControlProtocol.log(line);
+        } else if (BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
             if (!error.startsWith(ServerControlProtocol.FATAL_ERROR)) {
                 error = line.strip();
             }

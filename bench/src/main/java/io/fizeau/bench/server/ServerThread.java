@@ -13,6 +13,7 @@ import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.IdleMode;
@@ -27,6 +28,7 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.OwnerThread;
+import io.fizeau.results.run.ForkResult;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -70,6 +72,7 @@ public final class ServerThread implements BenchmarkServer {
     private final Consumer<String> fatalErrorHandler;
     private final AtomicLong errorCount = new AtomicLong();
     private final Node node;
+    private final Optional<RunningProcess> process;
     private final Listener listener;
     private final EchoHandler echoHandler;
     private final OwnerThread poller;
@@ -112,28 +115,35 @@ public final class ServerThread implements BenchmarkServer {
         this.threads = new PinnedThreads(
                 "server", usesInternalThreads ? settings.workerCpus() : settings.allowedCpus(), settings.driverCpus());
         this.costs = new ServerCosts(threads);
-        this.isBlocking = transport.guarantees().has(Guarantee.BLOCKING_DELIVERY);
-        this.supportsConcurrentSend = transport.guarantees().has(Guarantee.CONCURRENT_SEND);
+        this.isBlocking = transport.guarantees().ioModel().blocksInPoll();
+        this.supportsConcurrentSend = transport.guarantees().ioModel().allowsConcurrentSend();
         this.isPolledPerConnection =
-                !usesInternalThreads && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
+                !usesInternalThreads && transport.guarantees().ioModel().isThreadPerConnection();
         this.echoHandler = new EchoHandler(
                 usesInternalThreads || isPolledPerConnection,
                 ServiceTime.parse(settings.serviceTime()),
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
         echoHandler.setPauseListener(costs::setPaused);
-        this.isConfined = transport.guarantees().has(Guarantee.THREAD_CONFINED);
+        this.isConfined = transport.guarantees().ioModel().isThreadConfined();
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
         final ConnectionHandler handler =
                 isPolledPerConnection ? withThreadPerConnection(echoHandler, settings.workerCpus()) : echoHandler;
+        this.process = transport.startProcess(
+                bindAddress,
+                new NodeContext("server", threads, this::onProcessExit),
+                line -> ServerControlProtocol.log(ServerControlProtocol.PROCESS_OUTPUT + line));
         try {
             this.node = callAsOwner(() -> transport.open(new NodeContext("server", threads, this::onError)));
         } catch (final RuntimeException | Error e) {
             poller.close();
+            process.ifPresent(RunningProcess::close);
             throw e;
         }
         try {
-            this.listener = callAsOwner(() -> node.listen(bindAddress, handler));
+            final Address address =
+                    process.<Address>map(RunningProcess::address).orElse(bindAddress);
+            this.listener = callAsOwner(() -> node.listen(address, handler));
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
@@ -199,6 +209,7 @@ public final class ServerThread implements BenchmarkServer {
         }
         notes.put("serverThreading", listener.threadingMode().name().toLowerCase(Locale.ROOT));
         notes.put("serverWaits", waitStrategyName());
+        process.ifPresent(running -> notes.put(ForkResult.PROCESS_VERSION_NOTE, running.version()));
         notes.putAll(TransportNotes.of("server", transport, threads));
         return notes;
     }
@@ -242,11 +253,16 @@ public final class ServerThread implements BenchmarkServer {
             node.close();
         }
         poller.close();
+        process.ifPresent(RunningProcess::close);
     }
 
     private String waitStrategyName() {
         final boolean usesInternalThreads = threadingMode == ThreadingMode.INTERNAL;
-        if (isBlocking || (usesInternalThreads && transport.guarantees().has(Guarantee.LIBRARY_THREADS))) {
+        if (transport.isClientOnly()) {
+            return "unknown";
+        }
+        if (isBlocking
+                || (usesInternalThreads && transport.guarantees().ioModel().hasLibraryThreads())) {
             return "blocks";
         }
         return (usesInternalThreads ? transportIdleMode : settings.idleMode())
@@ -268,6 +284,12 @@ public final class ServerThread implements BenchmarkServer {
             // After heap exhaustion, other threads and the JVM's signal handling may be broken.
             fail(error);
         }
+    }
+
+    private void onProcessExit(final Throwable error) {
+        firstError = TransportException.messageOf(error); // it explains the errors of the node that came before
+        onError(error);
+        fail(error);
     }
 
     private void fail(final Throwable error) {

@@ -41,6 +41,11 @@ public class Suite {
         return false;
     }
 
+    /** Returns whether the server only has to echo, so that the suite can measure a client-only transport. */
+    public boolean needsOnlyEcho() {
+        return false;
+    }
+
     /** Returns the processes that a fork starts. */
     public Topology topology() {
         return Topology.CLIENT_SERVER;

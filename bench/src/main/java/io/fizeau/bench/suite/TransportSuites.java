@@ -34,7 +34,7 @@ public final class TransportSuites implements SuiteProvider {
             "Security: each row is compared with the same transport without security; overhead: added time per message.";
 
     /** One message in flight; each round trip is timed. */
-    public static final Suite ROUND_TRIP = new SlicedSuite(SuiteDescriptor.builder(
+    public static final Suite ROUND_TRIP = new EchoSuite(SuiteDescriptor.builder(
                     "roundtrip", "RoundTripBenchmark.closed", "Round trip")
             .messageLatency()
             .primary(Metrics.P50, Metrics.P99)
@@ -43,7 +43,7 @@ public final class TransportSuites implements SuiteProvider {
 
     /** Messages on a schedule; latency is measured from the intended send time. */
     public static final Suite OPEN_LOOP =
-            new SlicedSuite(SuiteDescriptor.builder("openloop", "OpenLoopBenchmark.offered", "Open loop")
+            new EchoSuite(SuiteDescriptor.builder("openloop", "OpenLoopBenchmark.offered", "Open loop")
                     .messageLatency()
                     .loop(LoadModel.OPEN)
                     .primary(Metrics.P99, Metrics.P50)
@@ -62,7 +62,7 @@ public final class TransportSuites implements SuiteProvider {
     /** One planted loss at a time. */
     public static final Suite RECOVERY = new RecoverySuite();
 
-    private static final Suite BATCHED = new SlicedSuite(SuiteDescriptor.builder(
+    private static final Suite BATCHED = new EchoSuite(SuiteDescriptor.builder(
                     "batch", "RoundTripBenchmark.closedBatch", "Batched round trips")
             .primary(Metrics.TIME)
             .table("Batched round trips: the clock is read once per batch.", SuiteColumn.CPU, SuiteColumn.ALLOCATION)
@@ -170,6 +170,11 @@ public final class TransportSuites implements SuiteProvider {
                 descriptor,
                 LinkUse.REQUIRED,
                 loadModel == LoadModel.CLOSED ? Suite::requireReliable : any -> Optional.empty()) {
+            @Override
+            public boolean needsOnlyEcho() {
+                return true;
+            }
+
             /** A loss delays the messages of about one RTT, and only every hundredth message lies beyond p99. */
             @Override
             public Duration minIterationTime(final Map<String, String> params) {
@@ -191,6 +196,18 @@ public final class TransportSuites implements SuiteProvider {
 
         @Override
         public boolean isSliceable() {
+            return true;
+        }
+    }
+
+    private static final class EchoSuite extends SlicedSuite {
+
+        EchoSuite(final SuiteDescriptor descriptor) {
+            super(descriptor);
+        }
+
+        @Override
+        public boolean needsOnlyEcho() {
             return true;
         }
     }

@@ -121,7 +121,7 @@ public abstract class CallbackNode implements Node {
      * are dispatched meanwhile, up to the poll's limit. Called only in caller-driven mode. The default does nothing.
      *
      * @param mayBlock whether the iteration may wait for I/O, for up to 100 ms. Wait only if the transport declares
-     *     {@link io.fizeau.core.transport.Guarantee#BLOCKING_DELIVERY}.
+     *     {@link io.fizeau.core.transport.IoModel#BLOCKING_EVENT_LOOP}.
      * @return the library's work count; 0 if it was idle.
      */
     protected int pollLibrary(final boolean mayBlock) {

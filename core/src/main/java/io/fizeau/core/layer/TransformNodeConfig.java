@@ -45,8 +45,8 @@ record TransformNodeConfig(
                 context,
                 new HandshakeMonitor(
                         context,
-                        underlyingGuarantees.has(Guarantee.POLLED_PER_CONNECTION),
-                        underlyingGuarantees.has(Guarantee.BLOCKING_DELIVERY)));
+                        underlyingGuarantees.ioModel().isThreadPerConnection(),
+                        underlyingGuarantees.ioModel().blocksInPoll()));
     }
 
     boolean isReliable() {
@@ -55,7 +55,7 @@ record TransformNodeConfig(
 
     /** Returns whether one thread may send while another delivers. */
     boolean supportsConcurrentSend() {
-        return underlyingGuarantees.has(Guarantee.CONCURRENT_SEND);
+        return underlyingGuarantees.ioModel().allowsConcurrentSend();
     }
 
     /**

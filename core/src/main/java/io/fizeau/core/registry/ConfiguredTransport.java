@@ -1,19 +1,27 @@
 package io.fizeau.core.registry;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.ManagedProcess;
+import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
+import io.fizeau.core.transport.ThreadRoleKind;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A transport bound to its settings and layers: the resolved form of a {@link TransportSpec}. Callers use this class
@@ -133,6 +141,54 @@ public final class ConfiguredTransport {
     /** Returns an unused local address for {@link Node#listen}. */
     public Address loopbackAddress() {
         return transport.loopbackAddress(settings);
+    }
+
+    /** Returns whether the server is not Fizeau's, and only echoes. */
+    public boolean isClientOnly() {
+        return guarantees().has(Guarantee.CLIENT_ONLY);
+    }
+
+    /**
+     * Returns the program that runs with each server, if any.
+     *
+     * @throws TransportException if the settings have no valid command.
+     */
+    public Optional<ManagedProcess> managedProcess() {
+        return transport.managedProcess(settings);
+    }
+
+    /**
+     * Starts the {@link #managedProcess()}, if there is one, and blocks until it is ready. The server must then listen at the
+     * process's address. A broker gets the CPU of a driver thread, and the server of a client-only transport those of the
+     * workers.
+     *
+     * @param context the server's context. Its error handler is notified if the process exits.
+     * @param output receives lines of the process's output.
+     * @return the process, which the caller must close after the server's node.
+     * @throws TransportException if the process does not become ready.
+     */
+    public Optional<RunningProcess> startProcess(
+            final Address bindAddress, final NodeContext context, final Consumer<String> output) {
+        return managedProcess().map(process -> {
+            if (!(bindAddress instanceof HostPort hostPort)) {
+                throw TransportException.badRequest(spec.text() + " needs host:port, not " + bindAddress.text());
+            }
+            final ThreadRole role = new ThreadRole(
+                    "managed process", isClientOnly() ? ThreadRoleKind.WORKER : ThreadRoleKind.DRIVER, false);
+            return RunningProcess.start(process, hostPort, context.threads(role), output, context.errors()::onError);
+        });
+    }
+
+    /**
+     * Starts and stops the {@link #managedProcess()}, so that a fault of its command is reported once, before any test or fork.
+     *
+     * @throws TransportException if the process does not become ready.
+     */
+    public void checkProcess() {
+        if (managedProcess().isPresent()) {
+            startProcess(loopbackAddress(), NodeContext.named("check", error -> {}), line -> {})
+                    .ifPresent(RunningProcess::close);
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.fizeau.core.registry;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.simple.SimpleTransportAdapter;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
@@ -116,7 +117,7 @@ public final class PluginLoader extends URLClassLoader {
 
     /** Returns whether a transport or layer comes from a plug-in. */
     public static boolean isPlugin(final Object provider) {
-        return provider.getClass().getClassLoader() instanceof PluginLoader;
+        return SimpleTransportAdapter.providerClass(provider).getClassLoader() instanceof PluginLoader;
     }
 
     /** Returns the plug-in's jars and class directories in class path order. */
@@ -185,7 +186,7 @@ public final class PluginLoader extends URLClassLoader {
      * @param opener creates the node from the context.
      */
     static Node open(final Object provider, final NodeContext context, final Function<NodeContext, Node> opener) {
-        if (!(provider.getClass().getClassLoader() instanceof PluginLoader loader)) {
+        if (!(SimpleTransportAdapter.providerClass(provider).getClassLoader() instanceof PluginLoader loader)) {
             return opener.apply(context);
         }
         final NodeContext pluginContext = new NodeContext(

@@ -4,6 +4,9 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.simple.SimpleTransport;
+import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
@@ -65,9 +68,9 @@ public final class Transports {
         // On a plug-in's thread, the context class loader is the plug-in's loader. Load the built-in providers from the
         // parent of that loader.
         final ClassLoader builtInLoader = loader instanceof PluginLoader ? loader.getParent() : loader;
-        return new Transports(
-                load(builtInLoader, loaders, Transport.class, Transport::name),
-                load(builtInLoader, loaders, Layer.class, Layer::name));
+        final List<Transport> allTransports = new ArrayList<>(load(builtInLoader, loaders, Transport.class));
+        load(builtInLoader, loaders, SimpleTransport.class).forEach(simple -> allTransports.add(adapt(simple)));
+        return of(allTransports, load(builtInLoader, loaders, Layer.class));
     }
 
     /**
@@ -114,6 +117,11 @@ public final class Transports {
         final List<Option<?>> options = new ArrayList<>(transport.options());
         options.addAll(CommonOptions.all());
         final Settings settings = Settings.of(transportPart.name(), options, transportPart.options());
+        if (!spec.layers().isEmpty() && transport.guarantees(settings).has(Guarantee.CLIENT_ONLY)) {
+            throw TransportException.badRequest(
+                    transportPart.name() + " is client-only, so its server cannot have a layer: remove +"
+                            + spec.layers().get(0).name());
+        }
         final List<ConfiguredLayer> configuredLayers = new ArrayList<>();
         for (final SpecPart layerPart : spec.layers()) {
             final Layer layer = lookUp(layers, "layer", layerPart.name());
@@ -162,11 +170,16 @@ public final class Transports {
         return provider;
     }
 
-    private static <T> Map<String, T> load(
-            final ClassLoader loader,
-            final List<PluginLoader> plugins,
-            final Class<T> service,
-            final Function<T, String> nameOf) {
+    private static Transport adapt(final SimpleTransport simple) {
+        try {
+            return new SimpleTransportAdapter(simple);
+        } catch (final RuntimeException | LinkageError e) {
+            throw TransportException.badRequest(simple.getClass().getName() + ".describe threw " + e, e);
+        }
+    }
+
+    private static <T> List<T> load(
+            final ClassLoader loader, final List<PluginLoader> plugins, final Class<T> service) {
         try {
             final List<T> pluginProviders = plugins.stream()
                     .flatMap(plugin -> plugin.providers(service).stream())
@@ -179,8 +192,7 @@ public final class Transports {
                     .filter(provider ->
                             !pluginClassNames.contains(provider.type().getName()))
                     .map(ServiceLoader.Provider::get);
-            return indexByName(
-                    Stream.concat(builtInProviders, pluginProviders.stream()).toList(), kind(service), nameOf);
+            return Stream.concat(builtInProviders, pluginProviders.stream()).toList();
         } catch (final ServiceConfigurationError | LinkageError e) {
             final Throwable cause = e.getCause() == null ? e : e.getCause();
             throw TransportException.badRequest(
@@ -203,15 +215,18 @@ public final class Transports {
                 name = new SpecPart(nameOf.apply(provider), Map.of()).name();
             } catch (final RuntimeException e) {
                 throw TransportException.badRequest(
-                        kind + " " + provider.getClass().getName() + " has no valid name: " + e.getMessage(), e);
+                        kind + " " + className(provider) + " has no valid name: " + e.getMessage(), e);
             }
             final T duplicate = byName.put(name, provider);
             if (duplicate != null) {
                 throw TransportException.badRequest("two " + kind + "s are named '" + name + "': "
-                        + duplicate.getClass().getName() + " and "
-                        + provider.getClass().getName());
+                        + className(duplicate) + " and " + className(provider));
             }
         }
         return byName;
+    }
+
+    private static String className(final Object provider) {
+        return SimpleTransportAdapter.providerClass(provider).getName();
     }
 }

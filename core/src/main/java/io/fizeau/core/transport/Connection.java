@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A bidirectional, message-oriented connection to one peer. Client and server use the same type.
  *
  * <p><b>Thread safety.</b> At any time, at most one thread sends and at most one thread delivers, that is, polls and
- * runs the {@link ConnectionHandler}. With {@link Guarantee#CONCURRENT_SEND} these may be two threads that run
- * concurrently; without it, one thread must do both. A handler may send from its callbacks, which makes the delivering
+ * runs the {@link ConnectionHandler}. If the I/O model {@linkplain IoModel#allowsConcurrentSend() allows it}, these may be two threads that run
+ * concurrently; otherwise one thread must do both. A handler may send from its callbacks, which makes the delivering
  * thread the sending thread. Any thread may call {@link #close()}, {@link #state()}, {@link #closeReason()} and
  * {@link #remoteAddress()}.
  *
@@ -24,7 +24,7 @@ public interface Connection extends AutoCloseable {
      * Offers one message for sending. The message is either accepted whole or not at all. The caller keeps ownership of
      * the buffer and may reuse it on return, because the transport copies any bytes that it still needs.
      *
-     * <p>This method does not block, unless the transport declares {@link Guarantee#BLOCKING_SEND}. A blocked call
+     * <p>This method does not block, unless the transport declares {@link IoModel#THREAD_PER_CONNECTION}. A blocked call
      * returns {@link SendStatus#CLOSED} when another thread calls {@link #close()}.
      *
      * @param buffer the buffer that contains the message.
@@ -38,7 +38,7 @@ public interface Connection extends AutoCloseable {
     /**
      * Writes the messages that {@link #send} has batched ({@link SendMode#BATCHED}) or could not write yet. The sending
      * thread calls this method whenever it goes idle. It does not block, unless the transport declares
-     * {@link Guarantee#BLOCKING_SEND}.
+     * {@link IoModel#THREAD_PER_CONNECTION}.
      *
      * <p>Flushing does not imply delivery. A flushed message has been transmitted once; if the network loses it, it is
      * retransmitted only while the connection is open and is being driven. Use {@link #shutdownOutput()} to wait for
@@ -61,7 +61,7 @@ public interface Connection extends AutoCloseable {
      * <p>The sending thread alternates this method with polling until the result is no longer
      * {@link SendStatus#BACK_PRESSURED} or its own timeout expires, and then calls {@link #close()}.
      * {@link Connections#closeGracefully} implements this sequence. This method does not block, unless the transport
-     * declares {@link Guarantee#BLOCKING_SEND}.
+     * declares {@link IoModel#THREAD_PER_CONNECTION}.
      *
      * <p>A message counts as delivered when the peer's transport holds it and will pass it to its handler even if the
      * local connection and node are closed first. Whether the handler has already consumed it depends on the transport;
@@ -86,7 +86,7 @@ public interface Connection extends AutoCloseable {
      * Polls this connection only and delivers received messages to its handler. Timers and other connections are
      * serviced by {@link Node#poll(int)}. Returns 0 if internal threads drive the connection.
      *
-     * <p>With {@link Guarantee#BLOCKING_DELIVERY}, this method blocks until a message arrives, the transport's read
+     * <p>If the I/O model {@linkplain IoModel#blocksInPoll() blocks}, this method blocks until a message arrives, the transport's read
      * timeout expires, or another thread closes the connection. It does not block if a message is available and the
      * handler returns {@link Delivery#RETRY}.
      *

@@ -27,33 +27,10 @@ public enum Guarantee {
     /** Client and server may run on different hosts. */
     CROSSES_HOSTS("cross-host"),
     /**
-     * {@link Connection#poll(int)} or {@link Node#poll(int)} blocks until data arrives. Results are comparable only
-     * with the results of other blocking transports.
+     * The transport is only the client of a request and response protocol. Its server is not Fizeau's, and answers each
+     * message with the same bytes.
      */
-    BLOCKING_DELIVERY("blocking-delivery"),
-    /** {@link Connection#send} may block on the peer instead of returning {@link SendStatus#BACK_PRESSURED}. */
-    BLOCKING_SEND("blocking-send"),
-    /**
-     * Each connection of a caller-driven node is polled by its own thread. {@link Node#poll(int)} delivers no messages.
-     */
-    POLLED_PER_CONNECTION("polled-per-connection"),
-    /**
-     * One thread may send on a connection while another delivers. Without this guarantee, a connection that is driven
-     * by internal threads may send only from its callbacks.
-     */
-    CONCURRENT_SEND("concurrent-send"),
-    /**
-     * A caller-driven node belongs to the thread that opened it, because the library binds its event loop to one thread.
-     * Only that thread may listen, connect, send, poll and close, whatever {@link Node} and {@link Connection} otherwise
-     * permit. Accessors remain thread-safe. See {@link Transport#newEventLoopThread} and {@link OwnerThread}.
-     */
-    THREAD_CONFINED("thread-confined"),
-    /**
-     * The threads of a third-party library receive the messages, and either invoke the handler or hand them off to the
-     * polling thread. These threads block when idle, so each latency includes a thread wake-up. Results are comparable
-     * only with the results of other transports that declare this property.
-     */
-    LIBRARY_THREADS("library-threads"),
+    CLIENT_ONLY("client-only"),
     /** A peer that violates the protocol is disconnected and counted in {@link Listener#rejectedCount()}. */
     REJECTS_GARBAGE("rejects-garbage"),
     /**

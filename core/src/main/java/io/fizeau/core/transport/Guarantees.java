@@ -14,8 +14,9 @@ import java.util.Set;
  * @param livenessNs the liveness timeout: the maximum time in nanoseconds until a node that is being driven detects that a
  *     peer has closed or died. Positive with {@link Guarantee#CONNECTED}, otherwise 0.
  * @param maxMessageBytes the maximum message length, at least 1.
+ * @param ioModel the threads that send and receive. The factory methods select {@link IoModel#POLLED}.
  */
-public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageBytes) {
+public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageBytes, IoModel ioModel) {
     /** Validates the limits and stores an unmodifiable copy of the set. */
     public Guarantees {
         all = all.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(all));
@@ -50,7 +51,7 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
         if (livenessNs > 0) {
             combined.add(Guarantee.CONNECTED);
         }
-        return new Guarantees(combined, livenessNs, maxMessageBytes);
+        return new Guarantees(combined, livenessNs, maxMessageBytes, IoModel.POLLED);
     }
 
     /** Returns whether the given guarantee is declared. */
@@ -62,7 +63,7 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
     public Guarantees with(final Guarantee... addedGuarantees) {
         final Set<Guarantee> combined = new HashSet<>(all);
         combined.addAll(Arrays.asList(addedGuarantees));
-        return new Guarantees(combined, livenessNs, maxMessageBytes);
+        return new Guarantees(combined, livenessNs, maxMessageBytes, ioModel);
     }
 
     /**
@@ -73,11 +74,16 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
     public Guarantees without(final Guarantee... removedGuarantees) {
         final Set<Guarantee> combined = new HashSet<>(all);
         combined.removeAll(Arrays.asList(removedGuarantees));
-        return new Guarantees(combined, livenessNs, maxMessageBytes);
+        return new Guarantees(combined, livenessNs, maxMessageBytes, ioModel);
     }
 
     /** Returns a copy with the given maximum message length. */
     public Guarantees withMaxMessageBytes(final int bytes) {
-        return new Guarantees(all, livenessNs, bytes);
+        return new Guarantees(all, livenessNs, bytes, ioModel);
+    }
+
+    /** Returns a copy with the given I/O model. */
+    public Guarantees with(final IoModel newIoModel) {
+        return new Guarantees(all, livenessNs, maxMessageBytes, newIoModel);
     }
 }

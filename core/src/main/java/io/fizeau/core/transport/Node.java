@@ -18,9 +18,9 @@ import io.fizeau.core.settings.ThreadingMode;
  *
  * <p><b>Thread safety.</b> Any thread may call {@link #close()} at any time, even during a poll. In caller-driven mode,
  * only one thread at a time may call {@code poll}, {@code connect} or {@code listen}, or poll the node's connections.
- * As an exception, {@link Guarantee#POLLED_PER_CONNECTION} allows one polling thread per connection. With internal
+ * As an exception, {@link IoModel#THREAD_PER_CONNECTION} allows one polling thread per connection. With internal
  * threads, any thread may call {@code connect} and {@code listen}. A callback must not call {@code poll},
- * {@code listen} or {@code close} on its node. {@link Guarantee#THREAD_CONFINED} restricts all these calls to one thread.
+ * {@code listen} or {@code close} on its node. {@link IoModel#EVENT_LOOP} restricts all these calls to one thread.
  */
 public interface Node extends AutoCloseable {
     /**
@@ -57,7 +57,7 @@ public interface Node extends AutoCloseable {
      * <p>This method does not block, unless the settings select a blocking wait strategy. For example,
      * {@code tcp-nio?wait=select} blocks for up to 100 ms or until {@link #close()} is called.
      *
-     * <p>With {@link Guarantee#POLLED_PER_CONNECTION}, this method may have no work of its own. While layer handshakes
+     * <p>With {@link IoModel#THREAD_PER_CONNECTION}, this method may have no work of its own. While layer handshakes
      * are pending, however, each call polls one of those connections, round-robin, and blocks as
      * {@link Connection#poll(int)} does.
      *

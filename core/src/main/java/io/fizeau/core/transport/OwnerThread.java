@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One thread that runs tasks in submission order. Other threads use it to open, poll and close a node that is
- * {@link Guarantee#THREAD_CONFINED}. The thread starts with the first task. Thread-safe.
+ * {@linkplain IoModel#isThreadConfined() thread-confined}. The thread starts with the first task. Thread-safe.
  */
 public final class OwnerThread implements AutoCloseable {
     private static final long CALL_TIMEOUT_S = 30;

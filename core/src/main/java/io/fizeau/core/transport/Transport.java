@@ -2,6 +2,7 @@ package io.fizeau.core.transport;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
@@ -11,6 +12,8 @@ import java.util.Optional;
 /**
  * The service provider interface for a message transport: its name, options and guarantees, and a factory for its
  * {@link Node nodes}.
+ *
+ * <p>This is the advanced level, which may change between versions. Most plug-ins need only the stable {@code SimpleTransport}.
  *
  * <p>To benchmark a transport, implement this interface and list the class in {@code
  * META-INF/services/io.fizeau.core.transport.Transport}, in a jar on the class path, where
@@ -81,6 +84,17 @@ public interface Transport {
      */
     Address loopbackAddress(Settings settings);
 
+    /**
+     * Returns the program that must run at a server's address before it listens, such as a broker. The default is none.
+     * List {@link ManagedProcess#options} among the options, so that users can replace the command.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     * @throws TransportException if the settings have no valid command.
+     */
+    default Optional<ManagedProcess> managedProcess(final Settings settings) {
+        return Optional.empty();
+    }
+
     /** Returns the lowest protocol that carries the messages. The TCK checks it against the socket of a listener. */
     WireProtocol wireProtocol();
 
@@ -110,7 +124,7 @@ public interface Transport {
     }
 
     /**
-     * Creates an unstarted thread that will open and poll a {@link Guarantee#THREAD_CONFINED} node. The load generator and the
+     * Creates an unstarted thread that will open and poll a {@linkplain IoModel#isThreadConfined() thread-confined} node. The load generator and the
      * server run on such threads. Override this method if the library is faster on its own type of thread. The default is a
      * plain thread.
      */

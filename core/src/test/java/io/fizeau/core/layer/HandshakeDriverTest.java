@@ -8,6 +8,7 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import java.lang.reflect.Proxy;
@@ -31,7 +32,7 @@ final class HandshakeDriverTest {
     @EnumSource(ThreadingMode.class)
     void shouldRetryOnlyBackPressuredMessagesOnReliableTransport(final ThreadingMode mode) {
         final Connection below = connection(mode);
-        final HandshakeDriver driver = newDriver(Guarantee.RELIABLE, Guarantee.CONCURRENT_SEND);
+        final HandshakeDriver driver = newDriver(IoModel.POLLED_CONCURRENT, Guarantee.RELIABLE);
         driver.start(below);
         assertThat(sentCount).isZero();
 
@@ -46,7 +47,7 @@ final class HandshakeDriverTest {
     void shouldRetransmitOnUnreliableTransport(final ThreadingMode mode) {
         backPressureCount = 0;
         final Connection below = connection(mode);
-        final HandshakeDriver driver = newDriver(Guarantee.CONCURRENT_SEND);
+        final HandshakeDriver driver = newDriver(IoModel.POLLED_CONCURRENT);
         driver.start(below);
 
         driver.retransmitIfDue(below, System.nanoTime() + LATER_NS);
@@ -58,7 +59,7 @@ final class HandshakeDriverTest {
     @Test
     void shouldNotSendOutsideCallbacksWithoutConcurrentSend() {
         final Connection below = connection(ThreadingMode.INTERNAL);
-        final HandshakeDriver driver = newDriver(Guarantee.RELIABLE);
+        final HandshakeDriver driver = newDriver(IoModel.POLLED, Guarantee.RELIABLE);
         driver.start(below);
 
         driver.retransmitIfDue(below, System.nanoTime() + LATER_NS);
@@ -68,7 +69,7 @@ final class HandshakeDriverTest {
         assertThat(sentCount).isEqualTo(1);
     }
 
-    private static HandshakeDriver newDriver(final Guarantee... below) {
+    private static HandshakeDriver newDriver(final IoModel ioModel, final Guarantee... below) {
         final NodeContext context = NodeContext.named("test", error -> {});
         final LayerHandshake handshake = new LayerHandshake() {
             @Override
@@ -87,7 +88,7 @@ final class HandshakeDriverTest {
                 isConnecting -> {
                     throw new AssertionError();
                 },
-                Guarantees.of(100, below),
+                Guarantees.of(100, below).with(ioModel),
                 context,
                 new HandshakeMonitor(context, false, false));
         return new HandshakeDriver(handshake, config, new ReentrantLock());

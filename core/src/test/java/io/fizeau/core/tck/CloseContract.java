@@ -35,6 +35,7 @@ interface CloseContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES_WITH_REMOTE)
     default void shouldDeliverEverythingBeforeItClosesGracefully(final TckConfig config) {
+        fixture().assumeOwnServer();
         assumeGuarantees(config, Guarantee.RELIABLE);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
@@ -44,6 +45,7 @@ interface CloseContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     default void shouldDeliverEverythingBeforeItClosesGracefullyDespiteLoss(final TckConfig config) {
+        fixture().assumeOwnServer();
         assumeGuarantees(config, Guarantee.RELIABLE);
         Assumptions.assumeTrue(fixture().wireProtocol().usesDatagrams(), "sends no datagrams that could be lost");
         final TckServer server = fixture().startServer(config);

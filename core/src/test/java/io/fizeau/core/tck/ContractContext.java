@@ -63,4 +63,9 @@ interface ContractContext {
         }
         return guarantees;
     }
+
+    /** Returns how many of the given number of messages must arrive: all, or one if the transport is unreliable. */
+    default int requiredDeliveries(final TckConfig config, final int sentCount) {
+        return assumeGuarantees(config).has(Guarantee.RELIABLE) ? sentCount : 1;
+    }
 }

@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ interface FlowControlContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES_WITH_REMOTE)
     default void shouldApplyBackPressureWhilePeerDoesNotRead(final TckConfig config) {
+        fixture().assumeOwnServer();
         final Guarantees guarantees = assumeGuarantees(config, Guarantee.FLOW_CONTROLLED, Guarantee.RELIABLE);
         final TckServer server = fixture().startServer(config);
         server.setPaused(true);
@@ -65,7 +67,7 @@ interface FlowControlContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES_WITH_REMOTE)
     default void shouldRedeliverSameMessageAfterRetry(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE);
+        final boolean isReliable = assumeGuarantees(config).has(Guarantee.RELIABLE);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint =
@@ -74,18 +76,28 @@ interface FlowControlContract extends ContractContext {
         final int lengthRange =
                 Math.min(fixture().guarantees(config.clientMode()).maxMessageBytes(), 5_000) - 32;
         for (int i = 0; i < count; i++) {
-            client.send(endpoint, 32 + (i * 997) % lengthRange, TckCommand.RETRY_THEN_ECHO);
+            final int length = 32 + (i * 997) % lengthRange;
+            if (isReliable) {
+                client.send(endpoint, length, TckCommand.RETRY_THEN_ECHO);
+            } else {
+                client.roundTrip(endpoint, length, TckCommand.RETRY_THEN_ECHO); // it may drop messages during a retry
+            }
         }
         client.await(count + " echoes, each retried on both sides", endpoint, () -> endpoint.delivered() >= count);
         assertEquals("", server.stats().violations());
-        assertTrue(server.stats().retries() >= (long) count * TckEndpoint.RETRIES, "too few deliveries after RETRY");
-        assertEquals((long) count * TckEndpoint.RETRIES, endpoint.retries(), "redeliveries after RETRY on the client");
+        final long retries = (long) count * TckEndpoint.RETRIES;
+        assertTrue(fixture().isClientOnly() || server.stats().retries() >= retries, "too few deliveries after RETRY");
+        assertEquals(
+                retries,
+                isReliable ? endpoint.retries() : Math.min(retries, endpoint.retries()),
+                "redeliveries after RETRY on the client");
     }
 
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(CLIENT_MODES)
     default void shouldWakeBlockedSendWhenAnotherThreadCloses(final TckConfig config) {
-        final Guarantees guarantees = assumeGuarantees(config, Guarantee.BLOCKING_SEND, Guarantee.FLOW_CONTROLLED);
+        final Guarantees guarantees = assumeGuarantees(config, Guarantee.FLOW_CONTROLLED);
+        Assumptions.assumeTrue(guarantees.ioModel().isThreadPerConnection(), "its sends do not block");
         final TckServer server = fixture().startServer(config);
         server.setPaused(true);
         final TckClient client = fixture().openClient(config);

@@ -13,10 +13,12 @@ import io.fizeau.core.tck.rig.TckEndpoint;
 import io.fizeau.core.tck.rig.TckServer;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,6 +34,7 @@ interface HandlerContract extends ContractContext {
     @MethodSource(PAIRED_MODES)
     @Advisory
     default void shouldCloseOnlyTheConnectionWhoseHandlerThrows(final TckConfig config) {
+        fixture().assumeOwnServer();
         final LocalTckServer server = startLocalServer(config, false);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint failing = client.connect(server.address());
@@ -69,7 +72,10 @@ interface HandlerContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     default void shouldSendFromInsideOnOpen(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE, Guarantee.DUPLEX);
+        final int required = requiredDeliveries(config, assumeGuarantees(config).has(Guarantee.DUPLEX) ? 2 : 1);
+        if (!fixture().isClientOnly()) {
+            assumeGuarantees(config, Guarantee.DUPLEX);
+        }
         final LocalTckServer server = startLocalServer(config, true);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint =
@@ -77,7 +83,7 @@ interface HandlerContract extends ContractContext {
         client.await(
                 "the server's greeting and the echo of the client's greeting",
                 endpoint,
-                () -> endpoint.delivered() == 2);
+                () -> endpoint.delivered() >= required);
         // The server may count the message after the echo has arrived.
         client.awaitPeer(
                 "the greeting that was echoed", endpoint, () -> server.stats().messages() == 1);
@@ -95,19 +101,24 @@ interface HandlerContract extends ContractContext {
         client.send(closing, 40, TckCommand.ECHO);
         client.await("onClosed(LOCAL) on the client whose handler closed", closing, () -> closing.reason() != null);
         assertEquals(CloseReason.LOCAL, closing.reason());
-        final TckEndpoint closed = client.connect(server.address());
-        client.send(closed, 40, TckCommand.CLOSE);
-        client.awaitPeer(
-                "onClosed(LOCAL) on the server whose handler closed",
-                closed,
-                () -> server.stats().closeReasons().contains(CloseReason.LOCAL));
+        if (!fixture().isClientOnly()) {
+            final TckEndpoint closed = client.connect(server.address());
+            client.send(closed, 40, TckCommand.CLOSE);
+            client.awaitPeer(
+                    "onClosed(LOCAL) on the server whose handler closed",
+                    closed,
+                    () -> server.stats().closeReasons().contains(CloseReason.LOCAL));
+        }
         client.roundTrip(other, 40);
     }
 
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES)
     default void shouldDeliverWhileAnotherThreadSends(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.CONCURRENT_SEND, Guarantee.RELIABLE, Guarantee.DUPLEX);
+        final Guarantees guarantees =
+                fixture().isClientOnly() ? assumeGuarantees(config) : assumeGuarantees(config, Guarantee.DUPLEX);
+        Assumptions.assumeTrue(guarantees.ioModel().allowsConcurrentSend(), "one thread sends and delivers");
+        final boolean isReliable = guarantees.has(Guarantee.RELIABLE);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint = client.connect(server.address());
@@ -133,7 +144,8 @@ interface HandlerContract extends ContractContext {
                 "echoes while another thread sends",
                 endpoint,
                 true,
-                () -> endpoint.delivered() >= count.get() || thrown.get() != null);
+                () -> (isReliable ? endpoint.delivered() >= count.get() : endpoint.delivered() > 0 && !sender.isAlive())
+                        || thrown.get() != null);
         assertEquals(null, thrown.get());
         assertEquals("", server.stats().violations());
     }

@@ -19,12 +19,8 @@ import io.fizeau.core.tck.rig.TckEndpoint;
 import io.fizeau.core.tck.rig.TckServer;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
-import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
-import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
-import io.fizeau.core.transport.Listener;
-import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.core.transport.WireProtocol;
 import java.io.IOException;
@@ -35,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,13 +42,18 @@ interface LifecycleContract extends ContractContext {
     /** Connects in all configurations concurrently, because each attempt may take the full connect timeout. */
     @Test
     default void shouldReportUnreachableWithoutListener() {
+        fixture().assumeStoppableServer();
         final Map<TckEndpoint, TckClient> endpoints = new LinkedHashMap<>();
         for (final TckConfig config : pairedModes().toList()) {
             assumeGuarantees(config, Guarantee.CONNECTED);
             final LocalTckServer closedServer = fixture()
                     .startLocalServer(
                             config.serverMode(), SendMode.EACH, false, fixture().freeAddress(config.serverMode()));
-            closedServer.closeListener();
+            if (fixture().hasManagedProcess()) {
+                closedServer.close();
+            } else {
+                closedServer.closeListener();
+            }
             final TckClient client = fixture().openClient(config);
             for (final Address address : List.of(unboundAddress(config), closedServer.address())) {
                 final TckEndpoint endpoint = client.newEndpoint();
@@ -120,11 +120,12 @@ interface LifecycleContract extends ContractContext {
     @MethodSource(SERVER_MODES)
     @Advisory
     default void shouldReportAddressInUse(final TckConfig config) {
+        fixture().assumeStoppableServer();
         final TckServer server = fixture().startServer(config);
         final Address address = server.address();
-        final Node other = fixture().open("other", config.serverMode(), SendMode.EACH);
-        final TransportException thrown =
-                assertThrows(TransportException.class, () -> other.listen(address, LifecycleContract::consume));
+        final TransportException thrown = assertThrows(
+                TransportException.class,
+                () -> fixture().startLocalServer(config.serverMode(), SendMode.EACH, false, address));
         final String name = address instanceof HostPort hostPort ? String.valueOf(hostPort.port()) : address.text();
         assertTrue(
                 String.valueOf(thrown.getMessage()).contains(name),
@@ -257,11 +258,6 @@ interface LifecycleContract extends ContractContext {
         assertEquals(CloseReason.LOCAL, endpoint.reason());
     }
 
-    private static Delivery consume(
-            final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        return Delivery.CONSUMED;
-    }
-
     /** Waits until the thread is polling. On a loaded host, it may not be scheduled for a long time. */
     private void awaitPolling(final Thread poller, final AtomicLong polls) {
         fixture().awaitCondition("a first poll of the other thread", () -> polls.get() > 0 || !poller.isAlive());
@@ -270,11 +266,11 @@ interface LifecycleContract extends ContractContext {
     }
 
     private Address unboundAddress(final TckConfig config) {
-        final Node temporaryNode = fixture().open("gone", config.serverMode(), SendMode.EACH);
-        final ConnectionHandler handler = LifecycleContract::consume;
-        final Listener listener = temporaryNode.listen(fixture().freeAddress(config.serverMode()), handler);
-        final Address address = listener.address();
-        temporaryNode.close();
+        final TckServer server = fixture()
+                .startLocalServer(
+                        config.serverMode(), SendMode.EACH, false, fixture().freeAddress(config.serverMode()));
+        final Address address = server.address();
+        server.close();
         return address;
     }
 

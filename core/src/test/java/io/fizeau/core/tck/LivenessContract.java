@@ -32,6 +32,7 @@ interface LivenessContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES_WITH_REMOTE)
     default void shouldNotifyClientWhenServerClosesConnection(final TckConfig config) {
+        fixture().assumeOwnServer();
         final long detectionTimeoutNs = detectionTimeoutNs(config);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
@@ -57,6 +58,7 @@ interface LivenessContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES_WITH_REMOTE)
     default void shouldNotifyServerWhenClientClosesConnection(final TckConfig config) {
+        fixture().assumeOwnServer();
         final long detectionTimeoutNs = detectionTimeoutNs(config);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
@@ -78,6 +80,7 @@ interface LivenessContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES_WITH_REMOTE)
     default void shouldNotifyClientWhenServerNodeCloses(final TckConfig config) {
+        fixture().assumeStoppableServer();
         final long detectionTimeoutNs = detectionTimeoutNs(config);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
@@ -94,6 +97,7 @@ interface LivenessContract extends ContractContext {
 
     @Test
     default void shouldNoticeThatThePeerWasKilled() {
+        fixture().assumeOwnServer();
         final List<TckConfig> configs = pairedModes().toList();
         assumeGuarantees(configs.get(0), Guarantee.CROSSES_PROCESSES);
         final RemoteJvm remoteJvm = fixture().remoteJvm();

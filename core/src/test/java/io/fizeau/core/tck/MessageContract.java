@@ -103,7 +103,6 @@ interface MessageContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     default void shouldDeliverNothingThatWasNotSent(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint = client.connect(server.address());
@@ -116,14 +115,15 @@ interface MessageContract extends ContractContext {
                 endpoint,
                 () -> server.stats().messages() >= 3);
         client.pollFor(TimeUnit.MILLISECONDS.toNanos(30), endpoint);
-        assertEquals(3, server.stats().messages(), "messages delivered on the server");
-        assertEquals(3, endpoint.delivered(), "messages delivered on the client");
+        final long sent = endpoint.sentCount(); // more than 3 after retransmissions
+        assertTrue(server.stats().messages() <= sent, () -> "sent " + sent + ", but the server has " + server.stats());
+        assertTrue(endpoint.delivered() <= sent, () -> "sent " + sent + ", but the client has " + endpoint);
     }
 
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(ALL_MODES)
     default void shouldDeliverBatchedMessagesOnceFlushed(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE);
+
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config.clientMode(), SendMode.BATCHED);
         final TckEndpoint endpoint = client.connect(server.address());
@@ -139,7 +139,9 @@ interface MessageContract extends ContractContext {
                     () -> client.poll(endpoint),
                     () -> "");
             client.awaitPeer(
-                    count + " batched messages", endpoint, () -> server.stats().messages() >= before + count);
+                    count + " batched messages",
+                    endpoint,
+                    () -> server.stats().messages() >= before + requiredDeliveries(config, count));
         }
         assertEquals("", server.stats().violations());
     }
@@ -147,7 +149,7 @@ interface MessageContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     default void shouldHaveSentEverythingOnceFlushed(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE);
+        fixture().assumeOwnServer();
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint = client.connect(server.address());
@@ -166,37 +168,39 @@ interface MessageContract extends ContractContext {
         fixture()
                 .awaitCondition(
                         count + " flushed messages without another poll",
-                        () -> server.stats().messages() >= count);
+                        () -> server.stats().messages() >= requiredDeliveries(config, count));
         assertEquals("", server.stats().violations());
     }
 
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     default void shouldFlushMessagesBatchedInCallbacks(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE);
+        fixture().assumeOwnServer();
         final TckServer server = fixture()
                 .startLocalServer(
                         config.serverMode(), SendMode.BATCHED, false, fixture().freeAddress(config.serverMode()));
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint = client.connect(server.address());
         client.roundTrip(endpoint, 40);
+        final long expected = endpoint.delivered() + requiredDeliveries(config, 100);
         for (int i = 0; i < 100; i++) {
             client.send(endpoint, 40, TckCommand.ECHO);
         }
-        client.await("echoes that were batched in callbacks", endpoint, () -> endpoint.delivered() == 101);
+        client.await("echoes that were batched in callbacks", endpoint, () -> endpoint.delivered() >= expected);
     }
 
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(CLIENT_MODES)
     default void shouldDeliverWhenTheConnectionAloneIsPolled(final TckConfig config) {
         // On a byte stream, the poll limit counts chunks, each of which may contain any number of messages.
-        assumeGuarantees(config, Guarantee.RELIABLE, Guarantee.KEEPS_BOUNDARIES);
+        assumeGuarantees(config, Guarantee.KEEPS_BOUNDARIES);
         Assumptions.assumeTrue(config.clientMode() == ThreadingMode.CALLER, "applies only to caller-driven mode");
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
         final TckEndpoint endpoint = client.connect(server.address());
         client.roundTrip(endpoint, 40);
         final int count = 200;
+        final long expected = endpoint.delivered() + requiredDeliveries(config, count);
         for (int i = 0; i < count; i++) {
             client.send(endpoint, 40, TckCommand.ECHO);
         }
@@ -207,7 +211,7 @@ interface MessageContract extends ContractContext {
         Await.until(
                 count + " echoes by polling the connection alone",
                 fixture().timeoutNs(),
-                () -> endpoint.delivered() == count + 1,
+                () -> endpoint.delivered() >= expected,
                 () -> {
                     final int work = endpoint.connection().poll(3);
                     assertTrue(work <= 3, "poll(3) delivered " + work);

@@ -30,7 +30,7 @@ interface MultiConnectionContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES_WITH_REMOTE)
     default void shouldServeManyConnectionsOfOneNode(final TckConfig config) {
-        assumeGuarantees(config, Guarantee.RELIABLE);
+        final boolean isReliable = assumeGuarantees(config).has(Guarantee.RELIABLE);
         final TckServer server = fixture().startServer(config);
         final TckClient client = fixture().openClient(config);
         final List<TckEndpoint> endpoints = new ArrayList<>();
@@ -47,12 +47,19 @@ interface MultiConnectionContract extends ContractContext {
         final int rounds = 10;
         for (int round = 0; round < rounds; round++) {
             for (final TckEndpoint endpoint : endpoints) {
-                client.send(endpoint, 64, TckCommand.ECHO);
-                endpoint.connection().flush();
+                if (isReliable) {
+                    client.send(endpoint, 64, TckCommand.ECHO);
+                    endpoint.connection().flush();
+                } else {
+                    client.roundTrip(endpoint, 64);
+                }
             }
         }
         for (final TckEndpoint endpoint : endpoints) {
-            client.await(rounds + " echoes on each connection", endpoint, () -> endpoint.delivered() == rounds);
+            client.await(rounds + " echoes on each connection", endpoint, () -> endpoint.delivered() >= rounds);
+        }
+        if (fixture().isClientOnly()) {
+            return;
         }
         // The server may count a connection after it has served it.
         client.awaitPeer(

@@ -34,6 +34,9 @@ interface ResourceContract extends ContractContext {
     /** The allocation limit per echo, for both sides together, with {@link Guarantee#ALLOCATES}. */
     int MAX_LIBRARY_ALLOCATION_BYTES = 64 << 10;
 
+    /** The time without an echo after which the messages in flight count as lost, if the transport is unreliable. */
+    long LOSS_TIMEOUT_NS = 100_000_000;
+
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     @Advisory
@@ -59,7 +62,8 @@ interface ResourceContract extends ContractContext {
     @ParameterizedTest(name = DISPLAY_NAME)
     @MethodSource(PAIRED_MODES)
     default void shouldNotAllocateInSteadyState(final TckConfig config) {
-        final Guarantees guarantees = assumeGuarantees(config, Guarantee.RELIABLE, Guarantee.DUPLEX);
+        final Guarantees guarantees =
+                fixture().isClientOnly() ? assumeGuarantees(config) : assumeGuarantees(config, Guarantee.DUPLEX);
         final int limitBytes =
                 guarantees.has(Guarantee.ALLOCATES) ? MAX_LIBRARY_ALLOCATION_BYTES : maxAllocationPerEchoBytes();
         Assumptions.assumeTrue(
@@ -79,7 +83,7 @@ interface ResourceContract extends ContractContext {
         final long warmUpNs = fixture().timeoutNs() * 3 / 2;
         while (minBytesPerEcho >= limitBytes && System.nanoTime() - startNs < warmUpNs) {
             final long beforeBytes = allocatedBytes();
-            echo(client, endpoint, count, idle);
+            echo(client, endpoint, count, idle, guarantees.has(Guarantee.RELIABLE));
             minBytesPerEcho = Math.min(minBytesPerEcho, (allocatedBytes() - beforeBytes) / (double) count);
         }
         final double measuredBytes = minBytesPerEcho;
@@ -140,7 +144,12 @@ interface ResourceContract extends ContractContext {
     }
 
     // Keeps 64 messages in flight so that idling does not dominate. This method does not allocate.
-    private void echo(final TckClient client, final TckEndpoint endpoint, final int count, final IdleStrategy idle) {
+    private void echo(
+            final TckClient client,
+            final TckEndpoint endpoint,
+            final int count,
+            final IdleStrategy idle,
+            final boolean isReliable) {
         final long start = endpoint.delivered();
         long lastCount = start;
         long lastProgressNs = System.nanoTime();
@@ -161,6 +170,8 @@ interface ResourceContract extends ContractContext {
                 lastProgressNs = System.nanoTime();
             } else if (System.nanoTime() - lastProgressNs > fixture().timeoutNs()) {
                 throw new AssertionError("timed out waiting for " + count + " echoes; " + endpoint);
+            } else if (!isReliable && System.nanoTime() - lastProgressNs > LOSS_TIMEOUT_NS) {
+                sent = lastCount - start;
             }
             idle.idle(workCount);
         }

@@ -47,6 +47,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>The transport is discovered by {@link java.util.ServiceLoader}, as in a benchmark. Tests run in each supported
  * threading mode. For a cross-process transport, the essential tests also run with the server in another JVM.
  *
+ * <p>A transport's managed process is started for each server. The tests that involve only the client also run on a
+ * client-only transport. An unreliable transport must deliver at least one of the messages that a test sends on loopback.
+ *
  * <p>A test is skipped if it needs a guarantee that the transport does not declare, and all tests are skipped if the
  * transport is unavailable. The failure of an advisory test is a warning, which JUnit reports as a skipped test. If the
  * transport does not preserve message boundaries, the TCK adds its own framing, and still verifies that every byte
@@ -143,6 +146,7 @@ public abstract class TransportConformance
                 guarantees.maxMessageBytes() >= MIN_MESSAGE_BYTES,
                 () -> spec() + " does not send messages of at least " + MIN_MESSAGE_BYTES
                         + " bytes, which the TCK requires");
+        configured.checkProcess();
     }
 
     @BeforeEach
@@ -183,7 +187,9 @@ public abstract class TransportConformance
     }
 
     private Stream<TckConfig> remotePairedModes() {
-        return pairedModes().map(config -> new TckConfig(config.serverMode(), config.clientMode(), true));
+        return pairedModes()
+                .filter(config -> !configured().isClientOnly())
+                .map(config -> new TckConfig(config.serverMode(), config.clientMode(), true));
     }
 
     final Stream<TckConfig> allModes() {

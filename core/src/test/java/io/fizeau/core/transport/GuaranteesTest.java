@@ -35,7 +35,7 @@ final class GuaranteesTest {
     void shouldRequireLivenessTimeoutExactlyWhenConnected() {
         assertThat(Guarantees.connected(1, 5, Guarantee.ORDERED).all())
                 .containsExactlyInAnyOrder(Guarantee.ORDERED, Guarantee.CONNECTED);
-        assertThatThrownBy(() -> new Guarantees(Set.of(Guarantee.ORDERED), 5, 1))
+        assertThatThrownBy(() -> new Guarantees(Set.of(Guarantee.ORDERED), 5, 1, IoModel.POLLED))
                 .isInstanceOf(TransportException.class)
                 .hasMessage("livenessNs=5 must be positive with the guarantee connected, and 0 without");
         assertThatThrownBy(() -> Guarantees.of(1, Guarantee.CONNECTED))

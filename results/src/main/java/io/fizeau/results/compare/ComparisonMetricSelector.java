@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /** Selects the metrics to compare for each pairing, and records those that cannot be compared. Not thread-safe. */
 final class ComparisonMetricSelector {
-    private static final List<String> CPU_METRIC_IDS = List.of(Metrics.CLIENT_CPU.id(), Metrics.SERVER_CPU.id());
+    private static final List<String> CPU_METRIC_IDS =
+            List.of(Metrics.CLIENT_CPU.id(), Metrics.SERVER_CPU.id(), Metrics.PROCESS_CPU.id());
     private static final List<String> ALLOCATION_METRIC_IDS =
             List.of(Metrics.CLIENT_ALLOCATION.id(), Metrics.JVM_ALLOCATION.id());
 

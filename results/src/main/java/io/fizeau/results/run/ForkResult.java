@@ -11,6 +11,9 @@ import java.util.Optional;
  * @param latencies the recorded histograms; available only in a run folder.
  */
 public record ForkResult(ForkEntry entry, Optional<JmhResult> result, int indexInResult, RecordedLatencies latencies) {
+    /** The note with the version of the fork's managed process; its value is empty if the process printed none. */
+    public static final String PROCESS_VERSION_NOTE = "processVersion";
+
     /** Creates a fork without histogram logs. */
     public ForkResult(final ForkEntry entry, final Optional<JmhResult> result, final int indexInResult) {
         this(entry, result, indexInResult, RecordedLatencies.NONE);

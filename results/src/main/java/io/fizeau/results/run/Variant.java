@@ -2,6 +2,8 @@ package io.fizeau.results.run;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One configuration under comparison, as the manifest describes it.
@@ -46,5 +48,13 @@ public record Variant(
                         || (!codeHash.isEmpty() && codeHash.equals(other.codeHash)))
                 && java.equals(other.java)
                 && jvmArgs.equals(other.jvmArgs);
+    }
+
+    /** Returns a spec string for display, without the percent-encoding of printable ASCII characters. */
+    public static String readable(final String spec) {
+        return Pattern.compile("%([2-6][0-9a-f]|7[0-9a-e])")
+                .matcher(spec)
+                .replaceAll(
+                        match -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(match.group(1), 16))));
     }
 }

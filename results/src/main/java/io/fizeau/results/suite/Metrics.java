@@ -76,6 +76,10 @@ public final class Metrics {
     public static final Metric SERVER_CPU =
             lowerIsBetter("server:cpu.norm", "server CPU time", "ns/op").withKind(MetricKind.COST);
 
+    /** The CPU time per message of the processes that client or server started, such as a broker. */
+    public static final Metric PROCESS_CPU =
+            lowerIsBetter("process:cpu.norm", "process CPU time", "ns/op").withKind(MetricKind.COST);
+
     /** The bytes that the client's threads allocate per message. */
     public static final Metric CLIENT_ALLOCATION = cost("client:alloc.norm", "client allocation", "B/op");
 
@@ -122,6 +126,7 @@ public final class Metrics {
                     Stream.of(
                             CLIENT_CPU,
                             SERVER_CPU,
+                            PROCESS_CPU,
                             CLIENT_ALLOCATION,
                             SERVER_ALLOCATION,
                             JVM_ALLOCATION,

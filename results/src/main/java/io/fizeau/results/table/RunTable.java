@@ -142,6 +142,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                         Stream.of(SizeClass.values()).flatMap(sizeClass -> sizeClass.reportedMetrics().stream()),
                         Stream.of(Metrics.REPLAY_SPEED, Metrics.REPLAY_FRACTION),
                         SuiteColumn.CPU.metrics().stream(),
+                        Stream.of(Metrics.PROCESS_CPU),
                         SuiteColumn.ALLOCATION.metrics().stream())
                 .flatMap(stream -> stream)
                 .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));

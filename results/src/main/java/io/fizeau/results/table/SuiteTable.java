@@ -155,6 +155,7 @@ final class SuiteTable {
             }
         }
         columns.addAll(declaredColumns);
+        columns.add(SuiteColumn.of("process CPU", Metrics.PROCESS_CPU));
         return columns;
     }
 

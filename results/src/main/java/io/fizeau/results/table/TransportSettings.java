@@ -38,6 +38,15 @@ final class TransportSettings {
         if (!drivers.isEmpty()) {
             lines.add(new LabeledText("driver", "Threading mode of the Aeron media driver for " + drivers + '.'));
         }
+        final String versions = evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .flatMap(member -> member.row().successfulForks().stream()
+                        .map(fork -> fork.note(ForkResult.PROCESS_VERSION_NOTE))
+                        .filter(version -> !version.isEmpty())
+                        .map(version -> member.name() + ": version " + version))
+                .distinct()
+                .collect(Collectors.joining("; "));
+        LabeledText.of("process", List.of(versions)).forEach(lines::add);
         evaluation.scenarios().stream()
                 .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
                 .flatMap(scenario -> batchSizeWarning(evaluation, scenario).stream())

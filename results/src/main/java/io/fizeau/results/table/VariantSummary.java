@@ -23,7 +23,7 @@ final class VariantSummary {
     private static final int HASH_LENGTH = 10;
 
     private static final List<Function<Variant, String>> PROPERTIES = List.of(
-            Variant::transport,
+            variant -> Variant.readable(variant.transport()),
             VariantSummary::build,
             variant -> variant.plugins().isEmpty() ? "no plug-in" : "plug-in " + String.join(" ", variant.plugins()),
             variant -> describeReported(variant, "JDK", JAVA_VERSION),

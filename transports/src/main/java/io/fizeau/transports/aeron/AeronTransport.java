@@ -11,6 +11,7 @@ import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.WireProtocol;
@@ -118,7 +119,7 @@ abstract class AeronTransport extends BaseTransport {
                 config.driver().livenessTimeoutNs(),
                 Guarantee.DUPLEX,
                 Guarantee.CROSSES_PROCESSES);
-        return config.invokesDriverOnSend() ? guarantees : guarantees.with(Guarantee.CONCURRENT_SEND);
+        return config.invokesDriverOnSend() ? guarantees : guarantees.with(IoModel.POLLED_CONCURRENT);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
@@ -78,15 +79,12 @@ public record BlockingNodeConfig(
      */
     public static Guarantees guarantees(final int maxMessageBytes, final long livenessTimeoutNs) {
         return BaseTransport.reliableGuarantees(
-                maxMessageBytes,
-                livenessTimeoutNs,
-                Guarantee.DUPLEX,
-                Guarantee.CROSSES_PROCESSES,
-                Guarantee.REJECTS_GARBAGE,
-                Guarantee.BLOCKING_DELIVERY,
-                Guarantee.BLOCKING_SEND,
-                Guarantee.POLLED_PER_CONNECTION,
-                Guarantee.CONCURRENT_SEND);
+                        maxMessageBytes,
+                        livenessTimeoutNs,
+                        Guarantee.DUPLEX,
+                        Guarantee.CROSSES_PROCESSES,
+                        Guarantee.REJECTS_GARBAGE)
+                .with(IoModel.THREAD_PER_CONNECTION);
     }
 
     /** Opens a node, which the caller must close. */

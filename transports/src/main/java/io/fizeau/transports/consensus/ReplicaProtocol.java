@@ -63,9 +63,7 @@ public abstract class ReplicaProtocol implements ClusterProtocol {
         final Guarantees guarantees = transport.guarantees();
         final boolean isPolled = transport.threadingSupport().server().contains(ThreadingMode.CALLER)
                 && transport.settings().get(CommonOptions.THREADING) != ThreadingChoice.INTERNAL
-                && !guarantees.has(Guarantee.BLOCKING_DELIVERY)
-                && !guarantees.has(Guarantee.BLOCKING_SEND)
-                && !guarantees.has(Guarantee.POLLED_PER_CONNECTION);
+                && !guarantees.ioModel().blocksInPoll();
         if (!isPolled || !guarantees.has(Guarantee.DUPLEX) || !guarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             throw TransportException.badRequest(
                     name() + " cannot use " + transport

@@ -4,8 +4,8 @@ import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.ThreadingChoice;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
@@ -41,12 +41,10 @@ public final class Http1Transport extends HttpTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         if (settings.get(CLIENT) == ClientImplementation.JDK) {
-            return commonGuarantees(settings, Guarantee.BLOCKING_DELIVERY, Guarantee.CONCURRENT_SEND);
+            return commonGuarantees(settings).with(IoModel.BLOCKING_CONCURRENT);
         }
-        final Guarantees guarantees = settings.get(CommonOptions.THREADING) == ThreadingChoice.INTERNAL
-                ? commonGuarantees(settings, Guarantee.CONCURRENT_SEND)
-                : commonGuarantees(settings);
-        return settings.get(WAIT) == NioWaitStrategy.SELECT ? guarantees.with(Guarantee.BLOCKING_DELIVERY) : guarantees;
+        return commonGuarantees(settings)
+                .with(settings.get(WAIT).ioModel(settings.get(CommonOptions.THREADING) == ThreadingChoice.INTERNAL));
     }
 
     @Override

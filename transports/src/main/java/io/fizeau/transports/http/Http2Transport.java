@@ -1,8 +1,8 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
@@ -20,7 +20,7 @@ public final class Http2Transport extends HttpTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return commonGuarantees(settings, Guarantee.BLOCKING_DELIVERY, Guarantee.CONCURRENT_SEND);
+        return commonGuarantees(settings).with(IoModel.BLOCKING_CONCURRENT);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.WireProtocol;
@@ -46,8 +47,8 @@ public final class InprocTransport extends BaseTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return reliableGuarantees(
-                settings.get(MAX_MESSAGE), LIVENESS_TIMEOUT_NS, Guarantee.DUPLEX, Guarantee.CONCURRENT_SEND);
+        return reliableGuarantees(settings.get(MAX_MESSAGE), LIVENESS_TIMEOUT_NS, Guarantee.DUPLEX)
+                .with(IoModel.POLLED_CONCURRENT);
     }
 
     @Override

@@ -114,7 +114,7 @@ public final class BatchLayer extends NamedLayer {
             this.delayNs = settings.get(DELAY).toNanos();
             this.batchBytes = batchBytes(settings, guarantees);
             this.shouldFlushBeforePoll =
-                    guarantees.has(Guarantee.BLOCKING_DELIVERY) && !guarantees.has(Guarantee.CONCURRENT_SEND);
+                    guarantees.ioModel().blocksInPoll() && !guarantees.ioModel().allowsConcurrentSend();
         }
 
         @Override
@@ -273,8 +273,9 @@ public final class BatchLayer extends NamedLayer {
          * threads or blocking polls.
          */
         boolean needsFlusherThread() {
-            return node.guarantees.has(Guarantee.CONCURRENT_SEND)
-                    && (threadingMode() == ThreadingMode.INTERNAL || node.guarantees.has(Guarantee.BLOCKING_DELIVERY));
+            return node.guarantees.ioModel().allowsConcurrentSend()
+                    && (threadingMode() == ThreadingMode.INTERNAL
+                            || node.guarantees.ioModel().blocksInPoll());
         }
 
         @Override
@@ -409,7 +410,8 @@ public final class BatchLayer extends NamedLayer {
                 }
             }
             deliveredBytes = 0;
-            if (threadingMode() == ThreadingMode.INTERNAL && !node.guarantees.has(Guarantee.CONCURRENT_SEND)) {
+            if (threadingMode() == ThreadingMode.INTERNAL
+                    && !node.guarantees.ioModel().allowsConcurrentSend()) {
                 flushBatch(System.nanoTime(), true); // only callbacks may send
             }
             return Delivery.CONSUMED;

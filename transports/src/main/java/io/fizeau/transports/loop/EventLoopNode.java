@@ -36,7 +36,7 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>The delegate must be created in the mode {@link io.fizeau.core.settings.ThreadingMode#INTERNAL}: its connections and
  * listeners report that mode and return 0 from {@code poll}, while the node's {@code poll(int)}, called by the event
  * loop, does the work. Its connections must allow one other thread to call {@code send} and {@code flush} while the
- * loop polls, because the transport then guarantees {@link io.fizeau.core.transport.Guarantee#CONCURRENT_SEND}.
+ * loop polls, because the transport then {@linkplain io.fizeau.core.transport.IoModel#allowsConcurrentSend() allows concurrent sends}.
  *
  * <p>The delegate's {@code listen}, {@code connect} and {@code close} run on the event loop, so they need no locks.
  * Calls from other threads are queued and block until done; calls from callbacks run immediately. Exceptions from

@@ -71,16 +71,13 @@ public record NioStack(
             final long livenessTimeoutNs,
             final NioWaitStrategy waitStrategy,
             final ThreadingMode threadingMode) {
-        final Guarantees baseGuarantees = BaseTransport.reliableGuarantees(
-                maxMessageBytes,
-                livenessTimeoutNs,
-                Guarantee.DUPLEX,
-                Guarantee.CROSSES_PROCESSES,
-                Guarantee.REJECTS_GARBAGE);
-        final Guarantees guarantees = waitStrategy == NioWaitStrategy.SELECT
-                ? baseGuarantees.with(Guarantee.BLOCKING_DELIVERY)
-                : baseGuarantees;
-        return threadingMode == ThreadingMode.INTERNAL ? guarantees.with(Guarantee.CONCURRENT_SEND) : guarantees;
+        return BaseTransport.reliableGuarantees(
+                        maxMessageBytes,
+                        livenessTimeoutNs,
+                        Guarantee.DUPLEX,
+                        Guarantee.CROSSES_PROCESSES,
+                        Guarantee.REJECTS_GARBAGE)
+                .with(waitStrategy.ioModel(threadingMode == ThreadingMode.INTERNAL));
     }
 
     /** Opens a node, which the caller must close. */

@@ -1,6 +1,7 @@
 package io.fizeau.transports.nio;
 
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.transport.IoModel;
 
 /** The way an NIO node waits for input. */
 public enum NioWaitStrategy {
@@ -24,4 +25,12 @@ public enum NioWaitStrategy {
             READ,
             "how to wait for input: spin on read (or on selectNow with more than " + MAX_DIRECT_READ_CONNECTIONS
                     + " connections), spin on selectNow, or block in select");
+
+    /** Returns the I/O model of a node that waits in this way. With internal threads, another thread may send. */
+    public IoModel ioModel(final boolean hasInternalThreads) {
+        if (this == SELECT) {
+            return hasInternalThreads ? IoModel.BLOCKING_CONCURRENT : IoModel.BLOCKING;
+        }
+        return hasInternalThreads ? IoModel.POLLED_CONCURRENT : IoModel.POLLED;
+    }
 }

@@ -10,6 +10,7 @@ import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.WireProtocol;
@@ -53,11 +54,8 @@ public final class ShmTransport extends BaseTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         return reliableGuarantees(
-                settings.get(MAX_MESSAGE),
-                LIVENESS_TIMEOUT_NS,
-                Guarantee.DUPLEX,
-                Guarantee.CROSSES_PROCESSES,
-                Guarantee.CONCURRENT_SEND);
+                        settings.get(MAX_MESSAGE), LIVENESS_TIMEOUT_NS, Guarantee.DUPLEX, Guarantee.CROSSES_PROCESSES)
+                .with(IoModel.POLLED_CONCURRENT);
     }
 
     @Override

@@ -15,13 +15,16 @@ import io.fizeau.core.tck.TckTestResult;
 import io.fizeau.core.tck.TckTestStatus;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.results.cli.ExitStatus;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +38,10 @@ import picocli.CommandLine.Parameters;
                 "Exit status: 0 if all tests pass, 1 if a test failed, 2 for bad input or a transport that cannot run here.",
         mixinStandardHelpOptions = true)
 final class CheckCommand implements Callable<Integer> {
+    private static final int MAX_SHOWN_REASONS = 2;
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final String CLEAR_LINE = "\r\033[K";
+
     private final Terminal terminal;
     private final Path home;
     private final Path cacheDirectory;
@@ -54,6 +61,12 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "run the tests N times, to find an intermittent failure; default: ${DEFAULT-VALUE}")
     private int repetitions;
+
+    @Option(names = "--skipped", description = "show why tests were skipped")
+    private boolean showSkipped;
+
+    private int testCount; // written by showProgress, as is lastProgressNs
+    private long lastProgressNs = System.nanoTime();
 
     @Mixin
     private PluginOption pluginOption = new PluginOption();
@@ -76,17 +89,16 @@ final class CheckCommand implements Callable<Integer> {
             throw TransportException.badRequest("--repeat " + repetitions + " must be at least 1");
         }
         KeyProvisioner.prepare(registry, transport, terminal.out());
-        terminal.out().println("Checking " + spec + " (passed/run, each test in every threading mode) ...");
-        final TckProgressPrinter printer = new TckProgressPrinter(terminal);
+        transport.checkProcess();
         final List<TckTestResult> results = new ArrayList<>();
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             for (int repetition = 0; repetition < repetitions && !shutdown.isRequested(); repetition++) {
                 results.addAll(shutdown.runInterruptibly(() -> TckRunner.run(
-                                spec, Thread.currentThread().getContextClassLoader(), testFilter, printer::add)
+                                spec, Thread.currentThread().getContextClassLoader(), testFilter, this::showProgress)
                         .results()));
                 if (results.isEmpty()) {
-                    throw TransportException.badRequest("--only " + testFilter
-                            + " matches no TCK test: without it, 'fizeau check " + spec + "' shows all names");
+                    throw TransportException.badRequest(
+                            "--only " + testFilter + " matches no TCK test; a failure shows the name of its test");
                 }
             }
             final TckReport report = new TckReport(spec, results);
@@ -94,91 +106,59 @@ final class CheckCommand implements Callable<Integer> {
                 // Cached for the next 'fizeau run'.
                 new TckCache(cacheDirectory).store(transport.spec().text(), TckResults.toEntry(report));
             }
-            printer.printCurrentTest();
+            terminal.out().print(terminal.isInteractive() ? CLEAR_LINE : "");
             return summarize(report);
         }
     }
 
+    /** Prints the failures, the warnings, the skipped tests by reason, and the verdict. */
     private int summarize(final TckReport report) {
+        final PrintStream out = terminal.out();
+        print(report.withStatus(TckTestStatus.FAILED), "FAILED");
+        print(report.withStatus(TckTestStatus.WARNING), "warning");
+        final Map<String, Long> skipCounts = report.withStatus(TckTestStatus.SKIPPED).stream()
+                .collect(Collectors.groupingBy(TckTestResult::reason, TreeMap::new, Collectors.counting()));
         final String verdict = report.isPassed()
                 ? "meets its guarantees"
                 : report.count(TckTestStatus.FAILED) == 0 ? "NOTHING WAS TESTED" : "VIOLATES its guarantees";
-        terminal.out()
-                .println(spec + ": " + verdict + ". " + report.count(TckTestStatus.PASSED) + " passed, "
-                        + report.count(TckTestStatus.FAILED) + " failed, " + report.count(TckTestStatus.WARNING)
-                        + " with a warning, "
-                        + report.count(TckTestStatus.SKIPPED) + " skipped");
+        out.println(spec + ": " + verdict + ". " + report.count(TckTestStatus.PASSED) + " passed, "
+                + report.count(TckTestStatus.FAILED) + " failed, " + report.count(TckTestStatus.WARNING)
+                + " with a warning, " + report.count(TckTestStatus.SKIPPED) + " skipped");
+        if (showSkipped) {
+            skipCounts.forEach((reason, count) -> out.println("  " + count + " skipped: " + reason));
+        }
         return report.isPassed() ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
-    /**
-     * Prints the progress of a TCK run: one line per test, after it has run in all threading modes. Not thread-safe.
-     */
-    private static final class TckProgressPrinter {
-        private static final int MAX_SHOWN_REASONS = 4;
-        private static final String CLEAR_LINE = "\r\033[K";
+    /** Prints each test once, with the reasons of its first configurations. */
+    private void print(final List<TckTestResult> results, final String label) {
+        results.stream()
+                .collect(Collectors.groupingBy(TckTestResult::test, LinkedHashMap::new, Collectors.toList()))
+                .forEach((test, attempts) -> {
+                    terminal.out()
+                            .println(label
+                                    + ' '
+                                    + test
+                                    + (attempts.size() > 1 ? " (" + attempts.size() + " times)" : ""));
+                    attempts.stream()
+                            .limit(MAX_SHOWN_REASONS)
+                            .map(result -> (result.config().isEmpty() ? "" : result.config() + ": ")
+                                    + result.reason()
+                                    + '\n'
+                                    + result.trace())
+                            .flatMap(String::lines)
+                            .forEach(line -> terminal.out().println("    " + line));
+                });
+    }
 
-        private final Terminal terminal;
-        private final List<TckTestResult> currentResults = new ArrayList<>();
-        private int testCount;
-
-        TckProgressPrinter(final Terminal terminal) {
-            this.terminal = terminal;
-        }
-
-        void add(final TckTestResult result) {
-            if (!currentResults.isEmpty() && !currentResults.get(0).test().equals(result.test())) {
-                printCurrentTest();
-            }
-            currentResults.add(result);
-            testCount++;
-            if (terminal.isInteractive()) {
-                terminal.out().print(CLEAR_LINE + terminal.truncate("  " + testCount + " tests  " + result.name()));
-            }
-        }
-
-        /** Prints the result of the current test. */
-        void printCurrentTest() {
-            if (currentResults.isEmpty()) {
-                return;
-            }
-            final Set<String> reasons = new LinkedHashSet<>();
-            double seconds = 0;
-            for (final TckTestResult result : currentResults) {
-                seconds += result.duration().toNanos() / 1e9;
-                if (result.status() == TckTestStatus.FAILED || result.status() == TckTestStatus.WARNING) {
-                    reasons.add((result.config().isEmpty() ? "" : result.config() + ": ")
-                            + result.reason()
-                            + '\n'
-                            + result.trace());
-                } else if (result.status() == TckTestStatus.SKIPPED) {
-                    reasons.add("skipped: " + result.reason());
-                }
-            }
-            final TckReport report = new TckReport("", currentResults);
-            final String verdict = report.count(TckTestStatus.FAILED) > 0
-                    ? "FAILED"
-                    : report.count(TckTestStatus.WARNING) > 0
-                            ? "warning"
-                            : report.count(TckTestStatus.PASSED) > 0 ? "passed" : "skipped";
-            terminal.out()
-                    .printf(
-                            Locale.ROOT,
-                            "%s  %-7s %3d/%-3d %6.2f s  %s%n",
-                            terminal.isInteractive() ? CLEAR_LINE : "",
-                            verdict,
-                            report.count(TckTestStatus.PASSED),
-                            currentResults.size(),
-                            seconds,
-                            currentResults.get(0).test());
-            reasons.stream()
-                    .limit(MAX_SHOWN_REASONS)
-                    .flatMap(String::lines)
-                    .forEach(line -> terminal.out().println("            " + line));
-            if (reasons.size() > MAX_SHOWN_REASONS) {
-                terminal.out().println("            and " + (reasons.size() - MAX_SHOWN_REASONS) + " more");
-            }
-            currentResults.clear();
+    /** Redraws one line on a terminal. A log gets a line every few seconds, on standard error. */
+    private void showProgress(final TckTestResult result) {
+        final String line = "Checking " + spec + ": " + ++testCount + " tests, " + result.test();
+        if (terminal.isInteractive()) {
+            terminal.out().print(CLEAR_LINE + terminal.truncate(line));
+        } else if (System.nanoTime() - lastProgressNs > LOG_INTERVAL_NS) {
+            lastProgressNs = System.nanoTime();
+            System.err.println(line);
         }
     }
 }

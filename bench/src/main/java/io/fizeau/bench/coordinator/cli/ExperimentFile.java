@@ -6,6 +6,8 @@ import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.ManagedProcess;
+import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.results.cli.CommandErrors;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -60,7 +62,9 @@ final class ExperimentFile {
     private static final Map<String, String> SYNONYMS =
             Map.of("jdk", "java", "jvm", "java", "forks", "rounds", "jvmArgsAppend", "jvmArgs", "params", JMH);
 
-    private static final List<String> VARIANT_KEYS = List.of("transport", "build", "plugin", "java", "jvmArgs");
+    private static final String COMMAND = ManagedProcess.COMMAND_OPTION;
+    private static final List<String> VARIANT_KEYS =
+            List.of("transport", COMMAND, "build", "plugin", "java", "jvmArgs");
     private static final Pattern VARIANT_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
     private final Path path;
@@ -192,8 +196,7 @@ final class ExperimentFile {
     }
 
     /** Adds the line of an entry to the {@link TransportException} of its parser. */
-    private List<String> validated(
-            final Map<String, Node> entries, final String key, final Supplier<List<String>> parser) {
+    private <T> T validated(final Map<String, Node> entries, final String key, final Supplier<T> parser) {
         try {
             return parser.get();
         } catch (final TransportException e) {
@@ -288,11 +291,31 @@ final class ExperimentFile {
         final List<String> jvmArgs = texts(entries, "jvmArgs", "");
         variants.add(new PlannedVariant(
                 name,
-                scalarField.apply("transport"),
+                withCommand(scalarField.apply("transport"), entries),
                 scalarField.apply("build"),
                 texts(entries, "plugin", ""),
                 scalarField.apply("java"),
                 validated(entries, "jvmArgs", () -> JvmOptions.parse(jvmArgs))));
+    }
+
+    /** Adds a variant's command to its spec. Like all paths of the file, it is relative to the file's directory. */
+    private String withCommand(final String spec, final Map<String, Node> entries) {
+        final Node node = entries.get(COMMAND);
+        if (node == null) {
+            return spec;
+        }
+        if (spec.isEmpty()) {
+            throw error(node, "a variant with a command needs the key transport, which names the client");
+        }
+        final TransportSpec parsedSpec = validated(entries, "transport", () -> TransportSpec.parse(spec));
+        if (parsedSpec.transport().options().containsKey(COMMAND)) {
+            throw error(node, "the variant's transport already has the option command");
+        }
+        final Path directory = path.toAbsolutePath().resolveSibling("").normalize();
+        final String prefix = directory.equals(Path.of("").toAbsolutePath())
+                ? ""
+                : "cd '" + directory.toString().replace("'", "'\\''") + "' || exit; ";
+        return parsedSpec.with(COMMAND, prefix + text(COMMAND, node).strip()).text();
     }
 
     private Object value(final String key, final Node node, final OptionSpec option) {

@@ -94,7 +94,8 @@ final class ListCommand implements Callable<Integer> {
                 transport.spec().text(),
                 transport.transport().description(),
                 transport.availability(),
-                "; up to " + formatSize(transport.guarantees().maxMessageBytes())
+                "; " + transport.guarantees().ioModel().label() + "; up to "
+                        + formatSize(transport.guarantees().maxMessageBytes())
                         + (specificGuarantees.isEmpty() ? "" : "; " + specificGuarantees),
                 transport.transport().options());
     }

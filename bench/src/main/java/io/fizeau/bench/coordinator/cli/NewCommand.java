@@ -5,6 +5,7 @@ import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.simple.SimpleTransport;
 import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Transport;
@@ -45,7 +46,7 @@ final class NewCommand implements Callable<Integer> {
     /** The kind of project, which selects its template. */
     enum ProjectKind {
         /** A transport. */
-        TRANSPORT("plain-udp", Transport.class),
+        TRANSPORT("plain-tcp", SimpleTransport.class),
         /** A layer. */
         LAYER("plain-sum", Layer.class);
 
@@ -117,7 +118,7 @@ final class NewCommand implements Callable<Integer> {
     }
 
     private void writeProject(final Path project, final String launcher, final String version) throws IOException {
-        final String templateClassName = kind == ProjectKind.LAYER ? "PlainSum" : "PlainUdp";
+        final String templateClassName = kind == ProjectKind.LAYER ? "PlainSum" : "PlainTcp";
         try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path root = templates.root().resolve(TEMPLATES);
             final String className = className(root.resolve(kind.name().toLowerCase(Locale.ROOT)), templateClassName);
@@ -160,7 +161,7 @@ final class NewCommand implements Callable<Integer> {
                 .forEach(word ->
                         className.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1)));
         while (usedNames.contains(className.toString())) {
-            className.append(kind.service.getSimpleName());
+            className.append(kind == ProjectKind.LAYER ? "Layer" : "Transport");
         }
         return className.toString();
     }

@@ -9,6 +9,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.simple.SimpleTransport;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Transport;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -38,6 +39,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  */
 record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry> benchmarks) {
     private static final String MAVEN_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    private static final List<Class<?>> SERVICES = List.of(SimpleTransport.class, Transport.class, Layer.class);
     private static final long MAVEN_TIMEOUT_SECONDS = 300;
 
     /**
@@ -59,8 +61,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         boolean hasProvider = false;
         for (final Path entry : classPath) {
             hasProvider |= Files.isDirectory(entry)
-                    ? Files.exists(entry.resolve(serviceFile(Transport.class)))
-                            || Files.exists(entry.resolve(serviceFile(Layer.class)))
+                    ? SERVICES.stream().anyMatch(service -> Files.exists(entry.resolve(serviceFile(service))))
                     : providesService(root, entry);
             try {
                 benchmarks.putAll(isFizeauBuild(entry) ? Map.of() : BenchmarkEntries.read(entry));
@@ -71,8 +72,8 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         if (!hasProvider && benchmarks.isEmpty()) {
             throw invalidPlugin(
                     root,
-                    "provides no transport, layer or suite: it needs " + serviceFile(Transport.class) + ", .../"
-                            + Layer.class.getSimpleName() + " or META-INF/BenchmarkList",
+                    "provides no transport, layer or suite: it needs " + serviceFile(SimpleTransport.class)
+                            + ", the service file of a Transport or a Layer, or META-INF/BenchmarkList",
                     null);
         }
         return new Plugin(PluginLoader.toPropertyValue(List.of(parts)), classPath, benchmarks);
@@ -217,8 +218,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                             null);
                 }
             }
-            return file.getEntry(serviceFile(Transport.class)) != null
-                    || file.getEntry(serviceFile(Layer.class)) != null;
+            return SERVICES.stream().anyMatch(service -> file.getEntry(serviceFile(service)) != null);
         } catch (final IOException e) {
             throw invalidPlugin(jar, "is not a valid jar: " + e.getMessage(), e);
         }

@@ -41,6 +41,7 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.RunResults;
@@ -50,6 +51,7 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Variant;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.LinkKind;
@@ -184,6 +186,9 @@ final class PreparedRun {
                     .forEach(transport -> KeyProvisioner.prepare(
                             registry, transport, settings.terminal().out()));
         }
+        if (!experiment.server().isExternal() && options.controlSocket == null) {
+            plan.transports().forEach(ConfiguredTransport::checkProcess);
+        }
         if (link.isPresent() && link.get().needsNamespace() && !NetworkNamespace.isInside()) {
             final List<String> arguments = new ArrayList<>(settings.commandLine());
             if (options.link.isEmpty()) {
@@ -275,7 +280,7 @@ final class PreparedRun {
     private static String describe(final PlannedVariant variant) {
         return Document.joinNonEmpty(
                 ", ",
-                variant.transport(),
+                Variant.readable(variant.transport()),
                 variant.build().isEmpty()
                         ? "this build"
                         : (MavenArtifacts.isCoordinates(variant.build()) ? "this build with " : "build ")

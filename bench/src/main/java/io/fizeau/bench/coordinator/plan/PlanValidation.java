@@ -4,6 +4,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
@@ -111,8 +112,12 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
         }
     }
 
-    /** Checks that every selected suite, message size and parameter value occurs in at least one row. */
-    void checkEffects(final List<PlannedRow> rows, final Map<String, String> skipped) {
+    /**
+     * Checks that every selected suite, message size and parameter value occurs in at least one row.
+     *
+     * @param hasClientOnly whether a transport is client-only. It need not suit all default suites of the profile.
+     */
+    void checkEffects(final List<PlannedRow> rows, final Map<String, String> skipped, final boolean hasClientOnly) {
         final String reasons = skipped.entrySet().stream()
                 .limit(3)
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
@@ -129,8 +134,9 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                 final boolean isPlanned = rows.stream()
                         .anyMatch(row ->
                                 row.variant().equals(variant.name()) && benchmarkNames.contains(row.benchmark()));
+
                 rejectIf(
-                        !isPlanned,
+                        !isPlanned && (!experiment.suites().isEmpty() || !hasClientOnly),
                         "suites",
                         "suite " + name + " has nothing to measure"
                                 + (variant.isNamed() ? " for variant " + variant.name() : "") + ": "
@@ -204,6 +210,35 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     "suites",
                     "suite " + benchmark.suiteName()
                             + " adds its layers to only some variants, so they share no scenario: give all or none of them a layer, or use --suites roundtrip,throughput");
+        }
+    }
+
+    /** Rejects the settings of a row that its server or its managed process would ignore. */
+    void checkServer(final PlannedRow row, final ConfiguredTransport transport) {
+        final String name = transport.transport().name();
+        rejectIf(
+                experiment.server().isExternal() && ManagedProcess.isConfigured(transport.settings()),
+                "server",
+                "--server " + experiment.server().text()
+                        + " cannot be combined with the options of the managed process of " + name
+                        + ": a run cannot configure a server that it did not start");
+        if (transport.isClientOnly()) {
+            final String reason = " cannot be combined with " + name + ", which is client-only: its server ";
+            rejectIf(
+                    experiment.server().text().equals("thread"), "server", "--server thread" + reason + "is a process");
+            rejectIf(
+                    !row.params().getOrDefault("service", "none").equals("none"),
+                    "jmh",
+                    "-p service" + reason + "only echoes");
+            for (final SelectedBenchmark benchmark : benchmarks) {
+                for (final PlannedSizes sizes : benchmark.workload().sizes()) {
+                    rejectIf(
+                            !sizes.bounds().isEcho()
+                                    && sizes.param().equals(row.params().get(Params.WORKLOAD)),
+                            sizes.key(),
+                            sizes.option() + reason + "responds with the bytes of the request");
+                }
+            }
         }
     }
 

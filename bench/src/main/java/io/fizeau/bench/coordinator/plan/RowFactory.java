@@ -5,14 +5,17 @@ import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.cluster.ConfiguredCluster;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.simple.SimpleTransportAdapter;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.WireProtocol;
@@ -61,12 +64,27 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         }
         for (final String spec :
                 variant.transport().isEmpty() ? benchmark.values(Params.TRANSPORT) : List.of(variant.transport())) {
-            final ConfiguredTransport transport = ExperimentException.attributeTo(key, () -> registry.resolve(spec));
+            final ConfiguredTransport transport = ExperimentException.attributeTo(key, () -> resolve(spec));
             if (transports.put(transport.spec().text(), transport) != null) {
                 throw new ExperimentException(key, "--transports names '" + spec + "' twice");
             }
         }
         return transports;
+    }
+
+    /** Resolves a spec. That of a client-only transport gets the address of {@code --server}, where the TCK must test it. */
+    private ConfiguredTransport resolve(final String spec) {
+        final ConfiguredTransport transport = registry.resolve(spec);
+        final ServerLocation server = experiment.server();
+        if (transport.isClientOnly()) {
+            if (transport.settings().isExplicit(SimpleTransportAdapter.ADDRESS)) {
+                throw TransportException.badRequest(spec + ": name a running server with --server instead of address");
+            }
+            if (server.isExternal()) {
+                return registry.resolve(transport.spec().with(SimpleTransportAdapter.ADDRESS.name(), server.text()));
+            }
+        }
+        return transport;
     }
 
     /** Returns the rows of a benchmark that has no transport. */
@@ -220,6 +238,14 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         }
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
             return skip(transport, "its messages never cross a network");
+        }
+        if (transport.isClientOnly() && !benchmark.suite().needsOnlyEcho()) {
+            return skip(
+                    transport,
+                    "it is client-only, which suits only " + String.join(", ", Suites.labels(Suite::needsOnlyEcho)));
+        }
+        if (transport.managedProcess().isPresent() && !benchmark.has(Params.SERVER)) {
+            return skip(transport, benchmark.suiteName() + " starts its own servers, without a managed process");
         }
         final Optional<String> requirement = benchmark.suite().unmetRequirement(transport);
         return requirement.isEmpty()

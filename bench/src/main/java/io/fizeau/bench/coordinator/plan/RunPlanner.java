@@ -75,6 +75,7 @@ public final class RunPlanner {
             PlanValidation.checkProperties(variant, variantRows.values());
             variantRows.forEach(
                     (row, transport) -> workloadValidation.checkSamples(row, transport, factory.registry()));
+            variantRows.forEach(validation::checkServer);
             variantRows.forEach((row, transport) -> rows.put(row, Optional.of(transport)));
         }
         final Map<String, ConfiguredTransport> transports = new LinkedHashMap<>();
@@ -82,7 +83,8 @@ public final class RunPlanner {
                 .flatMap(Optional::stream)
                 .forEach(transport -> transports.putIfAbsent(transport.spec().text(), transport));
         final List<PlannedRow> plannedRows = List.copyOf(rows.keySet());
-        validation.checkEffects(plannedRows, skipped);
+        validation.checkEffects(
+                plannedRows, skipped, transports.values().stream().anyMatch(ConfiguredTransport::isClientOnly));
         validation.checkScenarios(plannedRows);
         final long forkCount =
                 plannedRows.stream().mapToLong(PlannedRow::rounds).sum();

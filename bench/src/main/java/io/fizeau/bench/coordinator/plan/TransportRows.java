@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
+import io.fizeau.core.process.ManagedProcess;
 import java.util.Map;
 
 /** Creates and interprets the rows of Fizeau's own suites. Stateless. */
@@ -23,9 +24,14 @@ public final class TransportRows {
         return new PlannedRow(
                 benchmark,
                 params,
-                variant.isEmpty() ? transport : transport + " [" + variant + ']',
+                variant.isEmpty() ? transport : withoutCommand(transport) + " [" + variant + ']',
                 scenarioLabel,
                 rounds);
+    }
+
+    /** A variant's name stands for its command, which can be long. */
+    private static String withoutCommand(final String spec) {
+        return spec.replaceFirst("[?&]" + ManagedProcess.COMMAND_OPTION + "=[^&+]*(?=\\+|$)", "");
     }
 
     /** Returns the transport's spec, or {@code -} if the benchmark has no transport. */

@@ -37,6 +37,9 @@ public final class JmhJson {
     /** The prefix of the JVM option that sets the number of frames after which JMH resets a fork's object stream. */
     public static final String LINK_RESET_OPTION = "-Djmh.link.resetEach=";
 
+    /** The prefix of the options for how long a fork waits for its threads at the end. */
+    public static final String SHUTDOWN_OPTION = "-Djmh.shutdownTimeout";
+
     private static final JsonFactory JSON = new JsonFactory();
 
     private JmhJson() {}
@@ -168,6 +171,7 @@ public final class JmhJson {
                         && !argument.startsWith("-D" + BenchProperties.REPLAY_PROPERTY + '=')
                         && !argument.startsWith("-D" + BenchProperties.PAYLOAD_PROPERTY + '=')
                         && !argument.startsWith(LINK_RESET_OPTION)
+                        && !argument.startsWith(SHUTDOWN_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
                         && !LibrarySwap.isOwnOption(argument)

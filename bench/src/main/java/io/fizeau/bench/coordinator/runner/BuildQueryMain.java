@@ -129,9 +129,9 @@ public final class BuildQueryMain {
     }
 
     private static String waitStrategy(final Guarantees guarantees) {
-        return guarantees.has(Guarantee.BLOCKING_DELIVERY)
+        return guarantees.ioModel().blocksInPoll()
                 ? "blocking"
-                : guarantees.has(Guarantee.LIBRARY_THREADS) ? "library threads" : "spinning";
+                : guarantees.ioModel().hasLibraryThreads() ? "library threads" : "spinning";
     }
 
     private static Map<String, Object> transportOrError(final Transports registry, final String spec) {

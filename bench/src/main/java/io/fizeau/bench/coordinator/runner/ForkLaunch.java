@@ -9,7 +9,6 @@ import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -147,7 +146,8 @@ public record ForkLaunch(
                 && Transports.load(ForkLaunch.class.getClassLoader(), plugins)
                         .resolve(TransportRows.transport(row))
                         .guarantees()
-                        .has(Guarantee.THREAD_CONFINED);
+                        .ioModel()
+                        .isThreadConfined();
     }
 
     private BenchmarkListEntry entry(final String benchmark) {

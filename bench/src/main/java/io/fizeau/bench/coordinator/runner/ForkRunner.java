@@ -82,6 +82,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
      */
     private static final String NO_LINK_RESETS = JmhJson.LINK_RESET_OPTION + Integer.MAX_VALUE;
 
+    /** JMH would wait 30 s for threads that a plug-in has leaked. The fork has already reported them. */
+    private static final List<String> SHORT_SHUTDOWN =
+            List.of(JmhJson.SHUTDOWN_OPTION + "=1", JmhJson.SHUTDOWN_OPTION + ".step=1");
+
     private final Function<PlannedRow, JmhArguments> jmhByRow;
     private final RunFolder folder;
     private final RunLink link;
@@ -374,6 +378,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
                     + warmUpLimit(row).toMillis());
         }
+        arguments.addAll(SHORT_SHUTDOWN);
         arguments.addAll(launch.workloadArgs());
         arguments.addAll(launch.swap().jvmOptions(classLogDirectory(row)));
         arguments.addAll(cdsFlags);

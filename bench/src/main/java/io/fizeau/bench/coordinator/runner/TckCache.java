@@ -9,6 +9,7 @@ import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.simple.SimpleTransportAdapter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + spec).getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
         for (final Object component : components(transports, spec)) {
-            if (component.getClass().getClassLoader() instanceof PluginLoader plugin) {
+            if (SimpleTransportAdapter.providerClass(component).getClassLoader() instanceof PluginLoader plugin) {
                 digest.update(hash(plugin).getBytes(StandardCharsets.UTF_8));
             }
         }

@@ -75,11 +75,11 @@ public record ClientContext(
             throw TransportException.badRequest("multi-connection benchmarks require a reliable transport:"
                     + " each connection has one message in flight, so a loss would stall it");
         }
-        if (!usesInternalThreads() && settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
+        if (!usesInternalThreads() && settings.guarantees().ioModel().isThreadPerConnection()) {
             throw TransportException.badRequest("this transport needs one polling thread per connection,"
                     + " so multi-connection benchmarks require threading=internal in its spec");
         }
-        if (usesInternalThreads() && !settings.guarantees().has(Guarantee.CONCURRENT_SEND)) {
+        if (usesInternalThreads() && !settings.guarantees().ioModel().allowsConcurrentSend()) {
             throw TransportException.badRequest("threading=internal on the client requires a transport that lets one"
                     + " thread send while another delivers: use threading=caller");
         }

@@ -2,6 +2,7 @@ package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.protocol.ControlFrame;
+import io.fizeau.bench.protocol.ControlFrameType;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -56,6 +57,10 @@ public final class ControlChannel {
     private final UnsafeBuffer requestBuffer = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
     private final boolean isCallerDriven;
     final boolean isBlocking;
+
+    /** Whether the server is not Fizeau's, and returns a control request as it is. Its counters then stay at 0. */
+    private final boolean isEchoedByServer;
+
     private final boolean shouldPollOnBackPressure;
     private final IdleStrategy idleStrategy;
     private final StallDetector stallDetector;
@@ -88,10 +93,11 @@ public final class ControlChannel {
         this.connection = connection;
         this.isCallerDriven =
                 deliveryThread == DeliveryThread.LOOP && connection.threadingMode() == ThreadingMode.CALLER;
-        this.isBlocking = isCallerDriven && settings.guarantees().has(Guarantee.BLOCKING_DELIVERY);
+        this.isBlocking = isCallerDriven && settings.guarantees().ioModel().blocksInPoll();
         // A half-duplex transport needs a poll before it can send again; a blocking duplex poll might never return.
         this.shouldPollOnBackPressure =
                 isCallerDriven && !(isBlocking && settings.guarantees().has(Guarantee.DUPLEX));
+        this.isEchoedByServer = settings.guarantees().has(Guarantee.CLIENT_ONLY);
         this.idleStrategy = settings.idleMode().newStrategy();
         this.pollsPerCheck = settings.idleMode() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
     }
@@ -114,7 +120,7 @@ public final class ControlChannel {
                     connection,
                     Duration.ofNanos(context.settings().timeoutNs()));
             if (connection.threadingMode() == ThreadingMode.INTERNAL
-                    && !context.settings().guarantees().has(Guarantee.CONCURRENT_SEND)) {
+                    && !context.settings().guarantees().ioModel().allowsConcurrentSend()) {
                 throw TransportException.badRequest(
                         "threading=internal on the client requires a transport that lets one thread"
                                 + " send while another delivers: use threading=caller");
@@ -152,6 +158,9 @@ public final class ControlChannel {
             final int newRunId,
             final int newPhase,
             final long messagesPerCredit) {
+        if (isEchoedByServer && role != ServerRole.ECHO) {
+            throw TransportException.badRequest("the server of a client-only transport can only echo");
+        }
         areServerCountersPaused = false;
         runId = newRunId;
         phase = newPhase;
@@ -221,10 +230,14 @@ public final class ControlChannel {
         if (ControlFrame.targetRun(buffer, offset) != runId || ControlFrame.targetPhase(buffer, offset) != phase) {
             return false;
         }
-        receivedCount = ControlFrame.receivedCount(buffer, offset);
-        nextSequence = ControlFrame.nextSequence(buffer, offset);
-        corruptCount = ControlFrame.invalidCount(buffer, offset);
-        outOfOrderCount = ControlFrame.outOfOrderCount(buffer, offset);
+        if (ControlFrame.type(buffer, offset) == ControlFrameType.PROGRESS) {
+            receivedCount = ControlFrame.receivedCount(buffer, offset);
+            nextSequence = ControlFrame.nextSequence(buffer, offset);
+            corruptCount = ControlFrame.invalidCount(buffer, offset);
+            outOfOrderCount = ControlFrame.outOfOrderCount(buffer, offset);
+        } else if (!isEchoedByServer) {
+            return false; // the request came back without reaching the server
+        }
         final long responseId = BenchmarkFrame.sequence(buffer, offset);
         if (responseId > lastResponseId) {
             LAST_RESPONSE_ID.setRelease(this, responseId);

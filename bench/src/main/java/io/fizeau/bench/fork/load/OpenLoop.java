@@ -45,6 +45,9 @@ public final class OpenLoop implements AutoCloseable {
 
     private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
+    private static final List<Guarantee> ECHOES_IN_ORDER =
+            List.of(Guarantee.CLIENT_ONLY, Guarantee.RELIABLE, Guarantee.ORDERED);
+
     private final ClientContext context;
     private final LoadSettings settings;
     private final OpenLoopSettings loopSettings;
@@ -64,6 +67,7 @@ public final class OpenLoop implements AutoCloseable {
     private long unsentCount;
     private long serverCorruptCount;
     private long previousStaleCount;
+    private long staleCountAtBegin;
     private long pollCount;
     private long usefulPollCount;
 
@@ -148,6 +152,7 @@ public final class OpenLoop implements AutoCloseable {
     public void begin(final MessageCheck check) {
         phase++;
         unsentCount = 0;
+        staleCountAtBegin = staleCount();
         requests.begin(phase, check);
         if (sizeClasses != null) {
             sizeClasses.reset();
@@ -307,6 +312,13 @@ public final class OpenLoop implements AutoCloseable {
 
     /** Reports faults at once, because the counters of a warm-up phase or of a repeated fork are discarded. */
     private void reportDeliveryFaults() {
+        // The echo of the control frame follows all responses, and those that missed the deadline have been counted as
+        // stale.
+        if (settings.guarantees().all().containsAll(ECHOES_IN_ORDER)
+                && corruptCount() == 0
+                && responseCount() + staleCount() - staleCountAtBegin < sender.accepted()) {
+            context.peerMonitor().onDeliveryFault("the server did not respond to a request");
+        }
         for (final ResponseTracker tracker : trackers) {
             if (tracker.corruptCount + serverCorruptCount > 0) {
                 context.peerMonitor().onDeliveryFault("the transport corrupts messages");
@@ -322,9 +334,7 @@ public final class OpenLoop implements AutoCloseable {
      * Returns the results of the phase. Call it once after {@link #finish()}. Copies a few megabytes of recorded data.
      */
     public PhaseReport report() {
-        final long totalStaleCount = connections.stream()
-                .mapToLong(connection -> connection.staleCount.get())
-                .sum();
+        final long totalStaleCount = staleCount();
         replayedTrace()
                 .ifPresent(trace -> sender.discountBursts(trace, sender.accepted() + unsentCount, ratePerSecond()));
         final PhaseReport report = PhaseReport.of(
@@ -352,6 +362,18 @@ public final class OpenLoop implements AutoCloseable {
     /** Returns the mean offered rate in messages per second. */
     public double ratePerSecond() {
         return loopSettings.arrivals().ratePerSecond();
+    }
+
+    private long staleCount() {
+        long count = 0;
+        for (final OpenLoopConnection connection : connections) {
+            count += connection.staleCount.get();
+        }
+        return count;
+    }
+
+    private long corruptCount() {
+        return trackers.stream().mapToLong(tracker -> tracker.corruptCount).sum();
     }
 
     private long nowNs() {
@@ -396,7 +418,7 @@ public final class OpenLoop implements AutoCloseable {
      * Returns NaN if none of these threads polls, or if polls are blocking. Valid after the phase has ended.
      */
     public double usefulPollFraction() {
-        return pollCount == 0 || settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
+        return pollCount == 0 || settings.guarantees().ioModel().blocksInPoll()
                 ? Double.NaN
                 : (double) usefulPollCount / pollCount;
     }
@@ -413,7 +435,7 @@ public final class OpenLoop implements AutoCloseable {
         // Each delivering thread has its own tracker.
         final boolean isSingleDeliveryThread = switch (loopSettings.responseThread()) {
             case SENDER -> true;
-            case RECEIVER -> !settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
+            case RECEIVER -> !settings.guarantees().ioModel().isThreadPerConnection();
             case TRANSPORT -> loopSettings.connections() == 1;
         };
         final int trackerCount = isSingleDeliveryThread ? 1 : loopSettings.connections();
@@ -435,7 +457,7 @@ public final class OpenLoop implements AutoCloseable {
         if (loopSettings.responseThread() != ResponseThread.RECEIVER) {
             return;
         }
-        if (settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
+        if (settings.guarantees().ioModel().isThreadPerConnection()) {
             connections.forEach(connection ->
                     receivers.add(new ReceiverThread(threadFactory, connection.connection()::poll, settings)));
         } else {

@@ -3,7 +3,6 @@ package io.fizeau.bench.fork.load;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.ThreadingMode;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.util.concurrent.TimeUnit;
 
@@ -56,8 +55,8 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
         if (threadingMode == ThreadingMode.INTERNAL) {
             return ResponseThread.TRANSPORT;
         }
-        final boolean supportsReceiverThread = guarantees.has(Guarantee.CONCURRENT_SEND);
-        final boolean requiresReceiverThread = guarantees.has(Guarantee.BLOCKING_DELIVERY);
+        final boolean supportsReceiverThread = guarantees.ioModel().allowsConcurrentSend();
+        final boolean requiresReceiverThread = guarantees.ioModel().blocksInPoll();
         if (clientThreads == 1 && requiresReceiverThread) {
             throw TransportException.badRequest(
                     "clientThreads=1 cannot be combined with a transport that blocks in poll: a"
@@ -77,7 +76,7 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
         if (responseThread != ResponseThread.RECEIVER) {
             return 0;
         }
-        return guarantees.has(Guarantee.POLLED_PER_CONNECTION) ? connections : 1;
+        return guarantees.ioModel().isThreadPerConnection() ? connections : 1;
     }
 
     /**
@@ -90,8 +89,6 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
         final int otherThreadCount =
                 1 + (responseThread == ResponseThread.TRANSPORT ? 1 : receiverThreadCount(guarantees));
         // A blocked receiver must be able to wake on the sender's CPU.
-        return cpuCount > otherThreadCount && !guarantees.has(Guarantee.BLOCKING_DELIVERY)
-                ? IdleMode.SPIN
-                : IdleMode.YIELD;
+        return cpuCount > otherThreadCount && !guarantees.ioModel().blocksInPoll() ? IdleMode.SPIN : IdleMode.YIELD;
     }
 }

@@ -3,7 +3,6 @@ package io.fizeau.bench.fork.load;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.transport.Guarantee;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
@@ -31,7 +30,7 @@ final class ReceiverThread {
      */
     ReceiverThread(final ThreadFactory threadFactory, final IntUnaryOperator poller, final LoadSettings settings) {
         this.poller = poller;
-        this.idleStrategy = settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
+        this.idleStrategy = settings.guarantees().ioModel().blocksInPoll()
                 ? NoOpIdleStrategy.INSTANCE
                 : settings.idleMode().newStrategy();
         this.thread = threadFactory.newThread(this::run);

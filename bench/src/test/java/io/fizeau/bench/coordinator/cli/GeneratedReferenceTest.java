@@ -64,7 +64,8 @@ class GeneratedReferenceTest {
                         .map(Guarantee::label)
                         .collect(joining(", "));
                 page.append(section(name, transport.description()))
-                        .append("\nGuarantees with the default options: " + guarantees + ".\n")
+                        .append("\nGuarantees with the default options: " + guarantees + ". I/O model: "
+                                + registry.resolve(name).guarantees().ioModel().label() + ".\n")
                         .append(table(transport.options()));
             }
         });

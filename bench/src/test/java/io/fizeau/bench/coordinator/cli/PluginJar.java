@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.simple.SimpleTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Layer;
@@ -135,5 +136,14 @@ final class PluginJar {
                 layer,
                 "META-INF/services/" + Layer.class.getName(),
                 List.of(layer.getNestMembers()));
+    }
+
+    /** Packs a transport of the small SPI with its nested classes. */
+    static Path ofSimple(Path directory, Class<? extends SimpleTransport> transport) throws IOException {
+        return write(
+                directory.resolve(transport.getSimpleName() + ".jar"),
+                transport,
+                "META-INF/services/" + SimpleTransport.class.getName(),
+                List.of(transport.getNestMembers()));
     }
 }

@@ -83,7 +83,7 @@ class RequestedSettingsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"udp-node, UdpNodeTransport", "node, NodeTransport"})
+    @CsvSource({"tcp-channel, TcpChannelTransport", "acceptor, AcceptorTransport"})
     void shouldGiveAGeneratedTransportAClassOfItsOwn(String name, String type)
             throws IOException, InterruptedException {
         Path project = home.resolve("project");
@@ -93,9 +93,6 @@ class RequestedSettingsIT {
 
         assertThat(project.resolve("src/main/java/example/" + type + ".java"))
                 .content()
-                .contains("implements Transport");
-        assertThat(project.resolve("src/main/java/example/UdpNode.java"))
-                .content()
-                .doesNotContain("implements Transport");
+                .contains("class " + type + " implements SimpleTransport", "class TcpChannel extends");
     }
 }

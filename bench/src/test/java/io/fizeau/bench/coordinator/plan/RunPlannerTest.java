@@ -13,6 +13,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
@@ -168,7 +169,7 @@ class RunPlannerTest {
 
         @Override
         public Guarantees guarantees(Settings settings) {
-            return new Guarantees(guaranteeSet, 0, 1024);
+            return new Guarantees(guaranteeSet, 0, 1024, IoModel.POLLED);
         }
 
         @Override

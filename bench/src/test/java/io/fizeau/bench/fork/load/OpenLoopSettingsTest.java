@@ -3,15 +3,15 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.settings.IdleMode;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenLoopSettingsTest {
-    private static final Guarantees POLLED_PER_NODE = Guarantees.of(1 << 16, Guarantee.CONCURRENT_SEND);
-    private static final Guarantees POLLED_PER_CONNECTION = POLLED_PER_NODE.with(Guarantee.POLLED_PER_CONNECTION);
+    private static final Guarantees POLLED_PER_NODE = Guarantees.of(1 << 16).with(IoModel.POLLED_CONCURRENT);
+    private static final Guarantees POLLED_PER_CONNECTION = POLLED_PER_NODE.with(IoModel.THREAD_PER_CONNECTION);
 
     @ParameterizedTest
     @CsvSource({"SENDER, 0, 0", "TRANSPORT, 0, 0", "RECEIVER, 1, 5"})

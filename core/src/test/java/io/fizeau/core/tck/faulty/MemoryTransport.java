@@ -8,6 +8,7 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
@@ -69,7 +70,7 @@ public final class MemoryTransport implements Transport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        final Guarantees nonBlocking = Guarantees.connected(
+        final Guarantees guarantees = Guarantees.connected(
                 FaultyRingWriter.MAX_MESSAGE_BYTES,
                 LIVENESS_NS,
                 Guarantee.RELIABLE,
@@ -78,12 +79,8 @@ public final class MemoryTransport implements Transport {
                 Guarantee.CONNECTED,
                 Guarantee.DUPLEX,
                 Guarantee.FLOW_CONTROLLED,
-                Guarantee.CONCURRENT_SEND,
                 Guarantee.REJECTS_GARBAGE);
-        return settings.get(WAITS)
-                ? nonBlocking.with(
-                        Guarantee.BLOCKING_SEND, Guarantee.BLOCKING_DELIVERY, Guarantee.POLLED_PER_CONNECTION)
-                : nonBlocking;
+        return guarantees.with(settings.get(WAITS) ? IoModel.THREAD_PER_CONNECTION : IoModel.POLLED_CONCURRENT);
     }
 
     @Override

@@ -1,12 +1,10 @@
 package io.fizeau.core.tck.rig;
 
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Sends until a connection accepts no more. It sends on the test thread, or on a separate thread if sends can block.
@@ -48,10 +46,7 @@ public final class FloodSender {
         this.length = length;
         this.command = command;
         this.maxBufferedBytes = maxBufferedBytes;
-        this.isBlocking = guarantees.has(Guarantee.BLOCKING_SEND);
-        Assumptions.assumeTrue(
-                !isBlocking || guarantees.has(Guarantee.CONCURRENT_SEND),
-                "sends may block, and the transport does not allow concurrent delivery");
+        this.isBlocking = guarantees.ioModel().isThreadPerConnection();
         this.sender = fixture.newThread(this::sendUntilStopped);
     }
 

@@ -1,6 +1,7 @@
 package io.fizeau.core.tck.rig;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -13,10 +14,9 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadFactory;
 import org.agrona.DirectBuffer;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +28,8 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
     private final Node node;
     private final Guarantees guarantees;
     private final ContractViolations violations;
-    private final ThreadFactory threads;
-    private final ErrorHandler errors;
+    private final Optional<RunningProcess> process;
+    private final TckFixture fixture;
     private final boolean sendsGreeting;
     private final List<TckEndpoint> endpoints = new CopyOnWriteArrayList<>();
     private final List<Thread> pollers = new CopyOnWriteArrayList<>();
@@ -41,23 +41,21 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
      * Starts listening, and starts polling if the node is caller-driven.
      *
      * @param node an open node, which this server closes.
-     * @param pollerFactory creates the polling threads.
-     * @param errors receives the exceptions that polls throw.
+     * @param process the process that this server closes after the node.
      * @param sendsGreeting whether each accepted endpoint sends a short message from {@code onOpen}.
      */
-    public LocalTckServer(
+    LocalTckServer(
             final Node node,
             final Address address,
+            final Optional<RunningProcess> process,
             final Guarantees guarantees,
-            final ContractViolations violations,
-            final ThreadFactory pollerFactory,
-            final ErrorHandler errors,
+            final TckFixture fixture,
             final boolean sendsGreeting) {
         this.node = node;
         this.guarantees = guarantees;
-        this.violations = violations;
-        this.threads = pollerFactory;
-        this.errors = errors;
+        this.process = process;
+        this.fixture = fixture;
+        this.violations = fixture.violations();
         this.sendsGreeting = sendsGreeting;
         this.listener = node.listen(address, this);
         if (listener.threadingMode() == ThreadingMode.CALLER) {
@@ -83,7 +81,8 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
     @Override
     public TckServerStats stats() {
         long opened = 0;
-        long messages = 0;
+        // The server of a client-only transport echoes every message, so the clients count for it.
+        long messages = guarantees.has(Guarantee.CLIENT_ONLY) ? fixture.clientDeliveries() : 0;
         long bytes = 0;
         long retries = 0;
         final List<CloseReason> reasons = new ArrayList<>();
@@ -120,6 +119,7 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
 
     @Override
     public void setPaused(final boolean paused) {
+        fixture.assumeOwnServer();
         isPaused = paused;
     }
 
@@ -142,6 +142,7 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
                 violations.report("a poll does not return although its node was closed " + JOIN_TIMEOUT_MS + " ms ago");
             }
         }
+        process.ifPresent(RunningProcess::close);
     }
 
     @Override
@@ -153,7 +154,7 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
         connection.attach(endpoint);
         endpoints.add(endpoint);
         endpoint.onOpen(connection);
-        if (isPolled && guarantees.has(Guarantee.POLLED_PER_CONNECTION)) {
+        if (isPolled && guarantees.ioModel().isThreadPerConnection()) {
             startPoller(() -> pollConnection(endpoint));
         }
     }
@@ -185,11 +186,11 @@ public final class LocalTckServer implements TckServer, ConnectionHandler {
     }
 
     private void startPoller(final Runnable task) {
-        final Thread thread = threads.newThread(() -> {
+        final Thread thread = fixture.newThread(() -> {
             try {
                 task.run();
             } catch (final RuntimeException | Error e) {
-                errors.onError(e);
+                fixture.errors().add(e);
                 violations.report("a poll of the server threw " + e);
             }
         });

@@ -40,7 +40,8 @@ public record ResourceSnapshot(Set<Thread> threads, int descriptors, Set<Path> f
     public Set<String> newThreads() {
         final Set<String> names = new TreeSet<>();
         for (final Thread thread : Thread.getAllStackTraces().keySet()) {
-            if (!threads.contains(thread)) {
+            // The JDK keeps the threads that waited for child processes in a pool.
+            if (!threads.contains(thread) && !thread.getName().startsWith("process reaper")) {
                 names.add(thread.getName());
             }
         }

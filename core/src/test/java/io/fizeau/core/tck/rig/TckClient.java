@@ -113,7 +113,7 @@ public final class TckClient implements AutoCloseable {
         }
         final int workCount = node.poll(POLL_LIMIT);
         // After any work, let the caller check its condition before the second poll, which may block.
-        return workCount == 0 && guarantees.has(Guarantee.POLLED_PER_CONNECTION)
+        return workCount == 0 && guarantees.ioModel().isThreadPerConnection()
                 ? endpoint.connection().poll(POLL_LIMIT)
                 : workCount;
     }
@@ -240,7 +240,7 @@ public final class TckClient implements AutoCloseable {
 
     // A half-duplex transport may transmit only during a poll, so it must be polled even if that blocks.
     private int pollNonBlocking(final TckEndpoint endpoint) {
-        if (!guarantees.has(Guarantee.BLOCKING_DELIVERY) || !guarantees.has(Guarantee.DUPLEX)) {
+        if (!guarantees.ioModel().blocksInPoll() || !guarantees.has(Guarantee.DUPLEX)) {
             return poll(endpoint);
         }
         if (isPendingFlush) {
@@ -254,6 +254,10 @@ public final class TckClient implements AutoCloseable {
         if (endpoint.isOpened()) {
             isPendingFlush = endpoint.connection().flush() == SendStatus.BACK_PRESSURED;
         }
+    }
+
+    long deliveries() {
+        return endpoints.stream().mapToLong(TckEndpoint::delivered).sum();
     }
 
     /** Returns the recent events of the last two connections. */

@@ -201,6 +201,11 @@ public final class TckEndpoint implements ConnectionHandler {
         return delivered.get();
     }
 
+    /** Returns the number of accepted messages that were long enough for a sequence number. For the sending thread. */
+    public long sentCount() {
+        return sequence;
+    }
+
     /** Returns the total length of the consumed messages. */
     public long deliveredBytes() {
         return deliveredBytes.get();

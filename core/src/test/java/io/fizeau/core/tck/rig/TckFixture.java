@@ -2,6 +2,7 @@ package io.fizeau.core.tck.rig;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -38,6 +40,7 @@ public final class TckFixture implements AutoCloseable {
     private final List<Thread> nodeThreads = new CopyOnWriteArrayList<>();
     private final List<Thread> testThreads = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final List<TckClient> clients = new CopyOnWriteArrayList<>();
     private final List<Supplier<String>> traceSources = new ArrayList<>();
 
     /**
@@ -90,7 +93,7 @@ public final class TckFixture implements AutoCloseable {
         };
         final ConfiguredTransport transport = configured(mode, sendMode);
         final NodeContext context = new NodeContext(name, task -> register.apply(new Thread(task)), errors::add);
-        final Node rawNode = transport.guarantees().has(Guarantee.THREAD_CONFINED)
+        final Node rawNode = transport.guarantees().ioModel().isThreadConfined()
                 ? new ConfinedNode(
                         task -> register.apply(transport.transport().newEventLoopThread(task)),
                         () -> transport.open(context))
@@ -127,12 +130,45 @@ public final class TckFixture implements AutoCloseable {
      */
     public LocalTckServer startLocalServer(
             final ThreadingMode mode, final SendMode sendMode, final boolean sendsGreeting, final Address address) {
+        final Optional<RunningProcess> process = configured(mode, sendMode)
+                .startProcess(address, NodeContext.named("tck-process", errors::add), line -> {});
+        process.ifPresent(resources::push);
         final Node node = open("server", mode, sendMode);
         final LocalTckServer server = new LocalTckServer(
-                node, address, guarantees(mode, sendMode), violations, this::newThread, errors::add, sendsGreeting);
+                node,
+                process.<Address>map(RunningProcess::address).orElse(address),
+                process,
+                guarantees(mode, sendMode),
+                this,
+                sendsGreeting);
         resources.push(server);
         traceSources.add(server::trace);
         return server;
+    }
+
+    /** Returns whether the server is not Fizeau's, so that it echoes every message and follows no other command. */
+    public boolean isClientOnly() {
+        return registry.resolve(spec).isClientOnly();
+    }
+
+    /** Returns whether each server starts a process, such as a broker. */
+    public boolean hasManagedProcess() {
+        return registry.resolve(spec).managedProcess().isPresent();
+    }
+
+    /** Skips the test unless the TCK's handler runs in the server. */
+    public void assumeOwnServer() {
+        Assumptions.assumeFalse(isClientOnly(), "needs the handler of the server, but the transport is client-only");
+    }
+
+    /** Skips the test if the server was already running, so that the test must not stop it. */
+    public void assumeStoppableServer() {
+        Assumptions.assumeTrue(!isClientOnly() || hasManagedProcess(), "would have to stop a running server");
+    }
+
+    /** Returns the number of messages that the handlers of all clients have consumed. */
+    long clientDeliveries() {
+        return clients.stream().mapToLong(TckClient::deliveries).sum();
     }
 
     /** Returns the wire protocol that the transport declares. */
@@ -161,10 +197,11 @@ public final class TckFixture implements AutoCloseable {
     public TckClient openClient(final ThreadingMode mode, final SendMode sendMode) {
         final Guarantees guarantees = guarantees(mode, sendMode);
         Assumptions.assumeTrue(
-                mode == ThreadingMode.CALLER || guarantees.has(Guarantee.CONCURRENT_SEND),
-                "with threading=internal and without concurrent-send, only callbacks may send");
+                mode == ThreadingMode.CALLER || guarantees.ioModel().allowsConcurrentSend(),
+                "with threading=internal and without concurrent sends, only callbacks may send");
         final TckClient client = new TckClient(open("client", mode, sendMode), mode, guarantees, violations, timeoutNs);
         traceSources.add(client::trace);
+        clients.add(client);
         return client;
     }
 

@@ -7,6 +7,7 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.WireProtocol;
@@ -70,7 +71,7 @@ public abstract class DatagramTransport extends BaseTransport {
             guarantees = guarantees.with(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.FLOW_CONTROLLED);
         }
         if (threadingModeOf(settings) == ThreadingMode.INTERNAL) {
-            guarantees = guarantees.with(Guarantee.CONCURRENT_SEND);
+            guarantees = guarantees.with(IoModel.POLLED_CONCURRENT);
         }
         return guarantees;
     }

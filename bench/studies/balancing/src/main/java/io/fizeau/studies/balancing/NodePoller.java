@@ -41,7 +41,7 @@ final class NodePoller {
         this.node = node;
         this.threadFactory = threadFactory;
         this.isPolledPerConnection =
-                !usesInternalThreads && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
+                !usesInternalThreads && transport.guarantees().ioModel().isThreadPerConnection();
         this.isPolledByLoop = !usesInternalThreads && !isPolledPerConnection;
         // Do not spin if receiver threads need the CPUs. Evaluated here because a pinned thread would see only one CPU.
         this.canSpin = isPolledByLoop && Runtime.getRuntime().availableProcessors() > 1;

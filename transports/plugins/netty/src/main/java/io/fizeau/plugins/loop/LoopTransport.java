@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import io.fizeau.core.transport.WireProtocol;
@@ -83,11 +84,11 @@ public abstract class LoopTransport implements Transport {
                 throw TransportException.badRequest(
                         name() + ": wait=spin cannot be combined with threading=internal, whose event loop blocks");
             }
-            return common.with(Guarantee.LIBRARY_THREADS, Guarantee.CONCURRENT_SEND);
+            return common.with(IoModel.LIBRARY_CALLBACKS);
         }
         return settings.get(WAIT) == LoopWaitStrategy.SELECT
-                ? common.with(Guarantee.THREAD_CONFINED, Guarantee.BLOCKING_DELIVERY)
-                : common.with(Guarantee.THREAD_CONFINED);
+                ? common.with(IoModel.BLOCKING_EVENT_LOOP)
+                : common.with(IoModel.EVENT_LOOP);
     }
 
     @Override

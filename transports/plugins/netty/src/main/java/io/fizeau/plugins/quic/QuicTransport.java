@@ -71,7 +71,10 @@ public final class QuicTransport extends LoopTransport {
             }
         }
         return Guarantees.connected(
-                common.maxMessageBytes(), settings.get(LIVENESS).toNanos(), guarantees.toArray(Guarantee[]::new));
+                        common.maxMessageBytes(),
+                        settings.get(LIVENESS).toNanos(),
+                        guarantees.toArray(Guarantee[]::new))
+                .with(common.ioModel());
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.poll.PollLog;
-import io.fizeau.core.transport.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -150,7 +149,7 @@ final class EchoWorker {
 
     /** Returns the fraction of this phase's polls that did work, or NaN. */
     double usefulPollFraction() {
-        return pollCount == 0 || context.settings().guarantees().has(Guarantee.BLOCKING_DELIVERY)
+        return pollCount == 0 || context.settings().guarantees().ioModel().blocksInPoll()
                 ? Double.NaN
                 : (double) usefulPollCount / pollCount;
     }

@@ -5,7 +5,6 @@ import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Guarantee;
 import java.util.Map;
 
 /** The parameter names and limits of the multi-connection benchmarks. */
@@ -35,7 +34,7 @@ public final class MultiConnectionParams {
      */
     public static String specFor(final String spec) {
         return OpenLoopParams.withInternalThreads(
-                spec, Transports.installed(), guarantees -> guarantees.has(Guarantee.POLLED_PER_CONNECTION));
+                spec, Transports.installed(), guarantees -> guarantees.ioModel().isThreadPerConnection());
     }
 
     /**

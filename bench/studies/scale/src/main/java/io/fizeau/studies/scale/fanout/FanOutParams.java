@@ -44,7 +44,7 @@ public record FanOutParams(OpenLoopParams publisher, int subscribers, Optional<S
     }
 
     private static boolean needsInternalThreads(final Guarantees guarantees) {
-        return guarantees.has(Guarantee.BLOCKING_DELIVERY) || guarantees.has(Guarantee.POLLED_PER_CONNECTION);
+        return guarantees.ioModel().blocksInPoll();
     }
 
     /** Returns the settings of the load, or throws {@link TransportException} if the transport cannot carry it. */
@@ -59,17 +59,18 @@ public record FanOutParams(OpenLoopParams publisher, int subscribers, Optional<S
                 transport,
                 "one thread cannot both follow the schedule and poll all subscribers; it needs threading=internal");
         rejectIf(
-                (isClientInternal || isServerInternal) && !guarantees.has(Guarantee.CONCURRENT_SEND),
+                (isClientInternal || isServerInternal) && !guarantees.ioModel().allowsConcurrentSend(),
                 transport,
                 "with internal threads, a connection may send only from its own callbacks; use threading=caller");
         rejectIf(
-                slow.filter(SlowSubscription::isDropping).isPresent() && guarantees.has(Guarantee.BLOCKING_SEND),
+                slow.filter(SlowSubscription::isDropping).isPresent()
+                        && guarantees.ioModel().isThreadPerConnection(),
                 transport,
                 "its send blocks instead of reporting back pressure, so the server cannot drop; remove ':drop' from"
                         + " slowSubscriber");
         rejectIf(
                 slow.isPresent()
-                        && guarantees.has(Guarantee.POLLED_PER_CONNECTION)
+                        && guarantees.ioModel().isThreadPerConnection()
                         && Set.of(IdleMode.SPIN, IdleMode.YIELD)
                                 .contains(transport.settings().get(CommonOptions.IDLE)),
                 transport,

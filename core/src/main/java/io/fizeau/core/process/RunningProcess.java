@@ -1,0 +1,236 @@
+package io.fizeau.core.process;
+
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.RecoveryAction;
+import io.fizeau.core.error.TransportException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link ManagedProcess} that has been started. It ends, with all processes of its process group, when it is closed or
+ * when this JVM exits, even by SIGKILL. Thread-safe.
+ */
+public final class RunningProcess implements AutoCloseable {
+    /**
+     * Runs the command {@code $1} in its own process group, and ends that group at the end of standard input, or when
+     * the command exits. The command's shell outlives SIGTERM to reap the program, which a container's init may not do.
+     * Signals are ignored only after the start, because a child would inherit that. Systems without {@code
+     * setsid} have a shell whose job control works without a terminal.
+     */
+    private static final String SUPERVISOR = """
+            exec 3<&0 </dev/null
+            script="trap exit TERM; $1"
+            if command -v setsid >/dev/null; then setsid sh -c "$script" 3<&- & else set -m; sh -c "$script" 3<&- & fi
+            group=$!
+            exec >/dev/null 2>&1
+            trap '' INT HUP TERM
+            stop() {
+                kill -TERM -$group && kill -CONT -$group
+                attempt=0
+                while kill -0 -$group && [ $((attempt += 1)) -le 100 ]; do sleep 0.02; done
+                kill -KILL -$group
+            }
+            { read -r line <&3; stop; } &
+            watcher=$!
+            wait $group
+            status=$?
+            kill -KILL $watcher
+            wait $watcher
+            stop
+            exit $status
+            """;
+
+    private static final int COMMAND_NOT_FOUND = 127;
+    private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int PROBE_TIMEOUT_MS = 200;
+    private static final long STOP_TIMEOUT_MS = 4_000;
+
+    private final ManagedProcess declaration;
+    private final HostPort address;
+    private final ProcessOutput output;
+    private final Thread reader;
+    private final CompletableFuture<@Nullable Process> supervisor = new CompletableFuture<>();
+    private volatile boolean hasPrintedReadyLine; // written by the reader, as is exitReason
+    private volatile String exitReason = "";
+    private volatile boolean isServing; // written by start and close
+
+    private RunningProcess(
+            final ManagedProcess declaration,
+            final HostPort address,
+            final ThreadFactory threads,
+            final Consumer<String> outputConsumer,
+            final Consumer<TransportException> exitHandler) {
+        this.declaration = declaration;
+        this.address = address;
+        this.output = new ProcessOutput(outputConsumer);
+        this.reader = threads.newThread(() -> {
+            exitReason = runToExit();
+            if (isServing) {
+                exitHandler.accept(failure(exitReason));
+            }
+        });
+    }
+
+    /**
+     * Starts a process, and blocks until it is ready.
+     *
+     * @param bindAddress where the process must listen; port 0 selects a free port.
+     * @param threads creates the thread that starts the process and reads its output. The process inherits its CPU
+     *     affinity.
+     * @param outputConsumer receives the first and the last lines of standard output and standard error.
+     * @param exitHandler receives the error if the process exits after this method has returned, and before it is closed.
+     * @return the process, which the caller must close.
+     * @throws TransportException if the port is in use, or the process exits or is not ready in time. The message has the
+     *     end of its output, and nothing is left running.
+     */
+    public static RunningProcess start(
+            final ManagedProcess declaration,
+            final HostPort bindAddress,
+            final ThreadFactory threads,
+            final Consumer<String> outputConsumer,
+            final Consumer<TransportException> exitHandler) {
+        final RunningProcess process = new RunningProcess(
+                declaration, freeAddress(declaration, bindAddress), threads, outputConsumer, exitHandler);
+        process.reader.start();
+        try {
+            process.awaitReady();
+            return process;
+        } catch (final RuntimeException e) {
+            process.close();
+            throw e;
+        }
+    }
+
+    /** Returns the address on which the process listens. */
+    public HostPort address() {
+        return address;
+    }
+
+    /** Returns the number that first follows the word "version" in the output; empty if there is none. */
+    public String version() {
+        return output.version();
+    }
+
+    /** Sends SIGTERM, and SIGKILL two seconds later. Blocks until the process has exited. Idempotent. */
+    @Override
+    public void close() {
+        isServing = false;
+        final Process process = supervisor.join();
+        if (process != null) {
+            CloseHelper.quietClose(process.getOutputStream());
+        }
+        try {
+            reader.join(STOP_TIMEOUT_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Binds the port briefly. Otherwise the readiness check could succeed on another program, which would be measured. */
+    private static HostPort freeAddress(final ManagedProcess declaration, final HostPort bindAddress) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(bindAddress.resolve());
+            final InetSocketAddress boundAddress =
+                    new InetSocketAddress(bindAddress.resolve().getAddress(), socket.getLocalPort());
+            if (bindAddress.port() != 0) {
+                new DatagramSocket(boundAddress).close();
+            }
+            return HostPort.of(boundAddress);
+        } catch (final IOException e) {
+            throw new TransportException(
+                    RecoveryAction.RETRY,
+                    "'" + declaration.command() + "' cannot listen on " + bindAddress.text() + ": " + e.getMessage()
+                            + "; choose another port, or 0",
+                    e);
+        }
+    }
+
+    /** Starts the process, reads its output, and returns why it ended. */
+    private String runToExit() {
+        final String command = declaration
+                .command()
+                .replace(ManagedProcess.HOST, address.host())
+                .replace(ManagedProcess.PORT, Integer.toString(address.port()));
+        final Process process;
+        try {
+            process = new ProcessBuilder("sh", "-c", SUPERVISOR, "fizeau-supervisor", command)
+                    .redirectErrorStream(true)
+                    .start();
+        } catch (final IOException e) {
+            supervisor.complete(null);
+            return "cannot be started: " + e.getMessage();
+        }
+        supervisor.complete(process);
+        final Pattern readyPattern = Pattern.compile(declaration.readyPattern());
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                output.add(line);
+                hasPrintedReadyLine =
+                        hasPrintedReadyLine || readyPattern.matcher(line).find();
+            }
+        } catch (final IOException e) {
+            output.add("(cannot be read: " + e.getMessage() + ')');
+        }
+        output.finish();
+        try {
+            final int status = process.waitFor();
+            return switch (status) {
+                case COMMAND_NOT_FOUND -> "was not found: install the program, or set the option command";
+                case 0 -> "exited with status 0, but must stay in the foreground";
+                default -> "exited with status " + status;
+            };
+        } catch (final InterruptedException e) {
+            CloseHelper.quietClose(process.getOutputStream());
+            Thread.currentThread().interrupt();
+            return "was interrupted";
+        }
+    }
+
+    private void awaitReady() {
+        final long deadlineNs = System.nanoTime() + declaration.startTimeout().toNanos();
+        final boolean probesPort = declaration.readyPattern().isEmpty();
+        while (exitReason.isEmpty() && !(probesPort ? acceptsConnection() : hasPrintedReadyLine)) {
+            if (System.nanoTime() - deadlineNs > 0 || Thread.currentThread().isInterrupted()) {
+                throw failure("was not ready within startTimeout="
+                        + declaration.startTimeout().toMillis() + "ms: "
+                        + (probesPort
+                                ? "its port accepted no TCP connection"
+                                : "no line matched ready=" + declaration.readyPattern()));
+            }
+            LockSupport.parkNanos(READY_POLL_NS);
+        }
+        // The reader writes exitReason and then reads isServing, so at least one of the two threads reports an exit.
+        isServing = true;
+        if (!exitReason.isEmpty()) {
+            throw failure(exitReason);
+        }
+    }
+
+    private boolean acceptsConnection() {
+        try (Socket socket = new Socket()) {
+            socket.connect(address.resolve(), PROBE_TIMEOUT_MS);
+            return socket.getLocalPort() != address.port(); // TCP's simultaneous open can connect a socket to itself
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private TransportException failure(final String reason) {
+        return new TransportException(
+                RecoveryAction.FAIL_BENCHMARK,
+                "'" + declaration.command() + "' " + reason + "; " + output.describeEnd());
+    }
+}

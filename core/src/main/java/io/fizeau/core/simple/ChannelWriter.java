@@ -1,0 +1,108 @@
+package io.fizeau.core.simple;
+
+import io.fizeau.core.transport.SendStatus;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/** The sending side of a {@link MessageChannel}: batching, back pressure and graceful close. Not thread-safe. */
+final class ChannelWriter {
+    /** The assumed framing of a message, which counts towards the batch size. */
+    private static final int FRAMING_BYTES = Integer.BYTES;
+
+    /**
+     * A channel has no half-close, so a graceful close waits until nothing has arrived for this long. Closing a socket with
+     * unread data would reset the connection, and discard what it has not sent.
+     */
+    private static final long QUIET_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final MessageChannel channel;
+    private final int batchBytes;
+
+    // Written by the sending thread.
+    private int unflushedBytes;
+    private boolean isStalled;
+    private boolean isBroken;
+    private long lastReceivedCount = -1;
+    private long quietSinceNs;
+
+    /** Creates a writer that flushes before a batch exceeds {@code batchBytes}, so after each message if that is 0. */
+    ChannelWriter(final MessageChannel channel, final int batchBytes) {
+        this.channel = channel;
+        this.batchBytes = batchBytes;
+    }
+
+    SendStatus send(final DirectBuffer message, final int offset, final int length) {
+        if (isBroken) {
+            return SendStatus.CLOSED;
+        }
+        try {
+            if (!channel.offer(message, offset, length)) {
+                flushChannel();
+                if (!channel.offer(message, offset, length)) {
+                    return SendStatus.BACK_PRESSURED;
+                }
+            }
+            unflushedBytes += length + FRAMING_BYTES;
+            if (unflushedBytes + length + FRAMING_BYTES > batchBytes) {
+                flushChannel();
+            }
+            return SendStatus.ACCEPTED;
+        } catch (final Exception e) {
+            return onFailure(e);
+        }
+    }
+
+    SendStatus flush() {
+        if (isBroken) {
+            return SendStatus.CLOSED;
+        }
+        try {
+            if (hasUnflushed()) {
+                flushChannel();
+            }
+            return isStalled ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
+        } catch (final Exception e) {
+            return onFailure(e);
+        }
+    }
+
+    /** Flushes, and returns {@code ACCEPTED} once the count of received messages has stood still for the quiet period. */
+    SendStatus shutdownOutput(final long receivedCount) {
+        final SendStatus status = flush();
+        final long nowNs = System.nanoTime();
+        if (status != SendStatus.ACCEPTED || receivedCount != lastReceivedCount) {
+            lastReceivedCount = receivedCount;
+            quietSinceNs = nowNs;
+        }
+        return status == SendStatus.ACCEPTED && nowNs - quietSinceNs < QUIET_PERIOD_NS
+                ? SendStatus.BACK_PRESSURED
+                : status;
+    }
+
+    boolean hasUnflushed() {
+        return isStalled || unflushedBytes > 0;
+    }
+
+    /** Returns whether the last flush left something unwritten. */
+    boolean isStalled() {
+        return isStalled;
+    }
+
+    /** Makes all further calls return {@code CLOSED}, without calling the channel. */
+    void close() {
+        isBroken = true;
+        isStalled = false;
+        unflushedBytes = 0;
+    }
+
+    private void flushChannel() throws Exception {
+        unflushedBytes = 0;
+        isStalled = !channel.flush();
+    }
+
+    private SendStatus onFailure(final Exception cause) {
+        close();
+        channel.fail(cause);
+        return SendStatus.CLOSED;
+    }
+}

@@ -1,0 +1,110 @@
+package io.fizeau.core.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.TransportException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RunningProcessIT {
+    private final List<String> output = new CopyOnWriteArrayList<>();
+    private final List<TransportException> exits = new CopyOnWriteArrayList<>();
+
+    @Test
+    void shouldPassTheAddressAndReadTheVersion() {
+        try (RunningProcess process = start("echo Version: v1.2.3, at {host}:{port}; echo ready >&2; sleep 60")) {
+            assertThat(process.version()).isEqualTo("1.2.3");
+            assertThat(output).containsExactly("Version: v1.2.3, at " + process.address(), "ready");
+        }
+        assertThat(exits).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            value = {
+                "no-such-program {port}                   # was not found        # no-such-program",
+                "echo a; echo bad flag; exit 3; : {port}  # exited with status 3 # a | bad flag",
+                "sleep 60 & echo forked; : {port}         # in the foreground    # forked"
+            })
+    void shouldReportAnEarlyExitWithTheEndOfTheOutput(String command, String reason, String lastOutput) {
+        assertThatThrownBy(() -> start(command))
+                .hasMessageContaining(reason)
+                .hasMessageMatching(".*its output ends with: .*\\Q" + lastOutput + "\\E.*");
+    }
+
+    @Test
+    void shouldStopAProcessWhosePortNeverOpens() {
+        ManagedProcess silent = new ManagedProcess("sleep 60; : {port}", "", Duration.ofMillis(200));
+        List<ProcessHandle> earlier = ProcessHandle.current().descendants().toList();
+
+        assertThatThrownBy(() -> start(silent, HostPort.loopback()))
+                .hasMessageContainingAll("startTimeout=200ms", "no TCP connection", "it printed nothing");
+        assertThat(ProcessHandle.current().descendants()).isSubsetOf(earlier);
+    }
+
+    @Test
+    void shouldNotMistakeAnotherProgramOnThePortForTheProcess() throws IOException {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            ManagedProcess process = new ManagedProcess("sleep 60; : {port}", "", Duration.ofSeconds(30));
+
+            assertThatThrownBy(() -> start(process, new HostPort("127.0.0.1", other.getLocalPort())))
+                    .hasMessageContaining("cannot listen on 127.0.0.1:" + other.getLocalPort());
+        }
+    }
+
+    @Test
+    void shouldReportAnExitAfterTheStart() {
+        try (RunningProcess process = start("echo $$; echo ready; sleep 60; : {port}")) {
+            ProcessHandle.of(Long.parseLong(output.get(0))).orElseThrow().destroyForcibly();
+
+            await().until(() -> !exits.isEmpty());
+            assertThat(exits.get(0)).hasMessageContainingAll("status 137", "ready");
+            assertThat(process.version()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldKillAChildThatIgnoresSigterm() {
+        start("sh -c 'trap \"\" TERM; echo $$; echo ready; exec sleep 60' & wait; : {port}")
+                .close();
+
+        await().until(() -> ProcessHandle.of(Long.parseLong(output.get(0)))
+                .flatMap(process -> process.info().command()) // a zombie has none
+                .isEmpty());
+    }
+
+    @Test
+    void shouldKeepOnlyTheFirstAndTheLastLines() {
+        start("seq 5000; echo ready; exec sleep 60; : {port}").close();
+
+        assertThat(output)
+                .hasSize(2 * ProcessOutput.MAX_LINES + 1)
+                .startsWith("1", "2")
+                .contains("(4001 lines omitted)")
+                .endsWith("5000", "ready");
+    }
+
+    @Test
+    void shouldRejectACommandWithoutThePort() {
+        assertThatThrownBy(() -> start("server --port 6379")).hasMessageContaining("must contain {port}");
+    }
+
+    private RunningProcess start(String command) {
+        return start(new ManagedProcess(command, "^ready", Duration.ofSeconds(30)), HostPort.loopback());
+    }
+
+    private RunningProcess start(ManagedProcess process, HostPort address) {
+        return RunningProcess.start(process, address, Thread::new, output::add, exits::add);
+    }
+}
