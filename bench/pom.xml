@@ -156,8 +156,8 @@
         <filtering>true</filtering>
       </resource>
       <resource>
-        <directory>../config/profiles</directory>
-        <targetPath>io/fizeau/bench/coordinator/cli/profiles</targetPath>
+        <directory>../config/presets</directory>
+        <targetPath>io/fizeau/bench/coordinator/cli/presets</targetPath>
       </resource>
       <!-- For `fizeau new`: the project templates, the SPI sources and the Maven wrapper. -->
       <resource>

@@ -3,7 +3,7 @@ suites: openloop
 transports: http2
 sizes: 1024
 rates: 1k
-profile: standard
+preset: standard
 variants:
   g1: {jvmArgs: -XX:+UseG1GC}
   zgc: {jvmArgs: -XX:+UseZGC}

@@ -50,7 +50,7 @@
         <include>CITATION.cff</include>
         <include>*.md</include>
         <include>config/jvm-options</include>
-        <include>config/profiles/*.yaml</include>
+        <include>config/presets/*.yaml</include>
         <include>docs/**</include>
         <include>notebooks/*.*</include>
         <include>notebooks/fizeau/*.py</include>

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Provides the suites of a study or a plug-in. Loaded by {@code ServiceLoader}, so it needs a no-argument constructor.
  *
- * <p>A resource next to the class may add defaults to the built-in profile of the same name, such as {@code quick.yaml}.
+ * <p>A resource next to the class may add defaults to the built-in preset of the same name, such as {@code quick.yaml}.
  * It has only the key {@code perSuite}.
  */
 public interface SuiteProvider {

@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Compares a baseline run with a candidate run. Each side may consist of several sessions, which are separate runs of
+ * Compares a baseline run with a candidate run. Each side may consist of several runs of
  * the same build.
  */
 @Command(
         name = "compare",
         description = {
             "Compares two runs: run folders, or JMH JSON files of any project.",
-            "A verdict needs at least two sessions (separate runs) each of baseline and candidate. To compare the variants of one run, use 'fizeau show'."
+            "A verdict needs at least two separate runs each of baseline and candidate. To compare the variants of one run, use 'fizeau show'."
         },
         footer = {
             "",
@@ -51,13 +51,13 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--more-base",
             paramLabel = "RUN",
-            description = "another session of the baseline; may be given several times")
+            description = "another run of the baseline; may be given several times")
     private List<String> additionalBaseRuns = new ArrayList<>();
 
     @Option(
             names = "--more-candidate",
             paramLabel = "RUN",
-            description = "another session of the candidate; may be given several times")
+            description = "another run of the candidate; may be given several times")
     private List<String> additionalCandidateRuns = new ArrayList<>();
 
     @Mixin
@@ -119,7 +119,7 @@ public final class CompareCommand implements Callable<Integer> {
         return errors.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
     }
 
-    /** Reads the sessions of one side. Unreadable sessions are reported and skipped; at least one must be readable. */
+    /** Reads the runs of one side. Unreadable runs are reported and skipped; at least one must be readable. */
     private ComparisonSide readSide(
             final String firstRun, final List<String> additionalRuns, final List<String> readErrors) {
         final List<Run> sessions = new ArrayList<>();

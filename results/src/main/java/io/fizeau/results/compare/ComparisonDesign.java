@@ -8,10 +8,10 @@ public enum ComparisonDesign {
     PAIRED,
     /** Like {@link #PAIRED}, but with a data-dependent stopping rule; see {@link SequentialStoppingRule}. */
     SEQUENTIAL,
-    /** Baseline and candidate each have several sessions (separate runs): the session is the sample. */
+    /** Baseline and candidate each have several runs: the run is the sample. */
     SESSIONS,
     /**
-     * Baseline and candidate were measured at different times, and at least one of them has only one session: there is
+     * Baseline and candidate were measured at different times, and at least one of them has only one run: there is
      * no verdict.
      */
     SESSION_CONFOUNDED;

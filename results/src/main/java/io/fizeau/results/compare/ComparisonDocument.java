@@ -111,7 +111,7 @@ final class ComparisonDocument {
     private String design() {
         return comparison.design() == ComparisonDesign.SESSIONS
                 ? comparison.base().sessions().size() + " and "
-                        + comparison.candidate().sessions().size() + " sessions, the session is the sample"
+                        + comparison.candidate().sessions().size() + " runs, the run is the sample"
                 : "measured at different times";
     }
 
@@ -126,9 +126,8 @@ final class ComparisonDocument {
                 .forEach(metricComparison -> lines.add(rowNames.shortName(metricComparison.row()) + " is "
                         + metricComparison.verdict().label() + ": " + metricComparison.valuesText() + '.'));
         if (comparison.design() == ComparisonDesign.SESSION_CONFOUNDED) {
-            lines.add(
-                    "One session per side allows no verdict, because sessions of the same program differ too. Interleave"
-                            + " both sides (fizeau run --against), or add sessions (--more-base, --more-candidate).");
+            lines.add("One run per side allows no verdict, because runs of the same program differ too. Interleave"
+                    + " both sides (fizeau run --against), or add runs (--more-base, --more-candidate).");
         }
         return lines;
     }
@@ -144,8 +143,8 @@ final class ComparisonDocument {
 
     private List<String> legend() {
         final String testDescription = comparison.design() == ComparisonDesign.SESSIONS
-                ? "Welch's t test on the log means of the sessions"
-                : "Welch's t test on the logarithms of the forks, within these sessions only";
+                ? "Welch's t test on the log means of the runs"
+                : "Welch's t test on the logarithms of the forks, within these runs only";
         return List.of(
                 "baseline, candidate: geometric means over forks; ratio: candidate over baseline; CI: from "
                         + testDescription + ". " + ComparisonTable.LEGEND,

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns {@link RowPairing}s into verdicts. All comparisons pass through this class: variants or parameter values within
- * a run, two runs, and several sessions.
+ * a run, two runs, and several runs per side.
  *
  * <p>Holm's correction treats CPU time and allocation as a separate family of tests, so that they do not reduce the
  * statistical power for the primary metrics.
@@ -179,7 +179,7 @@ final class ComparisonEngine {
     }
 
     /**
-     * Returns whether a side has too few valid sessions. If enough remain, the side is valid and its invalid sessions
+     * Returns whether a side has too few valid runs. If enough remain, the side is valid and its invalid runs
      * are excluded.
      */
     private boolean isInvalid(final List<SessionRow> sessions) {
@@ -192,7 +192,7 @@ final class ComparisonEngine {
     }
 
     /**
-     * Returns the sessions whose forks are used. An invalid side keeps all of its sessions, so that its value can be
+     * Returns the runs whose forks are used. An invalid side keeps all of its runs, so that its value can be
      * shown.
      */
     private List<SessionRow> usableSessions(final List<SessionRow> sessions) {
@@ -274,7 +274,7 @@ final class ComparisonEngine {
                 for (int i = 0; i < values.length; i++) {
                     final String round =
                             Integer.toString(sessionForks.get(i).entry().round());
-                    // Plain JMH files and separate sessions repeat round numbers.
+                    // Plain JMH files and separate runs repeat round numbers.
                     valuesByRound.put(
                             valuesByRound.containsKey(round) ? round + '#' + valuesByRound.size() : round, values[i]);
                 }

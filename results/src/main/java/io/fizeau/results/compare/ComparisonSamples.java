@@ -5,7 +5,7 @@ import io.fizeau.results.stats.RatioEstimate;
 import java.util.List;
 
 /**
- * The values that a comparison tests: one per fork or per session.
+ * The values that a comparison tests: one per fork or per run.
  *
  * @param isPaired whether equal indexes belong to the same round. A round without a value is then NaN.
  */

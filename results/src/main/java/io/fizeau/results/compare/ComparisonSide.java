@@ -7,18 +7,18 @@ import java.util.List;
  * One side of a comparison: the baseline or the candidate.
  *
  * @param label the name in tables.
- * @param sessions one or more runs of this side, made at different times. Each such run is called a session.
+ * @param sessions one or more runs of this side, made at different times.
  */
 public record ComparisonSide(String label, List<Run> sessions) {
     /** Copies the list. */
     public ComparisonSide {
         sessions = List.copyOf(sessions);
         if (sessions.isEmpty()) {
-            throw new IllegalArgumentException("side '" + label + "' has no session: at least one is needed");
+            throw new IllegalArgumentException("side '" + label + "' has no run: at least one is needed");
         }
     }
 
-    /** Returns a side that consists of one session. */
+    /** Returns a side that consists of one run. */
     public static ComparisonSide of(final Run run) {
         return new ComparisonSide(run.name(), List.of(run));
     }

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /**
  * A row and its baseline: the input of the {@link ComparisonEngine}.
  *
- * @param baseline the baseline row of each session that has it; may be empty.
- * @param candidate the compared row of each session that has it; may be empty.
+ * @param baseline the baseline row of each run that has it; may be empty.
+ * @param candidate the compared row of each run that has it; may be empty.
  * @param warning a warning about how the rows were matched; usually empty.
  */
 record RowPairing(List<SessionRow> baseline, List<SessionRow> candidate, String warning) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The comparison of two runs, or of several sessions per side.
+ * The comparison of two runs, or of several runs per side.
  *
  * @param comparisons one comparison for each metric of each row, in the order in which the rows ran.
  * @param differences the differences between the manifests of baseline and candidate.

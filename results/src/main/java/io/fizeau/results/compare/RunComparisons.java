@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares two runs, or several sessions per side. Validates the inputs, determines the design and matches the rows.
+ * Compares two runs, or several runs per side. Validates the inputs, determines the design and matches the rows.
  * Stateless.
  */
 public final class RunComparisons {
@@ -101,7 +101,7 @@ public final class RunComparisons {
         }
     }
 
-    /** Rejects sides from different machines. With sessions as samples, the machine would confound the comparison. */
+    /** Rejects sides from different machines. With runs as samples, the machine would confound the comparison. */
     private static void checkMachine(final ComparisonSide base, final ComparisonSide candidate) {
         final Set<String> baseMachines = machines(base);
         final Set<String> candidateMachines = machines(candidate);

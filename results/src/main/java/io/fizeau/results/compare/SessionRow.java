@@ -6,8 +6,8 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.validity.Validity;
 
 /**
- * A row as one session measured it.
+ * A row as one run measured it.
  *
- * @param key the row's key, with the JMH conditions that distinguish it in any session.
+ * @param key the row's key, with the JMH conditions that distinguish it in any run.
  */
 record SessionRow(RowKey key, Run run, Row row, Validity validity) {}

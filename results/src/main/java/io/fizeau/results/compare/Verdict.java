@@ -29,8 +29,8 @@ public enum Verdict {
     HOST_STALLS("host stalls", "host stalls can determine the percentile"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
     SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
-    /** The sides were not interleaved, and a side has only one session. */
-    SESSION_CONFOUNDED("session-confounded", "the difference may be due to the sessions"),
+    /** The sides were not interleaved, and a side has only one run. */
+    SESSION_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
     /** There is no ratio, because a value is zero or neither side has one. */
     NO_RATIO("no ratio", "a value is zero or absent"),
     /** Neither higher nor lower values of the metric are better, or it is a maximum or a total. */
@@ -39,7 +39,7 @@ public enum Verdict {
     /** The minimum number of paired rounds, or of forks per side if they are not paired. */
     public static final int MIN_ROUNDS = 4;
 
-    /** The minimum number of sessions per side if the sides were not interleaved. */
+    /** The minimum number of runs per side if the sides were not interleaved. */
     public static final int MIN_SESSIONS = 2;
 
     /** The significance level after Holm's correction, unless the run was sequential. */

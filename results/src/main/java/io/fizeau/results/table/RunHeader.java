@@ -51,12 +51,12 @@ final class RunHeader {
                 + Document.joinNonEmpty(
                         ", ",
                         manifest.topology().isEmpty() ? "topology unknown" : manifest.topology(),
-                        manifest.profile().isEmpty() ? "" : "profile " + manifest.profile(),
+                        manifest.profile().isEmpty() ? "" : "preset " + manifest.profile(),
                         manifest.complete() ? "complete, " + measuredRounds() : "");
     }
 
     /**
-     * Describes the number of rounds from the actual fork counts, because a profile runs some suites in only some of
+     * Describes the number of rounds from the actual fork counts, because a preset runs some suites in only some of
      * its rounds.
      */
     private String measuredRounds() {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The probes of a rate sweep for one transport in one variant and scenario. A probe is one fork at one offered rate.
+ * The steps of a rate sweep for one transport in one variant and scenario. A step is one fork at one offered rate.
  *
  * @param key the parameters without the rate; the benchmark name is empty.
  * @param scenario the message size, the impairment and the other parameters that differ between curves.
@@ -34,7 +34,7 @@ public record SweepCurve(
         return Document.joinNonEmpty(": ", key.variant(), key.transport());
     }
 
-    /** Returns whether a row is one of the probes. */
+    /** Returns whether a row is one of the steps. */
     public boolean contains(final Row row) {
         return withoutRate(row).equals(key.params());
     }
@@ -58,7 +58,7 @@ public record SweepCurve(
     }
 
     /**
-     * Returns the highest sustained rate. If the probes at that rate are invalid, returns the next lower valid
+     * Returns the highest sustained rate. If the steps at that rate are invalid, returns the next lower valid
      * sustained rate, or 0 if there is none.
      */
     public double maxSustainedPerSecond() {

@@ -205,7 +205,7 @@ final class SweepDocument {
                 Locale.ROOT, "%.0f %%", (bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1) * 100);
     }
 
-    /** Formats a rate with four significant digits, because the probed rates differ by only a few percent. */
+    /** Formats a rate with four significant digits, because the measured rates differ by only a few percent. */
     static String formatRate(final double perSecond) {
         if (!Double.isFinite(perSecond)) {
             return NumberFormats.NONE;

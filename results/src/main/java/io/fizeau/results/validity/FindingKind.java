@@ -203,7 +203,7 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "WARM_UP_UNSETTLED",
             FindingCategory.NOISE,
             "warm-up not settled",
-            "warm-up had not settled; 'fizeau run' warms up longer with --profile standard or '-- -wi 10 -w 3s'");
+            "warm-up had not settled; 'fizeau run' warms up longer with --preset standard or '-- -wi 10 -w 3s'");
 
     /** Forks could not be time-sliced, so their ratios include the changes of host speed. */
     public static final FindingKind NOT_SLICED = new FindingKind(

@@ -25,7 +25,7 @@ class CompareCommandTest {
     private StringWriter out = new StringWriter();
     private StringWriter err = new StringWriter();
 
-    /** Runs a command. Runs beyond the second are further sessions, alternately of the baseline and the candidate. */
+    /** Runs a command. Runs beyond the second are further runs, alternately of the baseline and the candidate. */
     private int execute(final String command, final List<Path> runs, final String... options) {
         out = new StringWriter();
         err = new StringWriter();
@@ -99,7 +99,7 @@ class CompareCommandTest {
         final List<String> verdicts = verdicts(out.toString());
         assertThat(verdicts).hasSize(14).containsOnly("worse");
         assertThat(out.toString())
-                .contains("3 and 3 sessions")
+                .contains("3 and 3 runs")
                 .contains("differs   build.gitCommit: 0123456789abcdef -> 89abcdef01234567")
                 .contains("--all shows them");
         assertThat(execute("compare", sessions(2), "--all")).isZero();
@@ -142,7 +142,7 @@ class CompareCommandTest {
     void shouldNotPassGateWithoutAnyVerdict() {
         final List<Path> sessions = List.of(session("a", 1, 1), session("b", 2, 1));
         assertThat(execute("compare", sessions)).isZero();
-        assertThat(out.toString()).contains("session-confounded", "allows no verdict");
+        assertThat(out.toString()).contains("run-confounded", "allows no verdict");
         assertThat(execute("compare", sessions, "--fail-on-regression")).isEqualTo(3);
         assertThat(err.toString()).startsWith("Regression gate: UNDECIDED. 0 worse, 1 undecided, 0 passed");
     }
@@ -162,7 +162,7 @@ class CompareCommandTest {
     @Test
     void shouldNotPassGateIfOneComparisonHasNoVerdict() throws IOException {
         final List<Path> runs = sessions(2, 1);
-        // In the candidate, the second row has the allocation metric in only one fork per session.
+        // In the candidate, the second row has the allocation metric in only one fork per run.
         for (final Path candidate : List.of(runs.get(1), runs.get(3), runs.get(5))) {
             for (int fork = 3; fork < 8; fork += 2) {
                 final Path file = candidate.resolve(String.format(Locale.ROOT, "jmh/%03d.json", fork));
@@ -177,7 +177,7 @@ class CompareCommandTest {
                 .hasLineCount(2);
     }
 
-    /** Writes two sessions per side, each with six rounds of one row. The candidate's forks cycle through histograms. */
+    /** Writes two runs per side, each with six rounds of one row. The candidate's forks cycle through histograms. */
     private List<Path> sessions(final String baseHistogram, final String... candidateHistograms) {
         final List<Path> runs = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -294,13 +294,13 @@ class CompareCommandTest {
             "--metric", "p50"
         };
         assertThat(execute("compare", first, more)).isZero();
-        assertThat(out.toString()).contains("2 and 2 sessions, the session is the sample");
+        assertThat(out.toString()).contains("2 and 2 runs, the run is the sample");
         final List<String> withBroken = new ArrayList<>(List.of(more));
         withBroken.addAll(List.of("--more-base", truncated.toString()));
         assertThat(execute("compare", first, withBroken.toArray(String[]::new))).isEqualTo(2);
         assertThat(err.toString())
                 .isEqualTo("fizeau: " + truncated + ": is truncated: the JSON ends unexpectedly in line 1\n");
-        assertThat(out.toString()).contains("2 and 2 sessions, the session is the sample");
+        assertThat(out.toString()).contains("2 and 2 runs, the run is the sample");
     }
 
     @Test

@@ -70,7 +70,7 @@ class ForeignJmhFilesTest {
         for (final List<Path> sides : List.of(List.of(both, one), List.of(one, both))) {
             assertThat(execute("compare", sides.get(0), sides.get(1))).isZero();
             assertThat(out.toString())
-                    .containsPattern("jmh.mode=avgt\n +time .* session-confounded")
+                    .containsPattern("jmh.mode=avgt\n +time .* run-confounded")
                     .containsPattern("one side +only in the (baseline|candidate): jmh.mode=thrpt\n");
         }
     }

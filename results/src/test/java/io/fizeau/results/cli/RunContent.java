@@ -40,7 +40,7 @@ record RunContent(Map<String, byte[]> files) {
     static final String MANIFEST = "manifest.json";
 
     /**
-     * Loads up to three forks of each of two random rows of a stored run. Samples with different session numbers have
+     * Loads up to three forks of each of two random rows of a stored run. Samples with different run numbers have
      * different end times, so they do not count as copies of one run.
      */
     static RunContent sample(Path run, long seed, int session) throws IOException {

@@ -58,7 +58,7 @@ class RunComparisonsTest {
         return RunComparisons.of(base, candidate, options.comparison(), options.isForced());
     }
 
-    /** Compares sessions that alternate between the baseline and the candidate. */
+    /** Compares runs that alternate between the baseline and the candidate. */
     private static RunComparison compare(final List<Path> sessions, final CompareOptions options) {
         return compare(side(sessions.get(0), sessions.get(2)), side(sessions.get(1), sessions.get(3)), options);
     }
@@ -348,7 +348,7 @@ class RunComparisonsTest {
         void write(RunFolderBuilder builder, boolean isBase, int round);
     }
 
-    /** Returns the builders of two sessions per side, alternating between the baseline and the candidate. */
+    /** Returns the builders of two runs per side, alternating between the baseline and the candidate. */
     private List<RunFolderBuilder> builders() {
         final List<RunFolderBuilder> builders = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -359,7 +359,7 @@ class RunComparisonsTest {
         return builders;
     }
 
-    /** Writes two sessions per side, each with six rounds. */
+    /** Writes two runs per side, each with six rounds. */
     private List<Path> sessions(final ForkWriter fork) {
         final List<Path> runs = new ArrayList<>();
         for (final RunFolderBuilder builder : builders()) {

@@ -90,7 +90,7 @@ public final class RunGenerator {
     }
 
     /**
-     * Writes sessions of a baseline build, and of a candidate build that differs by the ratio.
+     * Writes runs of a baseline build, and of a candidate build that differs by the ratio.
      *
      * @return the run folders, alternating between the baseline and the candidate.
      */

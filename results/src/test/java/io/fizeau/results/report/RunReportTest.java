@@ -165,10 +165,7 @@ class RunReportTest {
         assertThat(lines.get(1).path("name").asText()).isEqualTo("tcp-nio, base");
         assertThat(lines.get(1).path("colour")).isEqualTo(lines.get(0).path("colour"));
         assertThat(lines.get(1).path("style")).isNotEqualTo(lines.get(0).path("style"));
-        assertThat(html)
-                .contains("session-confounded")
-                .contains("manifest of base")
-                .contains("manifest of candidate");
+        assertThat(html).contains("run-confounded").contains("manifest of base").contains("manifest of candidate");
     }
 
     private static String html(final Run run) {

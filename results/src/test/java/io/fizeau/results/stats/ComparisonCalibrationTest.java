@@ -23,10 +23,10 @@ class ComparisonCalibrationTest {
     private static final double MIN_FALSE_POSITIVE_RATE = 0.043;
     private static final double MAX_FALSE_POSITIVE_RATE = 0.057;
 
-    /** The sides of one simulated comparison, session by session. */
+    /** The sides of one simulated comparison, run by run. */
     private record Sides(List<double[]> base, List<double[]> candidate) {}
 
-    /** The true ratio and the log-scale standard deviations of the fork, round and session effects. */
+    /** The true ratio and the log-scale standard deviations of the fork, round and run effects. */
     private record NoiseModel(double trueRatio, double forkSd, double roundSd, double sessionSd, int sessions) {
         private static NoiseModel of(final double trueRatio, final double forkSd) {
             return new NoiseModel(trueRatio, forkSd, 0, 0, 1);
@@ -120,7 +120,7 @@ class ComparisonCalibrationTest {
     }
 
     /**
-     * Shows why one session per side gets no verdict: a test over forks confounds the session effect with the change.
+     * Shows why one run per side gets no verdict: a test over forks confounds the run effect with the change.
      */
     @Test
     void shouldInflateFalsePositivesIfForksOfOneSessionAreTheSamples() {
@@ -132,10 +132,10 @@ class ComparisonCalibrationTest {
     void shouldControlFalsePositivesIfSessionsAreTheSamples() {
         for (final int sessions : new int[] {3, 5, 10}) {
             assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, sessions), ComparisonCalibrationTest::bySession))
-                    .as("%d sessions a side", sessions)
+                    .as("%d runs a side", sessions)
                     .isBetween(sessions == 3 ? 0.03 : MIN_FALSE_POSITIVE_RATE, MAX_FALSE_POSITIVE_RATE);
         }
-        // With two sessions per side, Welch's test is conservative.
+        // With two runs per side, Welch's test is conservative.
         assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, 2), ComparisonCalibrationTest::bySession))
                 .isLessThan(MAX_FALSE_POSITIVE_RATE);
     }

@@ -54,7 +54,7 @@ import picocli.CommandLine.ParseResult;
 final class ExperimentFile {
     static final String VARIANTS = "variants";
     static final String JMH = "jmh";
-    static final String PROFILE = "profile";
+    static final String PRESET = "preset";
 
     /** The options that apply to a single invocation and are not part of the experiment. */
     private static final Set<String> INVOCATION_OPTIONS = Set.of("out", "wait", "dryRun", "debug", "help", "version");
@@ -98,7 +98,7 @@ final class ExperimentFile {
         final Map<String, OptionSpec> options = keys(command);
         final List<String> knownKeys = new ArrayList<>(options.keySet());
         knownKeys.addAll(List.of(VARIANTS, JMH));
-        if (options.containsKey(PROFILE)) {
+        if (options.containsKey(PRESET)) {
             knownKeys.addAll(List.of(SettingsYaml.WARMUP, SuiteSettings.PER_SUITE));
         }
         final ParseResult parseResult = command.commandLine().getParseResult();
@@ -112,7 +112,7 @@ final class ExperimentFile {
             final OptionSpec option = options.get(key);
             if (key.equals(VARIANTS)) {
                 file.entries(node, VARIANTS + '.', List.of()).forEach(file::addVariant);
-            } else if (option != null && !(key.equals(PROFILE) && node instanceof MappingNode)) {
+            } else if (option != null && !(key.equals(PRESET) && node instanceof MappingNode)) {
                 final Object value = file.value(key, node, option);
                 if (!file.isOverridden(key)) {
                     option.setValue(value);
@@ -176,10 +176,10 @@ final class ExperimentFile {
         return commandLineKeys.contains(key);
     }
 
-    /** Returns the profile that the file spells out instead of naming it, unless the command line selects another. */
-    Optional<Node> inlineProfile() {
-        return Optional.ofNullable(fields.get(PROFILE))
-                .filter(node -> node instanceof MappingNode && !isOverridden(PROFILE));
+    /** Returns the preset that the file spells out instead of naming it, unless the command line selects another. */
+    Optional<Node> inlinePreset() {
+        return Optional.ofNullable(fields.get(PRESET))
+                .filter(node -> node instanceof MappingNode && !isOverridden(PRESET));
     }
 
     /** Returns the value of the entry {@code jmh}, or an empty list. A plain value is split as in a shell. */
@@ -382,7 +382,7 @@ final class ExperimentFile {
                 : path.toAbsolutePath().resolveSibling(value).normalize();
         final boolean isPath = switch (key) {
             case "plugin", "serverManifest", "replay", "payload" -> true;
-            case PROFILE -> !Profiles.BUILT_IN.contains(value);
+            case PRESET -> !Presets.BUILT_IN.contains(value);
             case "java" -> !JdkLocator.isVersion(value);
             case "build", "against" -> value.endsWith(".jar") || Files.exists(resolved);
             default -> false;

@@ -29,7 +29,7 @@ final class ExperimentOptions {
             paramLabel = "SPEC",
             description =
                     "the transports to measure, such as tcp-nio,aeron-udp?mtu=8192; default: the plug-in's transports,"
-                            + " otherwise the profile's")
+                            + " otherwise the preset's")
     List<String> transports = new ArrayList<>();
 
     @Mixin

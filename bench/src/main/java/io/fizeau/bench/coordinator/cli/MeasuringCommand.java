@@ -10,7 +10,7 @@ import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
-import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.Preset;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.SuiteSettings;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -72,7 +72,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
     // Written by call.
     private FileSettings fileSettings = FileSettings.NONE;
-    private @Nullable Profile selectedProfile;
+    private @Nullable Preset selectedPreset;
 
     MeasuringCommand(final LaunchSettings settings) {
         this.settings = settings;
@@ -87,11 +87,11 @@ abstract class MeasuringCommand implements Callable<Integer> {
     abstract Experiment experiment(VariantSet variants, List<String> jmhArguments);
 
     /**
-     * Returns the name or the path of the profile.
+     * Returns the name or the path of the preset.
      *
      * @param selectsAnything whether the shared options, variants or {@code perSuite} select what to measure.
      */
-    abstract String profileName(boolean selectsAnything);
+    abstract String presetName(boolean selectsAnything);
 
     /** Validates the options that are specific to this command against the plan, and returns the measurement job. */
     abstract MeasurementJob measurementJob(PreparedRun run);
@@ -101,12 +101,12 @@ abstract class MeasuringCommand implements Callable<Integer> {
         return jmh;
     }
 
-    /** Returns the defaults: the selected profile, and the quick profile for what it omits. */
-    final Profile profile() {
-        final Profile profile = Objects.requireNonNull(selectedProfile);
-        return profile.name().equals(Profiles.QUICK)
-                ? profile
-                : profile.withDefaults(Profiles.read(Profiles.QUICK, settingsYaml));
+    /** Returns the defaults: the selected preset, and the quick preset for what it omits. */
+    final Preset preset() {
+        final Preset preset = Objects.requireNonNull(selectedPreset);
+        return preset.name().equals(Presets.QUICK)
+                ? preset
+                : preset.withDefaults(Presets.read(Presets.QUICK, settingsYaml));
     }
 
     /** Returns the settings that the experiment file gives to single suites. */
@@ -154,7 +154,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
             if (!perSuite().isEmpty() && parseResult.hasMatchedOption("--suites")) {
                 fileSettings = fileSettings.restrictedTo(parseResult.matchedOptionValue("--suites", List.of()));
             }
-            selectedProfile = readProfile(
+            selectedPreset = readPreset(
                     file,
                     options.selectsAnything()
                             || !variants.isEmpty()
@@ -188,7 +188,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
             }
         }
         options.validate();
-        selectedProfile = Profiles.read(Profiles.QUICK, settingsYaml);
+        selectedPreset = Presets.read(Presets.QUICK, settingsYaml);
         file.ifPresent(experimentFile -> jmh.addAll(experimentFile.jmhWords(experimentFile.fields())));
         jmh.addAll(commandLineJmh);
         experiment.put(ExperimentFile.JMH, jmh);
@@ -205,11 +205,11 @@ abstract class MeasuringCommand implements Callable<Integer> {
         throw TransportException.badRequest("'fizeau " + spec.name() + "' takes no jar: use 'fizeau run " + jar + "'");
     }
 
-    private Profile readProfile(final Optional<ExperimentFile> file, final boolean selectsAnything) {
-        final Optional<Node> inlineProfile = file.flatMap(ExperimentFile::inlineProfile);
-        return inlineProfile.isPresent()
-                ? Profiles.read(file.orElseThrow(), inlineProfile.get(), settingsYaml)
-                : Profiles.read(profileName(selectsAnything), settingsYaml);
+    private Preset readPreset(final Optional<ExperimentFile> file, final boolean selectsAnything) {
+        final Optional<Node> inlinePreset = file.flatMap(ExperimentFile::inlinePreset);
+        return inlinePreset.isPresent()
+                ? Presets.read(file.orElseThrow(), inlinePreset.get(), settingsYaml)
+                : Presets.read(presetName(selectsAnything), settingsYaml);
     }
 
     private int execute(final List<PlannedVariant> declaredVariants) {
@@ -302,10 +302,10 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
     /** Returns the transports that the user's own files name for single suites, or as defaults. */
     private List<String> transportsInFiles() {
-        final Profile profile = Objects.requireNonNull(selectedProfile);
+        final Preset preset = Objects.requireNonNull(selectedPreset);
         final List<SuiteSettings> allSettings = new ArrayList<>(perSuite());
-        if (!Profiles.isBuiltIn(profile) && options.transports.isEmpty()) {
-            allSettings.addAll(profile.settings());
+        if (!Presets.isBuiltIn(preset) && options.transports.isEmpty()) {
+            allSettings.addAll(preset.settings());
         }
         return allSettings.stream().flatMap(each -> each.transports().stream()).toList();
     }
@@ -313,7 +313,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     /**
      * Returns an experiment with the shared options. If a plug-in provides transports, they are the default transports.
      *
-     * @param rounds 0 to use the rounds of the profile.
+     * @param rounds 0 to use the rounds of the preset.
      */
     final Experiment experiment(
             final VariantSet variants,
@@ -346,7 +346,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 jmhArguments));
         selections.addAll(perSuite());
         return new Experiment(
-                profile(),
+                preset(),
                 suites,
                 selections,
                 allVariants,
@@ -408,8 +408,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
     private Map<String, Object> document(final Map<String, Object> variantKeys) {
         final Map<String, Object> document = new LinkedHashMap<>();
         ExperimentFile.keys(spec).forEach((key, option) -> {
-            final boolean isProfile = key.equals(ExperimentFile.PROFILE);
-            document.put(key, isProfile ? Profiles.toYaml(Objects.requireNonNull(selectedProfile)) : option.getValue());
+            final boolean isPreset = key.equals(ExperimentFile.PRESET);
+            document.put(key, isPreset ? Presets.toYaml(Objects.requireNonNull(selectedPreset)) : option.getValue());
         });
         document.remove("against");
         if (!options.serverManifest.isEmpty()) {

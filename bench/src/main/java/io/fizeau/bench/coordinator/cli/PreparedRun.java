@@ -348,10 +348,10 @@ final class PreparedRun {
     /**
      * Collects the metadata for the manifest. Runs the TCK where needed, and probes the host.
      *
-     * @param profile the manifest's name for the kind of run.
+     * @param preset the manifest's name for the kind of run.
      */
     RunMetadata metadata(
-            final String profile,
+            final String preset,
             final RunChecks checks,
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
@@ -381,7 +381,7 @@ final class PreparedRun {
         return new RunMetadata(
                 options.label,
                 startedAt,
-                profile,
+                preset,
                 isLoopback() ? "LOOPBACK" : "NETWORK",
                 linkRequirements.describe(link),
                 options.controlSocket == null

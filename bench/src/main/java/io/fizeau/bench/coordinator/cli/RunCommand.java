@@ -65,7 +65,7 @@ final class RunCommand extends MeasuringCommand {
             paramLabel = "SUITE",
             completionCandidates = SuiteNames.class,
             description =
-                    "the suites to run, as 'fizeau list' names them, or Class.method of a benchmark; default: the profile's suites that support the workload")
+                    "the suites to run, as 'fizeau list' names them, or Class.method of a benchmark; default: the preset's suites that support the workload")
     private List<String> suites = new ArrayList<>();
 
     @Option(
@@ -83,19 +83,19 @@ final class RunCommand extends MeasuringCommand {
     private List<String> rates = new ArrayList<>();
 
     @Option(
-            names = "--profile",
-            paramLabel = "PROFILE",
-            completionCandidates = Profiles.class,
+            names = "--preset",
+            paramLabel = "PRESET",
+            completionCandidates = Presets.class,
             description =
                     "the defaults for rounds, times, suites and transports: one of ${COMPLETION-CANDIDATES} (the files"
-                            + " in config/profiles), or a file; default: overview if nothing is selected, otherwise quick")
-    private String profile = "";
+                            + " in config/presets), or a file; default: overview if nothing is selected, otherwise quick")
+    private String preset = "";
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
             description =
-                    "a fixed number of forks for each row; default: set by the profile, or with variants or --against,"
+                    "a fixed number of forks for each row; default: set by the preset, or with variants or --against,"
                             + " as many as a verdict needs")
     private @Nullable Integer rounds;
 
@@ -110,7 +110,7 @@ final class RunCommand extends MeasuringCommand {
             names = "--time-limit",
             paramLabel = "TIME",
             description =
-                    "the maximum time to add rounds for a verdict or --precision, such as 5m; default: set by the profile")
+                    "the maximum time to add rounds for a verdict or --precision, such as 5m; default: set by the preset")
     private String timeLimit = "";
 
     @Option(
@@ -164,11 +164,11 @@ final class RunCommand extends MeasuringCommand {
     }
 
     @Override
-    String profileName(final boolean selectsAnything) {
-        if (!profile.isEmpty()) {
-            return profile;
+    String presetName(final boolean selectsAnything) {
+        if (!preset.isEmpty()) {
+            return preset;
         }
-        return selectsAnything || !suites.isEmpty() || !rates.isEmpty() ? Profiles.QUICK : Profiles.OVERVIEW;
+        return selectsAnything || !suites.isEmpty() || !rates.isEmpty() ? Presets.QUICK : Presets.OVERVIEW;
     }
 
     @Override
@@ -185,7 +185,7 @@ final class RunCommand extends MeasuringCommand {
         // The process that runs a Slurm part cannot tell that it belongs to a Slurm job, and would use sequential
         // stopping unless the number of rounds is fixed.
         if (!hasRounds() && options.slurmParts != null && variants.all().get(0).isNamed()) {
-            rounds = profile().rounds();
+            rounds = preset().rounds();
         }
         return experiment(
                 variants,
@@ -270,7 +270,7 @@ final class RunCommand extends MeasuringCommand {
                 : ExperimentException.attributeTo(
                         "precision", () -> OptionValues.parseFraction("--precision", precision, 0.1, 100));
         final Duration limit = timeLimit.isEmpty()
-                ? profile().timeLimit()
+                ? preset().timeLimit()
                 : ExperimentException.attributeTo("timeLimit", () -> OptionValues.parseTimeLimit(timeLimit));
         return new SequentialStop(new SequentialStoppingRule(halfWidth, checks), limit);
     }
@@ -405,7 +405,7 @@ final class RunCommand extends MeasuringCommand {
                 threshold.isEmpty() ? "" : "threshold " + threshold,
                 failOnRegression ? "regression gate" : "",
                 isStrict ? "invalid rows fail the run" : "");
-        final String sizeLine = "Profile " + run.experiment().profile().name() + ": "
+        final String sizeLine = "Preset " + run.experiment().preset().name() + ": "
                 + NumberFormats.pluralize(plan.rows().size(), "row") + ", "
                 + NumberFormats.pluralize(plan.rounds(), "round") + fewerRounds(plan) + ", "
                 + NumberFormats.pluralize(plan.forkCount(), "fork") + ", about "
@@ -440,7 +440,7 @@ final class RunCommand extends MeasuringCommand {
         final RunOutcome outcome;
         try (ProgressListener progress =
                 ProgressListeners.create(settings.terminal(), run.plan().schedule())) {
-            final RunMetadata metadata = run.metadata(experiment.profile().name(), checks, progress, shutdown);
+            final RunMetadata metadata = run.metadata(experiment.preset().name(), checks, progress, shutdown);
             if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }

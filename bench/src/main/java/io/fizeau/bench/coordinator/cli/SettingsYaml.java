@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads and writes the {@link SuiteSettings} of experiment files and profiles. Not thread-safe. */
+/** Reads and writes the {@link SuiteSettings} of experiment files and presets. Not thread-safe. */
 final class SettingsYaml {
     static final String TRANSPORTS = "transports";
     static final String SIZES = "sizes";

@@ -88,8 +88,8 @@ final class SweepCommand extends MeasuringCommand {
     }
 
     @Override
-    String profileName(final boolean selectsAnything) {
-        return Profiles.QUICK;
+    String presetName(final boolean selectsAnything) {
+        return Presets.QUICK;
     }
 
     @Override
@@ -107,7 +107,7 @@ final class SweepCommand extends MeasuringCommand {
                 "precision", () -> OptionValues.parseFraction("--precision", precision, 1, 50));
         final Duration forkTime = ExperimentException.attributeTo(
                 "time", () -> OptionValues.parseDuration("--time", measurementTime, Duration.ofHours(1)));
-        // The number of steps is unknown until the sweep ends.
+        // The number of rounds is unknown until the sweep ends.
         final RunPlan runPlan = run.plan().withRows(run.plan().rows(), 0);
         final SweepPlan plan = new SweepPlan(
                 runPlan,

@@ -244,7 +244,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                 return evaluate(kind, probe.apply(kind));
             } catch (final TransportException e) {
                 return DiagnosticFinding.warn(
-                        subject(kind), "available, but the probe failed", String.valueOf(e.getMessage()));
+                        subject(kind), "available, but its speed test failed", String.valueOf(e.getMessage()));
             }
         }
 

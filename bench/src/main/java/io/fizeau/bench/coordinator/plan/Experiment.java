@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /**
  * The definition of a run: the variants to compare, and the scenarios in which all of them are measured. Immutable.
  *
- * @param profile the defaults for whatever the user did not select.
- * @param suites suite labels, or {@code Class} or {@code Class.method} of a benchmark; empty to use the profile's.
+ * @param preset the defaults for whatever the user did not select.
+ * @param suites suite labels, or {@code Class} or {@code Class.method} of a benchmark; empty to use the preset's.
  * @param selections the user's settings: first those of all suites, then those of single suites, which override them.
  * @param variants the compared variants, or a single unnamed variant.
  * @param baseline the name of the baseline variant or, in a run without variants, a value of the compared parameter;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *     host.
  */
 public record Experiment(
-        Profile profile,
+        Preset preset,
         List<String> suites,
         List<SuiteSettings> selections,
         List<PlannedVariant> variants,
@@ -82,20 +82,20 @@ public record Experiment(
                 .toList();
     }
 
-    /** Returns the selected suites, or else the profile's. */
+    /** Returns the selected suites, or else the preset's. */
     List<String> suitesOrDefaults() {
         if (!suites.isEmpty()) {
             return suites;
         }
-        return selections.get(0).impairments().isEmpty() ? profile.suites() : profile.impairedSuites();
+        return selections.get(0).impairments().isEmpty() ? preset.suites() : preset.impairedSuites();
     }
 
-    /** Returns the profile's settings, followed by the user's, which override them. */
+    /** Returns the preset's settings, followed by the user's, which override them. */
     Stream<SuiteSettings> allSettings() {
-        return Stream.concat(profile.settings().stream(), selections.stream());
+        return Stream.concat(preset.settings().stream(), selections.stream());
     }
 
-    /** Returns the impairments of a benchmark. Between hosts, the real network takes the place of the profile's. */
+    /** Returns the impairments of a benchmark. Between hosts, the real network takes the place of the preset's. */
     List<String> impairments(final SelectedBenchmark benchmark) {
         return usesHosts() && benchmark.impairmentSelection().isEmpty()
                 ? List.of()

@@ -57,7 +57,7 @@ public record JmhArguments(Options options, Duration warmup, List<String> jvmArg
             "-t", "each benchmark has one loop: use -p clientThreads or -p connections",
             "-l", "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
 
-    /** The warm-up and measurement time of a fork for which no profile sets them, such as a self-test's. */
+    /** The warm-up and measurement time of a fork for which no preset sets them, such as a self-test's. */
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(1);
 
     private static final int DEFAULT_WARM_UP_ITERATIONS = 4;
@@ -71,16 +71,16 @@ public record JmhArguments(Options options, Duration warmup, List<String> jvmArg
      */
     static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
 
-    /** Parses JMH's options for a fork without a profile. */
+    /** Parses JMH's options for a fork without a preset. */
     public static JmhArguments parse(final List<String> arguments) {
         return parse(arguments, Duration.ZERO);
     }
 
     /**
      * Parses JMH's options. Profilers and JVM options accumulate. Any other option or parameter replaces its
-     * earlier value, so that the command line overrides a file, and a file a profile.
+     * earlier value, so that the command line overrides a file, and a file a preset.
      *
-     * @param warmup the fixed part of the warm-up; zero if no profile sets it.
+     * @param warmup the fixed part of the warm-up; zero if no preset sets it.
      * @throws TransportException if an option is not supported, or JMH rejects its value.
      */
     static JmhArguments parse(final List<String> arguments, final Duration warmup) {

@@ -54,7 +54,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
             final Optional<SuiteSettings> impairmentSelection = benchmark.impairmentSelection();
             final String impairKey = impairmentSelection
                     .map(selection -> selection.key("impair"))
-                    .orElse("profile");
+                    .orElse("preset");
             rejectIf(
                     experiment.usesHosts() && isImpaired,
                     impairKey,
@@ -115,7 +115,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     /**
      * Checks that every selected suite, message size and parameter value occurs in at least one row.
      *
-     * @param hasClientOnly whether a transport is client-only. It need not suit all default suites of the profile.
+     * @param hasClientOnly whether a transport is client-only. It need not suit all default suites of the preset.
      */
     void checkEffects(final List<PlannedRow> rows, final Map<String, String> skipped, final boolean hasClientOnly) {
         final String reasons = skipped.entrySet().stream()

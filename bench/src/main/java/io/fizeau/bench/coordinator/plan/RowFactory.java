@@ -321,7 +321,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
 
     private boolean canOpen(final String connectionCount, final ConfiguredTransport transport) {
         if (!connectionCount.matches("\\d{1,9}")) {
-            throw new ExperimentException("profile", "connections=" + connectionCount + " is not a whole number");
+            throw new ExperimentException("preset", "connections=" + connectionCount + " is not a whole number");
         }
         return OpenFiles.limitError(
                         Long.parseLong(connectionCount), experiment.server().localEndpointsPerConnection())

@@ -114,14 +114,13 @@ public final class RunPlanner {
     }
 
     private List<SelectedBenchmark> selectBenchmarks(final Experiment experiment) {
-        for (final SuiteSettings settings : experiment.profile().settings()) {
+        for (final SuiteSettings settings : experiment.preset().settings()) {
             if (!settings.isShared()) {
-                ExperimentException.attributeTo("profile", () -> catalog.find(settings.suite()));
+                ExperimentException.attributeTo("preset", () -> catalog.find(settings.suite()));
             }
             for (final String param : JmhArguments.params(settings.jmh()).keySet()) {
                 if (!catalog.hasParam(param)) {
-                    throw new ExperimentException(
-                            "profile", "the profile sets -p " + param + ", which no benchmark has");
+                    throw new ExperimentException("preset", "the preset sets -p " + param + ", which no benchmark has");
                 }
             }
         }
@@ -141,7 +140,7 @@ public final class RunPlanner {
                 unsupportedSuites.add(suiteBenchmarks);
             }
         }
-        // Skips the profile's suites that do not support the workload.
+        // Skips the preset's suites that do not support the workload.
         if (!unsupportedSuites.isEmpty() && (!experiment.suites().isEmpty() || benchmarks.isEmpty())) {
             throw WorkloadValidation.unsupported(unsupportedSuites.get(0));
         }
@@ -163,7 +162,7 @@ public final class RunPlanner {
                 experiment.workload().withDistributionsOf(settings.sizes()));
     }
 
-    /** Returns a benchmark's JMH options. The profile's measurement time is extended to cover a trace. */
+    /** Returns a benchmark's JMH options. The preset's measurement time is extended to cover a trace. */
     private static JmhArguments jmh(final SelectedBenchmark benchmark) {
         final SuiteSettings settings = benchmark.settings();
         final JmhArguments jmh =
@@ -195,7 +194,7 @@ public final class RunPlanner {
         final Map<String, Set<String>> measuredSpecsByKey = new HashMap<>();
         for (final SelectedBenchmark benchmark : benchmarks) {
             final Optional<String> selectionKey = factory.transportKey(benchmark);
-            final String key = selectionKey.orElse("profile");
+            final String key = selectionKey.orElse("preset");
             final Map<String, ConfiguredTransport> transports = factory.transports(benchmark, key);
             if (selectionKey.isPresent()) {
                 selectedSpecsByKey

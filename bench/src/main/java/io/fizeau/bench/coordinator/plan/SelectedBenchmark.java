@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param benchmark the fully qualified name.
  * @param params the values of each parameter, as the benchmark declares them.
  * @param selections the user's settings that apply to the benchmark; a later element overrides an earlier one.
- * @param settings the profile's settings, overridden by the user's.
+ * @param settings the preset's settings, overridden by the user's.
  * @param workload the size distributions or the trace, and the samples.
  */
 record SelectedBenchmark(

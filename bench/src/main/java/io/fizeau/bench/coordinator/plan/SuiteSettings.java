@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The settings that may differ between the suites of a run: the top level of an experiment or a profile, or an entry of
+ * The settings that may differ between the suites of a run: the top level of an experiment or a preset, or an entry of
  * its {@code perSuite}. An empty list or a zero means that the value is not set here. Immutable.
  *
  * @param suite a suite label, or {@code Class} or {@code Class.method}; empty for the settings that all suites share.

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * Append-only progress output for a sweep. It prints one line for each probe (a fork at one offered rate) with the
- * probe's verdict, so that the user can follow the search. Used by one thread.
+ * Append-only progress output for a sweep. It prints one line for each step (a fork at one offered rate) with the
+ * step's verdict, so that the user can follow the search. Used by one thread.
  */
 public final class SweepProgress implements ProgressListener {
     private static final String CLEAR_LINE = "\r\033[K";
@@ -22,12 +22,12 @@ public final class SweepProgress implements ProgressListener {
         this.terminal = terminal;
     }
 
-    /** Updates the remaining time. It is an estimate, because the number of probes depends on their results. */
+    /** Updates the remaining time. It is an estimate, because the number of steps depends on their results. */
     public void onRemainingTime(final Duration time) {
         remainingTime = time;
     }
 
-    /** Prints the verdict of a probe, which ends the line that {@link #onForkStart} began. */
+    /** Prints the verdict of a step, which ends the line that {@link #onForkStart} began. */
     public void onVerdict(final String verdict) {
         terminal.out().println(verdict);
     }

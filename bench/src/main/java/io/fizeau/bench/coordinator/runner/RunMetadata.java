@@ -13,7 +13,7 @@ import java.util.Map;
  *
  * @param label the user's name for the run.
  * @param startedAt the start time.
- * @param profile the name of the profile.
+ * @param preset the name of the preset.
  * @param topology {@code LOOPBACK} or {@code NETWORK}.
  * @param impairment the emulated impairments and the link name, or {@code none}.
  * @param commandLine the command-line arguments.
@@ -27,7 +27,7 @@ import java.util.Map;
 public record RunMetadata(
         String label,
         Instant startedAt,
-        String profile,
+        String preset,
         String topology,
         String impairment,
         List<String> commandLine,

@@ -234,7 +234,7 @@ public final class RunRecorder implements RunWriter {
                 reason,
                 metadata.startedAt().toString(),
                 Instant.now().toString(),
-                metadata.profile(),
+                metadata.preset(),
                 metadata.topology(),
                 metadata.commandLine(),
                 metadata.build(),

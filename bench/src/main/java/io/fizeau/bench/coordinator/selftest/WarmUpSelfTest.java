@@ -14,7 +14,7 @@ import java.util.List;
 import org.openjdk.jmh.results.IterationResult;
 
 /**
- * A self-test that compares the round-trip p50 after the quick profile's warm-up with the p50 of the same fork 30 s
+ * A self-test that compares the round-trip p50 after the quick preset's warm-up with the p50 of the same fork 30 s
  * later. The expected value is the range over ten iterations, because the host's speed changes within a fork.
  * Stateless.
  */
@@ -32,7 +32,7 @@ final class WarmUpSelfTest extends SelfTest {
     private final String transport;
 
     WarmUpSelfTest(final String transport) {
-        super(NAME_PREFIX + '/' + transport, "p50 of the quick profile compared with 30 s of warm-up", PLANNED_TIME);
+        super(NAME_PREFIX + '/' + transport, "p50 of the quick preset compared with 30 s of warm-up", PLANNED_TIME);
         this.transport = transport;
     }
 

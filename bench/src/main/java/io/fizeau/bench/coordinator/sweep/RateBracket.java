@@ -3,8 +3,8 @@ package io.fizeau.bench.coordinator.sweep;
 /**
  * The bracket of a rate search: the lower and upper bound of the maximum sustainable rate.
  *
- * @param sustainedPerSecond the highest rate that passed all its probes; 0 if none did.
- * @param failedPerSecond the lowest rate that failed all its probes and above which no rate passed; NaN if there is
+ * @param sustainedPerSecond the highest rate that passed all its steps; 0 if none did.
+ * @param failedPerSecond the lowest rate that failed all its steps and above which no rate passed; NaN if there is
  *     none.
  * @param state the state of the search.
  */
@@ -13,9 +13,9 @@ record RateBracket(double sustainedPerSecond, double failedPerSecond, SearchStat
     enum SearchState {
         /** The bracket has the requested precision. */
         FOUND,
-        /** Probes of the same rate disagreed or were inconclusive, so the bracket is wider than requested. */
+        /** Steps of the same rate disagreed or were inconclusive, so the bracket is wider than requested. */
         INCONSISTENT,
-        /** No rate passed all its probes. */
+        /** No rate passed all its steps. */
         NONE_SUSTAINED,
         /** The maximum rate that can be offered was sustained. */
         NO_LIMIT,

@@ -7,26 +7,26 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * A state machine that searches for the maximum sustainable rate. It consumes the outcomes of probes (forks at one
- * offered rate), and returns the next rate to probe. Not thread-safe.
+ * A state machine that searches for the maximum sustainable rate. It consumes the outcomes of steps (forks at one
+ * offered rate), and returns the next rate to measure. Not thread-safe.
  *
- * <ol> <li>Ramp-up: the rate doubles after each passed probe. A failed probe is repeated. The ramp-up ends at a rate
- * that failed in all of its {@code probesPerRate} probes.
- *   <li>Bisection: the bracket between the lower and the upper bound is bisected on a log scale. Each rate is probed
- *       {@code probesPerRate} times, or until two outcomes disagree. The lower bound is the highest rate that passed
- *       all its probes, provided that no lower rate failed at least as often as it passed. The upper bound is the
- *       lowest rate that failed all its probes and lies above every rate that ever passed. A rate with mixed outcomes
+ * <ol> <li>Ramp-up: the rate doubles after each passed step. A failed step is repeated. The ramp-up ends at a rate
+ * that failed in all of its {@code stepsPerRate} steps.
+ *   <li>Bisection: the bracket between the lower and the upper bound is bisected on a log scale. Each rate is measured
+ *       {@code stepsPerRate} times, or until two outcomes disagree. The lower bound is the highest rate that passed
+ *       all its steps, provided that no lower rate failed at least as often as it passed. The upper bound is the
+ *       lowest rate that failed all its steps and lies above every rate that ever passed. A rate with mixed outcomes
  *       stays inside the bracket, and the search continues on both sides of that rate.
- *   <li>Termination: the distance from each bound to the nearest probed rate is within the precision, and the lower
- *       bound has been probed {@code probesPerRate} times. </ol>
+ *   <li>Termination: the distance from each bound to the nearest measured rate is within the precision, and the lower
+ *       bound has been measured {@code stepsPerRate} times. </ol>
  *
  * <p>Both bounds require unanimous outcomes so that the bracket contains the true saturation point. In simulations with
  * a 3% spread between forks, a majority vote put the upper bound below the true value in 18% of searches, compared with
  * 2 to 3% for unanimous outcomes.
  */
 final class RateSearch {
-    /** The probe budget. A search that exhausts it, as on a noisy host, ends with the current bracket. */
-    static final int MAX_PROBES = 60;
+    /** The step budget. A search that exhausts it, as on a noisy host, ends with the current bracket. */
+    static final int MAX_STEPS = 60;
 
     private static final double RAMP_UP_FACTOR = 2;
     /** Rounds rates to 4 significant digits for readability; this is far finer than any allowed precision. */
@@ -37,10 +37,10 @@ final class RateSearch {
     private final double initialRatePerSecond;
     private final double maxRatePerSecond;
     private final double precision;
-    private final int probesPerRate;
+    private final int stepsPerRate;
     private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
-    private int probeCount; // written by onOutcome
-    private double currentRate = Double.NaN; // The bisection rate that needs more probes. Written by nextRate.
+    private int stepCount; // written by onOutcome
+    private double currentRate = Double.NaN; // The bisection rate that needs more steps. Written by nextRate.
 
     /**
      * Creates a search.
@@ -48,25 +48,25 @@ final class RateSearch {
      * @param initialRatePerSecond the initial rate.
      * @param maxRatePerSecond the maximum rate that can be offered.
      * @param precision the target relative width of the bracket; 0.05 is 5%.
-     * @param probesPerRate the number of independent probes per rate.
+     * @param stepsPerRate the number of independent steps per rate.
      */
     RateSearch(
             final double initialRatePerSecond,
             final double maxRatePerSecond,
             final double precision,
-            final int probesPerRate) {
+            final int stepsPerRate) {
         this.initialRatePerSecond = initialRatePerSecond;
         this.maxRatePerSecond = maxRatePerSecond;
         this.precision = precision;
-        this.probesPerRate = probesPerRate;
+        this.stepsPerRate = stepsPerRate;
     }
 
     /**
-     * Returns the next rate to probe, or empty if the search has finished. The result changes only after
+     * Returns the next rate to measure, or empty if the search has finished. The result changes only after
      * {@link #onOutcome}.
      */
     OptionalDouble nextRate() {
-        if (probeCount >= MAX_PROBES) {
+        if (stepCount >= MAX_STEPS) {
             return OptionalDouble.empty();
         }
         if (countsByRate.isEmpty()) {
@@ -75,10 +75,10 @@ final class RateSearch {
         return isRampingUp() ? nextRampUpRate() : nextBisectionRate();
     }
 
-    /** Records the outcome of a probe. */
-    void onOutcome(final double ratePerSecond, final ProbeOutcome outcome) {
+    /** Records the outcome of a step. */
+    void onOutcome(final double ratePerSecond, final StepOutcome outcome) {
         countsByRate.computeIfAbsent(ratePerSecond, any -> new OutcomeCounts()).add(outcome);
-        probeCount++;
+        stepCount++;
     }
 
     /** Returns the current bounds of the maximum sustainable rate. */
@@ -102,27 +102,25 @@ final class RateSearch {
                         : RateBracket.SearchState.FOUND);
     }
 
-    /** Estimates the number of remaining probes. */
-    int remainingProbes() {
+    /** Estimates the number of remaining steps. */
+    int remainingSteps() {
         if (nextRate().isEmpty()) {
             return 0;
         }
-        final int rampUpProbes =
-                isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + probesPerRate : 0;
+        final int rampUpSteps = isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + stepsPerRate : 0;
         final double boundRatio =
                 isRampingUp() ? RAMP_UP_FACTOR : upperBound() / Math.max(lowerBound(), upperBound() / RAMP_UP_FACTOR);
         final double bisectionCount = Math.ceil(Math.log(Math.log(boundRatio) / Math.log1p(precision)) / Math.log(2));
-        return rampUpProbes + probesPerRate * (int) Math.max(1, bisectionCount);
+        return rampUpSteps + stepsPerRate * (int) Math.max(1, bisectionCount);
     }
 
     private boolean isRampingUp() {
-        return countsByRate.values().stream()
-                .noneMatch(counts -> counts.allFailed() && counts.total() >= probesPerRate);
+        return countsByRate.values().stream().noneMatch(counts -> counts.allFailed() && counts.total() >= stepsPerRate);
     }
 
     private OptionalDouble nextRampUpRate() {
         final Map.Entry<Double, OutcomeCounts> highestEntry = countsByRate.lastEntry();
-        if (highestEntry.getValue().hasFailed() && highestEntry.getValue().total() < probesPerRate) {
+        if (highestEntry.getValue().hasFailed() && highestEntry.getValue().total() < stepsPerRate) {
             return OptionalDouble.of(highestEntry.getKey());
         }
         final double doubledRate = highestEntry.getKey() * RAMP_UP_FACTOR;
@@ -150,20 +148,18 @@ final class RateSearch {
     }
 
     /**
-     * Returns whether the current rate needs more probes. A rate with mixed outcomes cannot become a bound, so it is
-     * not probed again.
+     * Returns whether the current rate needs more steps. A rate with mixed outcomes cannot become a bound, so it is
+     * not measured again.
      */
     private boolean needsRepeat() {
         final OutcomeCounts counts = countsByRate.get(currentRate);
-        return !Double.isNaN(currentRate) && (counts == null || (counts.total() < probesPerRate && !counts.isMixed()));
+        return !Double.isNaN(currentRate) && (counts == null || (counts.total() < stepsPerRate && !counts.isMixed()));
     }
 
-    /** Returns the lower bound if it needs more probes. The ramp-up may have probed it only once. */
+    /** Returns the lower bound if it needs more steps. The ramp-up may have measured it only once. */
     private OptionalDouble repeatLowerBound() {
         final double lowRate = lowerBound();
-        return lowRate > 0 && probeCountAt(lowRate) < probesPerRate
-                ? OptionalDouble.of(lowRate)
-                : OptionalDouble.empty();
+        return lowRate > 0 && stepCountAt(lowRate) < stepsPerRate ? OptionalDouble.of(lowRate) : OptionalDouble.empty();
     }
 
     private OptionalDouble bisect(final double lowRate, final double highRate) {
@@ -184,7 +180,7 @@ final class RateSearch {
         return bound;
     }
 
-    /** Returns the upper bound. Valid only after the ramp-up, when the highest rate has failed all its probes. */
+    /** Returns the upper bound. Valid only after the ramp-up, when the highest rate has failed all its steps. */
     private double upperBound() {
         double bound = Double.NaN;
         for (final Map.Entry<Double, OutcomeCounts> entry :
@@ -205,7 +201,7 @@ final class RateSearch {
                 .orElse(Double.NaN);
     }
 
-    private int probeCountAt(final double ratePerSecond) {
+    private int stepCountAt(final double ratePerSecond) {
         final OutcomeCounts counts = countsByRate.get(ratePerSecond);
         return counts == null ? 0 : counts.total();
     }
@@ -220,7 +216,7 @@ final class RateSearch {
         private int failed;
         private int inconclusive;
 
-        void add(final ProbeOutcome outcome) {
+        void add(final StepOutcome outcome) {
             switch (outcome) {
                 case PASS -> passed++;
                 case FAIL -> failed++;

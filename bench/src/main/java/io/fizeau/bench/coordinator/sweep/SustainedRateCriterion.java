@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pass criterion of a sweep probe: the transport accepted the scheduled messages at the offered rate, met its
+ * The pass criterion of a sweep step: the transport accepted the scheduled messages at the offered rate, met its
  * guarantees, and the response times met the SLOs. An SLO violation with significant schedule lag is attributed to the
  * load generator. Immutable.
  *
@@ -36,33 +36,33 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
     private static final double P99 = 99;
 
-    ProbeEvaluation evaluate(final ProbeMetrics metrics, final Arrivals arrivals, final double measurementSeconds) {
+    StepEvaluation evaluate(final StepMetrics metrics, final Arrivals arrivals, final double measurementSeconds) {
         if (metrics.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, "a subscriber fell behind the publisher");
+            return new StepEvaluation(StepOutcome.FAIL, "a subscriber fell behind the publisher");
         }
         final String violation = guaranteeViolation(metrics);
         if (violation != null) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, violation);
+            return new StepEvaluation(StepOutcome.FAIL, violation);
         }
         final double acceptedFraction = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
         if (acceptedFraction < MIN_ACCEPTED_FRACTION) {
-            return new ProbeEvaluation(
-                    ProbeOutcome.FAIL, "accepted " + formatPercent(acceptedFraction) + " of the scheduled messages");
+            return new StepEvaluation(
+                    StepOutcome.FAIL, "accepted " + formatPercent(acceptedFraction) + " of the scheduled messages");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
         if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, "sent " + formatPercent(achievedFraction) + " of the rate");
+            return new StepEvaluation(StepOutcome.FAIL, "sent " + formatPercent(achievedFraction) + " of the rate");
         }
-        final ProbeEvaluation sloEvaluation = checkLimits(metrics.response());
-        if (sloEvaluation.outcome() == ProbeOutcome.PASS) {
+        final StepEvaluation sloEvaluation = checkLimits(metrics.response());
+        if (sloEvaluation.outcome() == StepOutcome.PASS) {
             // Schedule lag is included in the response times, so it cannot invalidate a pass.
             return sloEvaluation;
         }
-        final ProbeEvaluation lagEvaluation = checkScheduleLag(metrics);
-        return lagEvaluation.outcome() == ProbeOutcome.PASS ? sloEvaluation : lagEvaluation;
+        final StepEvaluation lagEvaluation = checkScheduleLag(metrics);
+        return lagEvaluation.outcome() == StepOutcome.PASS ? sloEvaluation : lagEvaluation;
     }
 
-    private @Nullable String guaranteeViolation(final ProbeMetrics metrics) {
+    private @Nullable String guaranteeViolation(final StepMetrics metrics) {
         if (metrics.corrupt() > 0) {
             return formatMessageCount(metrics.corrupt()) + " corrupt";
         }
@@ -86,41 +86,41 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     }
 
     /** Checks the schedule lag, by the same rule that invalidates a row in {@code results}. */
-    private static ProbeEvaluation checkScheduleLag(final ProbeMetrics metrics) {
+    private static StepEvaluation checkScheduleLag(final StepMetrics metrics) {
         final LatencyDistribution response = metrics.response();
         final LatencyDistribution scheduleLag = metrics.scheduleLag();
         final double allowedNs = Math.max(
                 NEGLIGIBLE_SCHEDULE_LAG_NS,
                 MAX_SCHEDULE_LAG_FRACTION * response.percentileNs(response.isSupported(P99) ? P99 : 50));
         if (scheduleLag.maxNs() <= allowedNs) {
-            return new ProbeEvaluation(ProbeOutcome.PASS, "");
+            return new StepEvaluation(StepOutcome.PASS, "");
         }
         if (!scheduleLag.isSupported(P99)) {
-            return new ProbeEvaluation(ProbeOutcome.INCONCLUSIVE, "too few messages to estimate the schedule lag");
+            return new StepEvaluation(StepOutcome.INCONCLUSIVE, "too few messages to estimate the schedule lag");
         }
         final long lagNs = scheduleLag.percentileNs(P99);
         return lagNs <= allowedNs
-                ? new ProbeEvaluation(ProbeOutcome.PASS, "")
-                : new ProbeEvaluation(
-                        ProbeOutcome.FAIL, "load generator schedule lag: p99 " + SweepFormat.duration(lagNs), true);
+                ? new StepEvaluation(StepOutcome.PASS, "")
+                : new StepEvaluation(
+                        StepOutcome.FAIL, "load generator schedule lag: p99 " + SweepFormat.duration(lagNs), true);
     }
 
-    private ProbeEvaluation checkLimits(final LatencyDistribution response) {
-        ProbeEvaluation evaluation = new ProbeEvaluation(ProbeOutcome.PASS, "");
+    private StepEvaluation checkLimits(final LatencyDistribution response) {
+        StepEvaluation evaluation = new StepEvaluation(StepOutcome.PASS, "");
         for (final SloLimit checkLimit : limits) {
-            final ProbeEvaluation limitEvaluation = checkLimit(response, checkLimit);
-            if (limitEvaluation.outcome() == ProbeOutcome.FAIL) {
+            final StepEvaluation limitEvaluation = checkLimit(response, checkLimit);
+            if (limitEvaluation.outcome() == StepOutcome.FAIL) {
                 return limitEvaluation;
             }
-            evaluation = limitEvaluation.outcome() == ProbeOutcome.INCONCLUSIVE ? limitEvaluation : evaluation;
+            evaluation = limitEvaluation.outcome() == StepOutcome.INCONCLUSIVE ? limitEvaluation : evaluation;
         }
         return evaluation;
     }
 
-    private static ProbeEvaluation checkLimit(final LatencyDistribution response, final SloLimit checkLimit) {
+    private static StepEvaluation checkLimit(final LatencyDistribution response, final SloLimit checkLimit) {
         // No percentile exceeds the maximum, regardless of the sample count.
         if (response.maxNs() <= checkLimit.limitNs()) {
-            return new ProbeEvaluation(ProbeOutcome.PASS, "");
+            return new StepEvaluation(StepOutcome.PASS, "");
         }
         if (checkLimit.isMax()) {
             return sloViolation("max", response.maxNs(), checkLimit);
@@ -129,7 +129,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
             final long valueNs = response.percentileNs(checkLimit.percentile());
             return valueNs > checkLimit.limitNs()
                     ? sloViolation(checkLimit.name(), valueNs, checkLimit)
-                    : new ProbeEvaluation(ProbeOutcome.PASS, "");
+                    : new StepEvaluation(StepOutcome.PASS, "");
         }
         for (final double percent : PERCENTILES) {
             final long valueNs = response.percentileNs(percent);
@@ -137,14 +137,14 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                 return sloViolation("p" + SweepFormat.plain(percent), valueNs, checkLimit);
             }
         }
-        return new ProbeEvaluation(
-                ProbeOutcome.INCONCLUSIVE,
+        return new StepEvaluation(
+                StepOutcome.INCONCLUSIVE,
                 checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail");
     }
 
-    private static ProbeEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {
-        return new ProbeEvaluation(
-                ProbeOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + checkLimit.text());
+    private static StepEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {
+        return new StepEvaluation(
+                StepOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + checkLimit.text());
     }
 
     private static String formatMessageCount(final double count) {

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The configuration of a rate sweep. A sweep searches for the maximum sustainable rate of each row by running probes. A
- * <i>probe</i> is one open-loop fork at one offered rate. Immutable.
+ * The configuration of a rate sweep. A sweep searches for the maximum sustainable rate of each row by running steps. A
+ * <i>step</i> is one open-loop fork at one offered rate. Immutable.
  *
  * @param runPlan the plan with one row per transport and message size, at the initial rate; its round count is ignored.
  * @param limits the response time SLOs; may be empty.
@@ -19,7 +19,7 @@ import java.util.List;
  * @param arrivals the arrival pattern.
  * @param precision the target relative width of the search interval.
  * @param rounds the number of forks per rate.
- * @param probeTime the measurement time of a fork, unless a percentile needs more samples.
+ * @param stepTime the measurement time of a fork, unless a percentile needs more samples.
  * @param jmhArguments the JMH arguments other than iteration count and time.
  */
 public record SweepPlan(
@@ -29,13 +29,13 @@ public record SweepPlan(
         String arrivals,
         double precision,
         int rounds,
-        Duration probeTime,
+        Duration stepTime,
         List<String> jmhArguments) {
-    /** The typical duration of a probe's adaptive warm-up, for estimates. */
+    /** The typical duration of a step's adaptive warm-up, for estimates. */
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(7);
 
-    /** The maximum probe duration. A probe that needs more samples stays inconclusive. */
-    static final Duration MAX_PROBE_TIME = Duration.ofSeconds(12);
+    /** The maximum step duration. A step that needs more samples stays inconclusive. */
+    static final Duration MAX_STEP_TIME = Duration.ofSeconds(12);
 
     /** The maximum number of forks per rate. */
     public static final int MAX_ROUNDS = 20;
@@ -48,9 +48,9 @@ public record SweepPlan(
             throw TransportException.badRequest(
                     "--rounds " + rounds + " is out of range: it must be 1 to " + MAX_ROUNDS + " forks per rate");
         }
-        if (probeTime.compareTo(MAX_PROBE_TIME) > 0) {
-            throw TransportException.badRequest("--time " + probeTime.toSeconds() + "s is out of range: the maximum is "
-                    + MAX_PROBE_TIME.toSeconds() + "s");
+        if (stepTime.compareTo(MAX_STEP_TIME) > 0) {
+            throw TransportException.badRequest("--time " + stepTime.toSeconds() + "s is out of range: the maximum is "
+                    + MAX_STEP_TIME.toSeconds() + "s");
         }
         limits = List.copyOf(limits);
         jmhArguments = List.copyOf(jmhArguments);
@@ -81,17 +81,17 @@ public record SweepPlan(
 
     /** Creates the rate search for one row. */
     RateSearch newSearch() {
-        return new RateSearch(initialRatePerSecond, maxRatePerSecond(probeTime), precision, rounds);
+        return new RateSearch(initialRatePerSecond, maxRatePerSecond(stepTime), precision, rounds);
     }
 
     /** Returns an a-priori estimate of the sweep's duration. */
     public Duration estimatedDuration() {
-        return probeDuration(probeTime)
+        return stepDuration(stepTime)
                 .multipliedBy(
-                        (long) newSearch().remainingProbes() * runPlan.rows().size());
+                        (long) newSearch().remainingSteps() * runPlan.rows().size());
     }
 
-    static Duration probeDuration(final Duration measurementTime) {
+    static Duration stepDuration(final Duration measurementTime) {
         return WARM_UP_TIME.plus(measurementTime).plus(RunPlanner.FORK_OVERHEAD);
     }
 }

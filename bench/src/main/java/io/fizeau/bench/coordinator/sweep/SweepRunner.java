@@ -35,15 +35,15 @@ import java.util.stream.Collectors;
 import org.openjdk.jmh.results.RunResult;
 
 /**
- * Runs a rate sweep in steps. In each step, every transport with an unfinished search runs one probe in its own fork.
+ * Runs a rate sweep in rounds. In each round, every transport with an unfinished search runs one step in its own fork.
  * The order is shuffled by the seed, so that a period of host noise does not bias one transport. Results are persisted
  * before the next fork starts. Not thread-safe.
  */
 public final class SweepRunner {
-    /** A probe cannot show that a rate is sustained if it offered less than this fraction of it. */
+    /** A step cannot show that a rate is sustained if it offered less than this fraction of it. */
     private static final double MIN_OFFERED_FRACTION = 0.9;
 
-    /** The key of the fork note that holds the probe's outcome. */
+    /** The key of the fork note that holds the step's outcome. */
     private static final String VERDICT_NOTE = "sweep";
 
     private final SweepPlan plan;
@@ -53,8 +53,8 @@ public final class SweepRunner {
     private final SweepProgress progress;
     private final GracefulShutdown shutdown;
     private final Map<PlannedRow, RowSweep> rowSweeps = new LinkedHashMap<>();
-    private long elapsedNs; // written by probe
-    private int probeCount; // written by probe
+    private long elapsedNs; // written by step
+    private int stepCount; // written by step
 
     /**
      * Creates a sweep.
@@ -90,21 +90,21 @@ public final class SweepRunner {
         final RunRecorder recorder = new RunRecorder(
                 folder, plan.runPlan().schedule(), "", plan.runPlan().skipped(), metadata);
         recorder.onSweep(toManifestEntry());
-        int step = 0;
+        int round = 0;
         for (List<PlannedRow> unfinished = unfinishedRows();
                 !unfinished.isEmpty() && !isStopped(recorder);
                 unfinished = unfinishedRows()) {
             final List<PlannedRow> order =
-                    plan.runPlan().withRows(unfinished, 1).schedule().executionOrder(step).stream()
+                    plan.runPlan().withRows(unfinished, 1).schedule().executionOrder(round).stream()
                             .flatMap(List::stream)
                             .toList();
             for (int position = 0; position < order.size() && !isStopped(recorder); position++) {
-                runProbe(folder, recorder, order.get(position), step, position);
+                runStep(folder, recorder, order.get(position), round, position);
             }
             if (!isStopped(recorder)) {
                 recorder.onRoundEnd();
             }
-            step++;
+            round++;
         }
         final boolean isComplete = !isStopped(recorder);
         recorder.onSweep(toManifestEntry());
@@ -128,34 +128,34 @@ public final class SweepRunner {
                 .toList();
     }
 
-    private void runProbe(
+    private void runStep(
             final RunFolder folder,
             final RunRecorder recorder,
             final PlannedRow baseRow,
-            final int step,
+            final int round,
             final int position) {
         final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(baseRow));
         final double rate = rowSweep.nextRate().orElseThrow();
         final Duration duration = rowSweep.durationAt(rate);
         final PlannedRow row = rowSweep.rowAt(rate);
         progress.onRemainingTime(estimateRemainingTime());
-        progress.onForkStart(recorder.forkCount(), step, row);
+        progress.onForkStart(recorder.forkCount(), round, row);
         final JmhArguments jmh = arguments(duration);
         final long startNs = System.nanoTime();
         final ForkOutcome outcome;
         try (ForkRunner runner =
                 new ForkRunner(any -> jmh, folder, link, Objects.requireNonNull(launches.get(row.variant())))) {
-            outcome = runner.run(row, recorder.forkCount(), step);
+            outcome = runner.run(row, recorder.forkCount(), round);
         }
         elapsedNs += System.nanoTime() - startNs;
-        probeCount++;
+        stepCount++;
         if (shutdown.isRequested() && !outcome.isOk()) {
-            recorder.add(row, step, position, outcome.asInterrupted());
+            recorder.add(row, round, position, outcome.asInterrupted());
             return;
         }
-        final ProbeEvaluation evaluation = evaluate(rowSweep, outcome, rate, duration);
+        final StepEvaluation evaluation = evaluate(rowSweep, outcome, rate, duration);
         final boolean isExtended =
-                evaluation.outcome() == ProbeOutcome.INCONCLUSIVE && rowSweep.tryExtend(rate, duration);
+                evaluation.outcome() == StepOutcome.INCONCLUSIVE && rowSweep.tryExtend(rate, duration);
         if (!isExtended) {
             rowSweep.onOutcome(rate, evaluation);
         }
@@ -163,27 +163,27 @@ public final class SweepRunner {
         recorder.onSweep(toManifestEntry());
         recorder.add(
                 row,
-                step,
+                round,
                 position,
                 outcome.withNotes(Map.of(VERDICT_NOTE, verdict, VERDICT_NOTE + "Reason", evaluation.reason())));
         progress.onVerdict(formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
     }
 
-    private static ProbeEvaluation evaluate(
+    private static StepEvaluation evaluate(
             final RowSweep rowSweep, final ForkOutcome outcome, final double rate, final Duration duration) {
         final RunResult result = outcome.result();
         if (result == null) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, "the fork failed: " + outcome.reason());
+            return new StepEvaluation(StepOutcome.FAIL, "the fork failed: " + outcome.reason());
         }
         try {
             return rowSweep.evaluate(result, rate, duration);
         } catch (final TransportException e) {
-            return new ProbeEvaluation(ProbeOutcome.FAIL, String.valueOf(e.getMessage()));
+            return new StepEvaluation(StepOutcome.FAIL, String.valueOf(e.getMessage()));
         }
     }
 
     private static String formatOutcome(
-            final ForkOutcome outcome, final ProbeEvaluation evaluation, final Duration extendedDuration) {
+            final ForkOutcome outcome, final StepEvaluation evaluation, final Duration extendedDuration) {
         final StringBuilder text = new StringBuilder(evaluation.outcome().label());
         if (!evaluation.reason().isEmpty()) {
             text.append(": ").append(evaluation.reason());
@@ -194,8 +194,8 @@ public final class SweepRunner {
                     .append(" s");
         }
         final RunResult result = outcome.result();
-        if (result != null && evaluation.outcome() == ProbeOutcome.PASS) {
-            final ProbeMetrics metrics = ProbeMetrics.of(result);
+        if (result != null && evaluation.outcome() == StepOutcome.PASS) {
+            final StepMetrics metrics = StepMetrics.of(result);
             text.append(", p50 ").append(SweepFormat.duration(metrics.response().percentileNs(50)));
             if (metrics.response().isSupported(99)) {
                 text.append(", p99 ")
@@ -212,10 +212,10 @@ public final class SweepRunner {
     }
 
     private Duration estimateRemainingTime() {
-        final int remainingProbes =
-                rowSweeps.values().stream().mapToInt(RowSweep::remainingProbes).sum();
-        final long plannedNs = SweepPlan.probeDuration(plan.probeTime()).toNanos();
-        return Duration.ofNanos((elapsedNs + plannedNs) / (probeCount + 1) * remainingProbes);
+        final int remainingSteps =
+                rowSweeps.values().stream().mapToInt(RowSweep::remainingSteps).sum();
+        final long plannedNs = SweepPlan.stepDuration(plan.stepTime()).toNanos();
+        return Duration.ofNanos((elapsedNs + plannedNs) / (stepCount + 1) * remainingSteps);
     }
 
     private SweepEntry toManifestEntry() {
@@ -238,7 +238,7 @@ public final class SweepRunner {
                 transport.guarantees().has(Guarantee.ORDERED));
     }
 
-    /** The sweep state of one row: its rate search and its probe durations. Not thread-safe. */
+    /** The sweep state of one row: its rate search and its step durations. Not thread-safe. */
     private static final class RowSweep {
         private static final String RATE = "rate";
 
@@ -259,7 +259,7 @@ public final class SweepRunner {
         private final SustainedRateCriterion criterion;
         private final RateSearch search;
         private final Map<Double, Duration> extendedDurations = new HashMap<>();
-        private final Map<Double, ProbeEvaluation> failuresByRate = new HashMap<>();
+        private final Map<Double, StepEvaluation> failuresByRate = new HashMap<>();
 
         RowSweep(final PlannedRow baseRow, final SweepPlan plan, final SustainedRateCriterion criterion) {
             this.baseRow = baseRow;
@@ -273,8 +273,8 @@ public final class SweepRunner {
             return search.nextRate();
         }
 
-        int remainingProbes() {
-            return search.remainingProbes();
+        int remainingSteps() {
+            return search.remainingSteps();
         }
 
         PlannedRow rowAt(final double ratePerSecond) {
@@ -294,16 +294,16 @@ public final class SweepRunner {
                     .collect(Collectors.joining());
         }
 
-        /** Returns the probe duration. It covers a replayed trace, up to the maximum duration. */
+        /** Returns the step duration. It covers a replayed trace, up to the maximum duration. */
         Duration durationAt(final double ratePerSecond) {
             final long traceMs = (long)
                     Math.ceil(1_000 * ReplayTrace.rowCountOf(baseRow.params()).orElse(0) / ratePerSecond);
             return Duration.ofMillis(Math.max(
                     durationForPercentilesAt(ratePerSecond).toMillis(),
-                    Math.min(traceMs, SweepPlan.MAX_PROBE_TIME.toMillis())));
+                    Math.min(traceMs, SweepPlan.MAX_STEP_TIME.toMillis())));
         }
 
-        /** Returns the probe duration that gives the percentiles enough tail samples. */
+        /** Returns the step duration that gives the percentiles enough tail samples. */
         private Duration durationForPercentilesAt(final double ratePerSecond) {
             final Duration extendedTime = extendedDurations.get(ratePerSecond);
             if (extendedTime != null) {
@@ -312,51 +312,51 @@ public final class SweepRunner {
             final double requiredSeconds = requiredMessages() / ratePerSecond;
             // Uses the default duration if even the maximum duration is too short. The maximum response time or a lower
             // percentile may still decide the outcome.
-            return requiredSeconds > SweepPlan.MAX_PROBE_TIME.toSeconds()
+            return requiredSeconds > SweepPlan.MAX_STEP_TIME.toSeconds()
                             || requiredSeconds * NS_PER_SECOND
-                                    <= plan.probeTime().toNanos()
-                    ? plan.probeTime()
+                                    <= plan.stepTime().toNanos()
+                    ? plan.stepTime()
                     : Duration.ofMillis((long) Math.ceil(requiredSeconds * 1_000));
         }
 
-        ProbeEvaluation evaluate(final RunResult result, final double ratePerSecond, final Duration duration) {
+        StepEvaluation evaluate(final RunResult result, final double ratePerSecond, final Duration duration) {
             // The replayed part of a trace need not have the trace's mean rate.
             final double offeredPerSecond =
                     ReplayTrace.rowCountOf(baseRow.params()).isPresent()
-                            ? ProbeMetrics.scheduledPerSecond(result)
+                            ? StepMetrics.scheduledPerSecond(result)
                             : ratePerSecond;
-            final ProbeEvaluation evaluation = criterion.evaluate(
-                    ProbeMetrics.of(result),
+            final StepEvaluation evaluation = criterion.evaluate(
+                    StepMetrics.of(result),
                     Arrivals.parse(plan.arrivals(), offeredPerSecond, 0),
                     duration.toNanos() / NS_PER_SECOND);
-            return evaluation.outcome() == ProbeOutcome.PASS && offeredPerSecond < MIN_OFFERED_FRACTION * ratePerSecond
-                    ? new ProbeEvaluation(
-                            ProbeOutcome.INCONCLUSIVE,
+            return evaluation.outcome() == StepOutcome.PASS && offeredPerSecond < MIN_OFFERED_FRACTION * ratePerSecond
+                    ? new StepEvaluation(
+                            StepOutcome.INCONCLUSIVE,
                             "the replayed start of the trace is below its mean rate: use a shorter trace")
                     : evaluation;
         }
 
         /**
-         * Lengthens the next probe of a rate after an inconclusive probe, if a longer probe can collect enough samples.
-         * Returns true in that case, and the inconclusive probe is then not counted.
+         * Lengthens the next step of a rate after an inconclusive step, if a longer step can collect enough samples.
+         * Returns true in that case, and the inconclusive step is then not counted.
          */
         boolean tryExtend(final double ratePerSecond, final Duration duration) {
-            final boolean canExtend = duration.compareTo(SweepPlan.MAX_PROBE_TIME) < 0
-                    && requiredMessages() <= ratePerSecond * SweepPlan.MAX_PROBE_TIME.toSeconds();
+            final boolean canExtend = duration.compareTo(SweepPlan.MAX_STEP_TIME) < 0
+                    && requiredMessages() <= ratePerSecond * SweepPlan.MAX_STEP_TIME.toSeconds();
             if (canExtend) {
                 final Duration extendedDuration = duration.multipliedBy(EXTENSION_FACTOR);
                 extendedDurations.put(
                         ratePerSecond,
-                        extendedDuration.compareTo(SweepPlan.MAX_PROBE_TIME) > 0
-                                ? SweepPlan.MAX_PROBE_TIME
+                        extendedDuration.compareTo(SweepPlan.MAX_STEP_TIME) > 0
+                                ? SweepPlan.MAX_STEP_TIME
                                 : extendedDuration);
             }
             return canExtend;
         }
 
-        void onOutcome(final double ratePerSecond, final ProbeEvaluation evaluation) {
+        void onOutcome(final double ratePerSecond, final StepEvaluation evaluation) {
             search.onOutcome(ratePerSecond, evaluation.outcome());
-            if (evaluation.outcome() == ProbeOutcome.FAIL) {
+            if (evaluation.outcome() == StepOutcome.FAIL) {
                 failuresByRate.put(ratePerSecond, evaluation);
             }
         }
@@ -367,7 +367,7 @@ public final class SweepRunner {
             final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.remove(RATE);
             final double failedRate = bracket.failedPerSecond();
-            final ProbeEvaluation failure = failuresByRate.get(failedRate);
+            final StepEvaluation failure = failuresByRate.get(failedRate);
             return new BracketEntry(
                     params,
                     bracket.sustainedPerSecond(),

@@ -51,7 +51,7 @@ class BadInputTest {
                 "run --rounds 0                                       | --rounds 0",
                 "run --rounds many                                    | many",
                 "run --sizes 0                                        | --sizes 0",
-                "run --profile swift                                  | swift",
+                "run --preset swift                                  | swift",
                 "run --server nowhere                                 | --server nowhere",
                 "run --label a/b                                      | --label",
                 "run -- -nonsense                                     | nonsense",

@@ -68,7 +68,7 @@ class ExperimentFileTest {
                 "variants:;  a: {};  b: {jvmArg: -Xmx1g} | :3: unknown key 'jvmArg'. Did you mean 'jvmArgs'?",
                 "rounds: 2;rounds: 3 | :2: duplicate key 'rounds'",
                 "seed: 1;rounds: many | :2: rounds takes whole numbers",
-                "profile: swift | :1: --profile ",
+                "preset: swift | :1: --preset ",
                 "warmup: 1 | :1: warmup takes a time",
                 "warmup: 1s;jmh: -w 2s | :1: warmup cannot be combined with JMH's -w",
                 "suites: roundtrip;perSuite:;  throughput: {rounds: 2} | :3: the settings for throughput have no effect",
@@ -125,7 +125,7 @@ class ExperimentFileTest {
     }
 
     @Test
-    void shouldPreferTheCommandLineThenASuitesSettingsThenTheFileThenTheProfile() throws IOException {
+    void shouldPreferTheCommandLineThenASuitesSettingsThenTheFileThenThePreset() throws IOException {
         String file = write(PER_SUITE);
 
         assertThat(DryRun.of(home, "run", file).plan())
@@ -178,16 +178,16 @@ class ExperimentFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "--sizes=99 -- -r 6s", "--suites=roundtrip -- -w 1s", "--profile=PROFILE"})
+    @ValueSource(strings = {"", "--sizes=99 -- -r 6s", "--suites=roundtrip -- -w 1s", "--preset=PRESET"})
     void shouldPlanTheSameFromTheStoredExperiment(String options) throws IOException {
-        Path profile = Files.writeString(home.resolve("p.yaml"), """
+        Path preset = Files.writeString(home.resolve("p.yaml"), """
                 sizes: [48, 200/4KiB]
                 timeLimit: 2m
                 perSuite:
                   throughput: {jmh: -p sends=each}
                 """);
         String[] arguments =
-                (write(PER_SUITE) + " --dry-run " + options.replace("PROFILE", profile.toString())).split(" ");
+                (write(PER_SUITE) + " --dry-run " + options.replace("PRESET", preset.toString())).split(" ");
         Terminal terminal = new Terminal(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8), false, 120);
         RunCommand command = new RunCommand(new LaunchSettings(home, terminal, List.of()));
         assertThat(new CommandLine(command).execute(arguments)).isZero();
@@ -195,7 +195,7 @@ class ExperimentFileTest {
                 command.storedYaml(new VariantSet(command.settings, PlannedVariant.DEFAULT, List.of(), List.of()));
         String plan = DryRun.of(home, ("run " + String.join(" ", arguments).replace(" --dry-run", "")).split(" "))
                 .plan();
-        Files.delete(profile);
+        Files.delete(preset);
 
         assertThat(DryRun.of(home, "run", write(stored)).plan()).isEqualTo(plan);
     }

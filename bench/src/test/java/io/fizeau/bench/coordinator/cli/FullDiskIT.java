@@ -77,7 +77,7 @@ class FullDiskIT {
     private String[] run() throws IOException {
         String plugin = PluginJar.of(home, PluginJar.Plugged.class).toString();
         return ("run --plugin " + plugin + " --transports plugged --suites TinyBenchmark.counted --rounds 50"
-                        + " --profile standard --skip-tck -- -w 20ms -r 20ms")
+                        + " --preset standard --skip-tck -- -w 20ms -r 20ms")
                 .split(" ");
     }
 

@@ -166,7 +166,7 @@ class MemoryBudgetIT {
         assertThat(heap.usedBytes() + offHeap.usedBytes()).isLessThanOrEqualTo(baselineBytes);
     }
 
-    /** The standard profile opens 10,000 connections to a server whose heap of 512 MiB admits 288 MiB. */
+    /** The standard preset opens 10,000 connections to a server whose heap of 512 MiB admits 288 MiB. */
     @ParameterizedTest
     @MethodSource("connectionSuiteSpecs")
     void shouldFitTenThousandConnectionsWithSmallMessages(String spec) {

@@ -59,7 +59,7 @@ class OptionEffectIT {
             Map.entry("redact", "true"),
             Map.entry("suites", "batch,throughput"),
             Map.entry("baseline", "tcp-nio"),
-            Map.entry("profile", "standard"),
+            Map.entry("preset", "standard"),
             Map.entry("rounds", "9"),
             Map.entry("timeLimit", "7m"),
             Map.entry("noSlices", "true"),
@@ -86,7 +86,7 @@ class OptionEffectIT {
             "label",
             "redact",
             "suites",
-            "profile",
+            "preset",
             "rounds",
             "noSlices",
             "strict");

@@ -173,7 +173,7 @@ class RunCommandIT {
                 suites,
                 "--rounds",
                 Integer.toString(rounds),
-                "--profile",
+                "--preset",
                 "standard",
                 "--skip-tck",
                 "--seed",

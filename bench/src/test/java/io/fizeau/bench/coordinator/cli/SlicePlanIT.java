@@ -25,7 +25,7 @@ class SlicePlanIT {
                 "--against self -- -r 100ms                   | 2 slices of 50 ms",
                 "--transports tcp-nio --suites roundtrip      | not sliced (only one row)",
                 "--against self --suites TinyBenchmark.sampled --transports inproc | not sliced (a plain JMH benchmark)",
-                "--baseline aeron-udp                         | Profile overview",
+                "--baseline aeron-udp                         | Preset overview",
                 "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): recovery",
                 "--link udp-proxy                             | arq-selective recover"
             })

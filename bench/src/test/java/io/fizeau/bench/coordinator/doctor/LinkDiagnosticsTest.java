@@ -50,7 +50,7 @@ class LinkDiagnosticsTest {
                     throw TransportException.badRequest("injected failure");
                 }))
                 .containsExactly(
-                        DiagnosticFinding.warn("link tun", "available, but the probe failed", "injected failure"));
+                        DiagnosticFinding.warn("link tun", "available, but its speed test failed", "injected failure"));
     }
 
     private static DiagnosticFinding check(final String name, final Availability availability, final LinkSpeed speed) {

@@ -6,8 +6,8 @@ import java.util.List;
 
 /** Creates experiments and plans for tests. */
 public final class Plans {
-    /** A profile that leaves all parameters to the benchmarks. */
-    public static final Profile SIX_ROUNDS = new Profile(
+    /** A preset that leaves all parameters to the benchmarks. */
+    public static final Preset SIX_ROUNDS = new Preset(
             "test",
             List.of("roundtrip", "openloop", "throughput"),
             List.of(),
@@ -24,9 +24,9 @@ public final class Plans {
     }
 
     /** Returns an experiment on this host, without variants and slices. */
-    public static Experiment experiment(Profile profile, String suites, SuiteSettings selection) {
+    public static Experiment experiment(Preset preset, String suites, SuiteSettings selection) {
         return new Experiment(
-                profile,
+                preset,
                 split(suites),
                 List.of(selection),
                 List.of(PlannedVariant.DEFAULT),
@@ -39,9 +39,9 @@ public final class Plans {
     }
 
     /** Plans an experiment with the installed benchmarks and transports. */
-    public static RunPlan plan(Profile profile, String suites, SuiteSettings selection) {
+    public static RunPlan plan(Preset preset, String suites, SuiteSettings selection) {
         return new RunPlanner(BenchmarkCatalog.installed(), variant -> Transports.installed())
-                .plan(experiment(profile, suites, selection));
+                .plan(experiment(preset, suites, selection));
     }
 
     private static List<String> split(String values) {

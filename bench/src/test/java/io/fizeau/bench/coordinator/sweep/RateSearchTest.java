@@ -21,56 +21,56 @@ class RateSearchTest {
 
     @Test
     void shouldDoubleUntilFailureThenBisect() {
-        List<Double> probed = new ArrayList<>();
-        RateBracket bracket = run(search(), rate -> outcomeAt(10_000, rate), probed);
+        List<Double> measured = new ArrayList<>();
+        RateBracket bracket = run(search(), rate -> outcomeAt(10_000, rate), measured);
 
-        assertThat(probed.subList(0, 7))
+        assertThat(measured.subList(0, 7))
                 .containsExactly(1_000.0, 2_000.0, 4_000.0, 8_000.0, 16_000.0, 16_000.0, 16_000.0);
         assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
         assertThat(bracket.sustainedPerSecond()).isLessThanOrEqualTo(10_000);
         assertThat(bracket.failedPerSecond()).isGreaterThan(10_000);
         assertThat(bracket.failedPerSecond() / bracket.sustainedPerSecond()).isLessThanOrEqualTo(1 + PRECISION);
-        assertThat(probed.stream().filter(rate -> rate == bracket.sustainedPerSecond()))
+        assertThat(measured.stream().filter(rate -> rate == bracket.sustainedPerSecond()))
                 .hasSize(REPEATS);
-        assertThat(probed.stream().filter(rate -> rate == bracket.failedPerSecond()))
+        assertThat(measured.stream().filter(rate -> rate == bracket.failedPerSecond()))
                 .hasSize(REPEATS);
     }
 
     @Test
     void shouldReportNoSustainedRateWhenInitialRateFails() {
-        List<Double> probed = new ArrayList<>();
-        RateBracket bracket = run(search(), rate -> ProbeOutcome.FAIL, probed);
+        List<Double> measured = new ArrayList<>();
+        RateBracket bracket = run(search(), rate -> StepOutcome.FAIL, measured);
 
         assertThat(bracket).isEqualTo(new RateBracket(0, INITIAL_RATE, RateBracket.SearchState.NONE_SUSTAINED));
-        assertThat(probed).hasSize(REPEATS);
+        assertThat(measured).hasSize(REPEATS);
     }
 
     @Test
     void shouldStopAtMaxRate() {
-        List<Double> probed = new ArrayList<>();
+        List<Double> measured = new ArrayList<>();
         RateBracket bracket =
-                run(new RateSearch(INITIAL_RATE, 5_000, PRECISION, REPEATS), rate -> ProbeOutcome.PASS, probed);
+                run(new RateSearch(INITIAL_RATE, 5_000, PRECISION, REPEATS), rate -> StepOutcome.PASS, measured);
 
         assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.NO_LIMIT);
         assertThat(bracket.sustainedPerSecond()).isEqualTo(4_000);
-        assertThat(probed).containsExactly(1_000.0, 2_000.0, 4_000.0, 4_000.0, 4_000.0);
+        assertThat(measured).containsExactly(1_000.0, 2_000.0, 4_000.0, 4_000.0, 4_000.0);
     }
 
     @Test
-    void shouldContinueRampUpAfterTransientFailureOrInconclusiveProbe() {
-        List<Double> probed = new ArrayList<>();
+    void shouldContinueRampUpAfterTransientFailureOrInconclusiveStep() {
+        List<Double> measured = new ArrayList<>();
         RateBracket bracket = run(
                 search(),
                 rate -> rate == 1_000
-                        ? ProbeOutcome.INCONCLUSIVE
+                        ? StepOutcome.INCONCLUSIVE
                         : rate == 2_000
-                                        && probed.stream()
+                                        && measured.stream()
                                                         .filter(each -> each == 2_000)
                                                         .count()
                                                 == 1
-                                ? ProbeOutcome.FAIL
+                                ? StepOutcome.FAIL
                                 : outcomeAt(10_000, rate),
-                probed);
+                measured);
 
         assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
         assertThat(bracket.sustainedPerSecond()).isBetween(9_000.0, 10_000.0);
@@ -78,14 +78,14 @@ class RateSearchTest {
 
     @Test
     void shouldWidenTheBracketToWhereRepeatsAgree() {
-        List<Double> probed = new ArrayList<>();
+        List<Double> measured = new ArrayList<>();
         // Between 9,000 and 12,000, outcomes alternate.
         RateBracket bracket = run(
                 search(),
-                rate -> rate < 9_000 || (rate < 12_000 && probed.size() % 2 == 0)
-                        ? ProbeOutcome.PASS
-                        : ProbeOutcome.FAIL,
-                probed);
+                rate -> rate < 9_000 || (rate < 12_000 && measured.size() % 2 == 0)
+                        ? StepOutcome.PASS
+                        : StepOutcome.FAIL,
+                measured);
 
         assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.INCONSISTENT);
         assertThat(bracket.sustainedPerSecond()).isBetween(8_500.0, 9_000.0);
@@ -95,11 +95,11 @@ class RateSearchTest {
     @Test
     void shouldReportUnfinishedDuringSearch() {
         RateSearch search = search();
-        search.onOutcome(search.nextRate().orElseThrow(), ProbeOutcome.PASS);
+        search.onOutcome(search.nextRate().orElseThrow(), StepOutcome.PASS);
 
         assertThat(search.bracket())
                 .isEqualTo(new RateBracket(INITIAL_RATE, Double.NaN, RateBracket.SearchState.UNFINISHED));
-        assertThat(search.remainingProbes()).isPositive();
+        assertThat(search.remainingSteps()).isPositive();
     }
 
     /**
@@ -111,40 +111,40 @@ class RateSearchTest {
     void shouldBracketTrueRateInNinetyPercentOfNoisySearches(double spread, double spuriousFailureRate) {
         Random random = new Random(SEED);
         int covered = 0;
-        int probes = 0;
+        int steps = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
             double saturationRate = INITIAL_RATE * Math.exp(Math.log(4) + random.nextDouble() * Math.log(500));
-            List<Double> probed = new ArrayList<>();
+            List<Double> measured = new ArrayList<>();
             RateBracket bracket = run(
                     search(),
                     rate -> random.nextDouble() < spuriousFailureRate
-                            ? ProbeOutcome.FAIL
+                            ? StepOutcome.FAIL
                             : outcomeAt(saturationRate * Math.exp(spread * random.nextGaussian()), rate),
-                    probed);
+                    measured);
             covered += bracket.sustainedPerSecond() <= saturationRate && saturationRate <= bracket.failedPerSecond()
                     ? 1
                     : 0;
-            probes += probed.size();
+            steps += measured.size();
         }
 
         assertThat((double) covered / TRIALS).as("seed %d", SEED).isGreaterThanOrEqualTo(0.90);
-        assertThat((double) probes / TRIALS).isLessThan(32);
+        assertThat((double) steps / TRIALS).isLessThan(32);
     }
 
     private static RateSearch search() {
         return new RateSearch(INITIAL_RATE, MAX_RATE, PRECISION, REPEATS);
     }
 
-    private static ProbeOutcome outcomeAt(double saturationRate, double rate) {
-        return rate <= saturationRate ? ProbeOutcome.PASS : ProbeOutcome.FAIL;
+    private static StepOutcome outcomeAt(double saturationRate, double rate) {
+        return rate <= saturationRate ? StepOutcome.PASS : StepOutcome.FAIL;
     }
 
-    private static RateBracket run(RateSearch search, DoubleFunction<ProbeOutcome> transport, List<Double> probed) {
+    private static RateBracket run(RateSearch search, DoubleFunction<StepOutcome> transport, List<Double> measured) {
         while (search.nextRate().isPresent()) {
             double rate = search.nextRate().getAsDouble();
-            probed.add(rate);
+            measured.add(rate);
             search.onOutcome(rate, transport.apply(rate));
-            assertThat(probed).hasSizeLessThanOrEqualTo(RateSearch.MAX_PROBES);
+            assertThat(measured).hasSizeLessThanOrEqualTo(RateSearch.MAX_STEPS);
         }
         return search.bracket();
     }

@@ -15,54 +15,54 @@ class SustainedRateCriterionTest {
 
     @Test
     void shouldFailARateThatOnlyBuffersSustained() {
-        ProbeEvaluation evaluation = NO_SLO.evaluate(
-                new ProbeMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.05), TEN_K, 1);
+        StepEvaluation evaluation = NO_SLO.evaluate(
+                new StepMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.05), TEN_K, 1);
 
-        assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.FAIL);
+        assertThat(evaluation.outcome()).isEqualTo(StepOutcome.FAIL);
     }
 
     @Test
     void shouldPassWithoutViolations() {
         assertThat(NO_SLO.evaluate(metrics(10_000, 10_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1))
-                .isEqualTo(new ProbeEvaluation(ProbeOutcome.PASS, ""));
+                .isEqualTo(new StepEvaluation(StepOutcome.PASS, ""));
     }
 
     @Test
     void shouldFailWhenMessagesWereNotAccepted() {
-        ProbeEvaluation evaluation =
+        StepEvaluation evaluation =
                 NO_SLO.evaluate(metrics(10_000, 9_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1);
 
-        assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.FAIL);
+        assertThat(evaluation.outcome()).isEqualTo(StepOutcome.FAIL);
         assertThat(evaluation.reason()).isEqualTo("accepted 90.0 % of the scheduled messages");
     }
 
     @Test
     void shouldFailWhenBacklogDrainsAfterMeasurement() {
-        ProbeEvaluation evaluation = NO_SLO.evaluate(
-                new ProbeMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0), TEN_K, 1);
+        StepEvaluation evaluation = NO_SLO.evaluate(
+                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0), TEN_K, 1);
 
         assertThat(evaluation.reason()).isEqualTo("sent 61.0 % of the rate");
     }
 
     @Test
     void shouldToleratePoissonVariance() {
-        ProbeMetrics metrics = new ProbeMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0);
+        StepMetrics metrics = new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0);
 
         assertThat(NO_SLO.evaluate(metrics, Arrivals.parse("poisson", 10_000, 0), 1)
                         .outcome())
-                .isEqualTo(ProbeOutcome.PASS);
-        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(ProbeOutcome.FAIL);
+                .isEqualTo(StepOutcome.PASS);
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.FAIL);
     }
 
     @Test
     void shouldFailOnLossOnlyIfTransportIsReliable() {
-        ProbeMetrics metrics = metrics(10_000, 10_000, 1, steady(20_000), scheduleLag(500));
+        StepMetrics metrics = metrics(10_000, 10_000, 1, steady(20_000), scheduleLag(500));
 
         assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).reason()).isEqualTo("1 message lost by a reliable transport");
         assertThat(new SustainedRateCriterion(List.of(), false, true)
                         .evaluate(metrics, TEN_K, 1)
                         .outcome())
-                .isEqualTo(ProbeOutcome.PASS);
+                .isEqualTo(StepOutcome.PASS);
     }
 
     @Test
@@ -89,37 +89,37 @@ class SustainedRateCriterionTest {
         assertThat(withSlo("p50=60us")
                         .evaluate(metrics(10_000, 10_000, 0, steady(50_000), scheduleLag(20_000)), TEN_K, 1)
                         .outcome())
-                .isEqualTo(ProbeOutcome.PASS);
+                .isEqualTo(StepOutcome.PASS);
         assertThat(NO_SLO.evaluate(metrics(10_000, 10_000, 0, steady(50_000), scheduleLag(20_000)), TEN_K, 1)
                         .outcome())
-                .isEqualTo(ProbeOutcome.PASS);
+                .isEqualTo(StepOutcome.PASS);
     }
 
     @Test
     void shouldFailWhenAPercentileIsOverItsLimit() {
-        ProbeMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000, 200, 200), scheduleLag(500));
+        StepMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000, 200, 200), scheduleLag(500));
 
         assertThat(withSlo("p99=100us").evaluate(metrics, TEN_K, 1).reason())
                 .startsWith("p99 30")
                 .endsWith("limit p99=100us");
         assertThat(withSlo("p50=10us,p99=1ms").evaluate(metrics, TEN_K, 1).reason())
                 .startsWith("p50 20.0 us");
-        assertThat(withSlo("p50=50us").evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(ProbeOutcome.PASS);
+        assertThat(withSlo("p50=50us").evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.PASS);
         assertThat(withSlo("max=100us").evaluate(metrics, TEN_K, 1).reason()).startsWith("max 3");
     }
 
     @Test
     void shouldBeInconclusiveWhenTailIsOneEpisode() {
         // 200 consecutive messages of 10,000 are slow, which is a single episode.
-        ProbeMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000, 200, 1), scheduleLag(500));
+        StepMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000, 200, 1), scheduleLag(500));
 
-        ProbeEvaluation evaluation = withSlo("p99=100us").evaluate(metrics, TEN_K, 1);
+        StepEvaluation evaluation = withSlo("p99=100us").evaluate(metrics, TEN_K, 1);
 
-        assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.INCONCLUSIVE);
+        assertThat(evaluation.outcome()).isEqualTo(StepOutcome.INCONCLUSIVE);
         assertThat(evaluation.reason()).startsWith("p99 is inconclusive");
         assertThat(withSlo("p99=1ms").evaluate(metrics, TEN_K, 1).outcome())
                 .as("not even the maximum is over the limit")
-                .isEqualTo(ProbeOutcome.PASS);
+                .isEqualTo(StepOutcome.PASS);
         assertThat(withSlo("p99=10us").evaluate(metrics, TEN_K, 1).reason())
                 .as("the median is over the limit already")
                 .startsWith("p50 ");
@@ -129,13 +129,13 @@ class SustainedRateCriterionTest {
         return new SustainedRateCriterion(SloLimit.parse(List.of(slo.split(","))), true, true);
     }
 
-    private static ProbeMetrics metrics(
+    private static StepMetrics metrics(
             double scheduled,
             double accepted,
             double lost,
             LatencyDistribution response,
             LatencyDistribution scheduleLag) {
-        return new ProbeMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0, 0);
+        return new StepMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0, 0);
     }
 
     /** Returns a constant distribution without episodes, as the sending thread records it. */

@@ -1,4 +1,4 @@
-# The defaults of this study in the profile quick.
+# The defaults of this study in the preset quick.
 perSuite:
   balancing: {jmh: -r 5s}
   caching: {jmh: -r 5s}

@@ -1,4 +1,4 @@
-# The defaults of this study in the profile quick.
+# The defaults of this study in the preset quick.
 perSuite:
   connections: {rounds: 4}
   ConnectionBenchmark.echoed:

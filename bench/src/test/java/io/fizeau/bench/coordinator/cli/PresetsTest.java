@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
 import io.fizeau.bench.coordinator.plan.Plans;
-import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.Preset;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
@@ -25,23 +25,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class ProfilesTest {
-    private static final Path DIRECTORY = Path.of("../config/profiles");
+class PresetsTest {
+    private static final Path DIRECTORY = Path.of("../config/presets");
 
     @TempDir
     Path home;
 
     @Test
-    void shouldKnowEveryProfileFile() throws IOException {
+    void shouldKnowEveryPresetFile() throws IOException {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             assertThat(files.map(file -> file.getFileName().toString().replace(".yaml", "")))
-                    .containsExactlyInAnyOrderElementsOf(Profiles.BUILT_IN);
+                    .containsExactlyInAnyOrderElementsOf(Presets.BUILT_IN);
         }
     }
 
     @Test
     void shouldPlanTheDefaultRun() {
-        RunPlan plan = plan(Profiles.OVERVIEW, "", "tun");
+        RunPlan plan = plan(Presets.OVERVIEW, "", "tun");
 
         assertThat(plan.rows())
                 .map(row -> row + ": " + row.rounds() + " x " + plan.jmh(row).measurementTime())
@@ -65,7 +65,7 @@ class ProfilesTest {
             delimiter = '|',
             value = {"tun | tcp-nio,aeron-udp | delay=10ms", "udp-proxy | arq-selective,arq-nak | delay=10ms"})
     void shouldAdaptTheDefaultRunToTheLinkEmulator(String link, String transports, String impairment) {
-        assertThat(plan(Profiles.OVERVIEW, "", link).rows())
+        assertThat(plan(Presets.OVERVIEW, "", link).rows())
                 .filteredOn(row -> row.params().containsKey("impair"))
                 .allSatisfy(row -> assertThat(row.params()).containsEntry("impair", impairment))
                 .map(TransportRows::transport)
@@ -77,7 +77,7 @@ class ProfilesTest {
         String file = DIRECTORY.resolve("overview.yaml").toString();
 
         assertThat(DryRun.of(home, "run", file, "--seed=1").plan())
-                .isEqualTo(DryRun.of(home, "run", "--seed=1").plan().replace("Profile overview", "Profile quick"));
+                .isEqualTo(DryRun.of(home, "run", "--seed=1").plan().replace("Preset overview", "Preset quick"));
     }
 
     static Stream<String> suites() {
@@ -87,20 +87,20 @@ class ProfilesTest {
     @ParameterizedTest
     @MethodSource("suites")
     void shouldGiveEverySuiteDistinctRowsAndEnoughRoundsForAVerdict(String suite) {
-        for (String profile : List.of(Profiles.QUICK, "standard", "thorough")) {
-            assertThat(plan(profile, suite, "tun").rows())
+        for (String preset : List.of(Presets.QUICK, "standard", "thorough")) {
+            assertThat(plan(preset, suite, "tun").rows())
                     .allMatch(row -> row.rounds() >= Verdict.MIN_ROUNDS)
                     .map(PlannedRow::toString)
                     .doesNotHaveDuplicates();
         }
-        assertThat(plan(Profiles.QUICK, suite, "tun").estimatedDuration()).isLessThan(Duration.ofMinutes(45));
+        assertThat(plan(Presets.QUICK, suite, "tun").estimatedDuration()).isLessThan(Duration.ofMinutes(45));
     }
 
     /** The self-test of the warm-up and the forks of a sweep rely on this. */
     @Test
-    void shouldWarmUpLikeAForkWithoutAProfile() {
+    void shouldWarmUpLikeAForkWithoutAPreset() {
         RunPlan plan = plan(
-                Profiles.QUICK,
+                Presets.QUICK,
                 String.join(
                                 ",",
                                 Suites.labels(suite -> suite.descriptor().loop() == LoadModel.OPEN
@@ -114,7 +114,7 @@ class ProfilesTest {
     }
 
     @Test
-    void shouldTakeWhatAProfileFileOmitsFromTheQuickProfile() throws IOException {
+    void shouldTakeWhatAPresetFileOmitsFromTheQuickPreset() throws IOException {
         Path file = Files.writeString(home.resolve("p.yaml"), """
                 suites: throughput
                 rounds: 7
@@ -123,9 +123,8 @@ class ProfilesTest {
                   goodput: {rounds: 2}
                 """);
 
-        assertThat(DryRun.of(home, "run", "--profile=" + file).plan())
-                .contains(
-                        "Profile custom: 1 row, 7 rounds", "1 x 2 s measurement", "tcp-nio oneWay 32 B sends=batched");
+        assertThat(DryRun.of(home, "run", "--preset=" + file).plan())
+                .contains("Preset custom: 1 row, 7 rounds", "1 x 2 s measurement", "tcp-nio oneWay 32 B sends=batched");
     }
 
     @ParameterizedTest
@@ -140,10 +139,10 @@ class ProfilesTest {
                 "jmh: -p conections=5 | -p conections, which no benchmark has",
                 "transports: tcp-noi | unknown transport 'tcp-noi'"
             })
-    void shouldRejectAnInvalidProfileFile(String lines, String expected) throws IOException {
+    void shouldRejectAnInvalidPresetFile(String lines, String expected) throws IOException {
         Path file = Files.writeString(home.resolve("p.yaml"), lines.replace(';', '\n'));
 
-        assertThat(DryRun.of(home, "run", "--profile=" + file).error()).contains(expected);
+        assertThat(DryRun.of(home, "run", "--preset=" + file).error()).contains(expected);
     }
 
     /** Plans without asking whether this host has the link. */
@@ -151,7 +150,7 @@ class ProfilesTest {
         ExperimentOptions options = new ExperimentOptions();
         options.link = link;
         SettingsYaml yaml = new SettingsYaml(options);
-        Profile profile = Profiles.read(name, yaml).withDefaults(Profiles.read(Profiles.QUICK, yaml));
-        return Plans.plan(profile, suites, Plans.settings("", "", "", ""));
+        Preset preset = Presets.read(name, yaml).withDefaults(Presets.read(Presets.QUICK, yaml));
+        return Plans.plan(preset, suites, Plans.settings("", "", "", ""));
     }
 }

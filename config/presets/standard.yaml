@@ -1,4 +1,4 @@
-# Ten rounds of longer forks. What this profile omits comes from quick.yaml.
+# Ten rounds of longer forks. What this preset omits comes from quick.yaml.
 rounds: 10
 warmup: 3s
 jmh: -r 5s

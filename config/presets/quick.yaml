@@ -1,5 +1,5 @@
-# The default profile of a run that selects anything. It also supplies whatever another profile omits.
-# To change it, copy it and use --profile FILE. See docs/how-to/experiments.md#profiles.
+# The default preset of a run that selects anything. It also supplies whatever another preset omits.
+# To change it, copy it and use --preset FILE. See docs/how-to/experiments.md#presets.
 suites: [roundtrip, openloop, throughput]
 impairedSuites: [losses, goodput, blackout] # the suites of a run with --impair
 rounds: 6 # a verdict needs at least 4

@@ -1,5 +1,5 @@
 # The default run: latency and throughput on loopback, and the recovery from planted losses.
-# To change it, copy it and use --profile FILE. What it omits comes from quick.yaml.
+# To change it, copy it and use --preset FILE. What it omits comes from quick.yaml.
 suites: [roundtrip, throughput, recovery]
 transports: [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc]
 rounds: 4

@@ -5,30 +5,30 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The defaults of an experiment, as a profile file states them. Immutable.
+ * The defaults of an experiment, as a preset file states them. Immutable.
  *
  * @param name the name in the plan and in the manifest.
  * @param suites the suites of a run that selects none.
  * @param impairedSuites the suites of a run that selects an impairment but no suite; empty to use {@code suites}.
- * @param timeLimit the time limit of a sequential run; zero if the profile sets none.
+ * @param timeLimit the time limit of a sequential run; zero if the preset sets none.
  * @param settings the default settings; a later element overrides an earlier one.
  */
-public record Profile(
+public record Preset(
         String name,
         List<String> suites,
         List<String> impairedSuites,
         Duration timeLimit,
         List<SuiteSettings> settings) {
     /** Copies the lists. */
-    public Profile {
+    public Preset {
         suites = List.copyOf(suites);
         impairedSuites = List.copyOf(impairedSuites.isEmpty() ? suites : impairedSuites);
         settings = List.copyOf(settings);
     }
 
-    /** Returns a copy that takes whatever this profile omits from another one. */
-    public Profile withDefaults(final Profile base) {
-        return new Profile(
+    /** Returns a copy that takes whatever this preset omits from another one. */
+    public Preset withDefaults(final Preset base) {
+        return new Preset(
                 name,
                 suites.isEmpty() ? base.suites : suites,
                 impairedSuites.isEmpty() ? base.impairedSuites : impairedSuites,

@@ -24,7 +24,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param standingQueueFraction the longest queue that cannot drop and did not drain, as a fraction of the measurement
  *     time; 0 if the benchmark reports none.
  */
-record ProbeMetrics(
+record StepMetrics(
         double achievedPerSecond,
         LatencyDistribution response,
         LatencyDistribution scheduleLag,
@@ -36,8 +36,8 @@ record ProbeMetrics(
         double reordered,
         double standingQueueFraction) {
 
-    static ProbeMetrics of(final RunResult result) {
-        return new ProbeMetrics(
+    static StepMetrics of(final RunResult result) {
+        return new StepMetrics(
                 result.getPrimaryResult().getScore(),
                 latency(result, IterationMetrics.RESPONSE),
                 latency(result, IterationMetrics.SCHEDULE_LAG),
@@ -50,7 +50,7 @@ record ProbeMetrics(
                 Math.max(score(result, Metrics.STANDING_QUEUE.id()), score(result, Metrics.BLOCKING_QUEUE.id())));
     }
 
-    /** Returns the rate of the messages that were scheduled during a probe: those sent in time, plus the backlog. */
+    /** Returns the rate of the messages that were scheduled during a step: those sent in time, plus the backlog. */
     static double scheduledPerSecond(final RunResult result) {
         final double scheduled = count(result, "scheduled");
         return result.getPrimaryResult().getScore() * scheduled / Math.max(1, scheduled - count(result, "backlog"));

@@ -1,4 +1,4 @@
-# Twenty rounds of long forks, with three message sizes. What this profile omits comes from quick.yaml.
+# Twenty rounds of long forks, with three message sizes. What this preset omits comes from quick.yaml.
 rounds: 20
 warmup: 5s
 jmh: -r 10s

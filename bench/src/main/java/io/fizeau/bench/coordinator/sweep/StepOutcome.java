@@ -2,8 +2,8 @@ package io.fizeau.bench.coordinator.sweep;
 
 import java.util.Locale;
 
-/** The outcome of one sweep probe. */
-enum ProbeOutcome {
+/** The outcome of one sweep step. */
+enum StepOutcome {
     /** The rate was sustained and every SLO was met. */
     PASS,
     /** The rate was not sustained, or an SLO was violated. */
