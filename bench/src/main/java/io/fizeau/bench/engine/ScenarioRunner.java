@@ -163,7 +163,8 @@ final class ScenarioRunner {
     private void onDistortion(
             final PlannedRow row, final ForkOutcome outcome, final Set<PlannedRow> distortionSuspects) {
         if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && distortionSuspects.add(row)) {
-            progress.onMessage("Repeating the group to confirm that slices distort " + row + ": " + outcome.reason());
+            progress.onMessage("Repeating this round's forks, because time slices may have biased " + row + ": "
+                    + outcome.reason());
         } else {
             progress.onMessage("Warning: measuring " + row + " without time slices: " + outcome.reason());
             unsliceableReasons.put(row, outcome.reason());

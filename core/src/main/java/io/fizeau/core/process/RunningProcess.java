@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -129,10 +130,14 @@ public final class RunningProcess implements AutoCloseable {
     public void close() {
         isServing = false;
         final Process process = supervisor.join();
-        if (process != null) {
-            CloseHelper.quietClose(process.getOutputStream());
-        }
+        final List<ProcessHandle> descendants =
+                process == null ? List.of() : process.descendants().toList();
         try {
+            if (process != null) {
+                CloseHelper.quietClose(process.getOutputStream());
+                process.waitFor(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            }
+            descendants.forEach(ProcessHandle::destroyForcibly); // those that have left the process group
             reader.join(STOP_TIMEOUT_MS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -189,7 +194,8 @@ public final class RunningProcess implements AutoCloseable {
             final int status = process.waitFor();
             return switch (status) {
                 case COMMAND_NOT_FOUND -> "was not found: install the program, or set the option command";
-                case 0 -> "exited with status 0, but must stay in the foreground";
+                case 0 ->
+                    "exited with status 0, but must stay in the foreground; if it started a daemon, stop that yourself";
                 default -> "exited with status " + status;
             };
         } catch (final InterruptedException e) {

@@ -6,18 +6,15 @@ import java.util.function.Consumer;
 
 /** The server of a {@link SimpleTransport}, which passes a channel to Fizeau for each new client. */
 public abstract class Acceptor {
-    private final int port;
+
     private final List<MessageChannel> earlyChannels = new ArrayList<>();
     private Consumer<MessageChannel> consumer = earlyChannels::add; // guarded by earlyChannels
 
-    /**
-     * Creates an acceptor.
-     *
-     * @param port the port to which clients connect: the one that was bound, or the broker's.
-     */
-    protected Acceptor(final int port) {
-        this.port = port;
-    }
+    /** Creates an acceptor. */
+    protected Acceptor() {}
+
+    /** Returns the port to which clients connect: the one that was bound, or the broker's. Called after {@code listen}. */
+    protected abstract int port();
 
     /**
      * Checks for new clients without blocking, and passes each to {@link #accept}. The default does nothing, for a library
@@ -36,10 +33,6 @@ public abstract class Acceptor {
         synchronized (earlyChannels) {
             consumer.accept(channel);
         }
-    }
-
-    final int port() {
-        return port;
     }
 
     /** Sets the consumer of channels, and passes it those that were accepted before {@code listen} returned. */

@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadFactory;
  *
  * @param address a resolved address.
  * @param settings the values of the transport's {@linkplain TransportDescription#options options}.
- * @param threads the factory for a library's threads. Fizeau pins these threads, counts their CPU time, and waits for
- *     them at the end. It can do none of this for other threads.
+ * @param threads a factory for a library's threads, for which Fizeau waits when it closes the transport. Fizeau pins
+ *     and accounts for these threads, and for those that a library starts from {@code listen} or {@code connect}.
  */
 public record Endpoint(InetSocketAddress address, Settings settings, ThreadFactory threads) {
     /** Returns the address as in a URL: {@code 127.0.0.1:4222} or {@code [::1]:4222}. */

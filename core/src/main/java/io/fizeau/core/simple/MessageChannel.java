@@ -43,7 +43,7 @@ public abstract class MessageChannel {
      */
     protected void poll() throws Exception {}
 
-    /** Frees the channel's resources. Called once, also after a failure, and never from within {@link #deliver}. */
+    /** Frees the channel's resources. Called once, also after a failure, and never in {@link #deliver} or a callback. */
     protected abstract void close() throws Exception;
 
     /**
@@ -60,7 +60,8 @@ public abstract class MessageChannel {
         sink.onMessage(message);
     }
 
-    /** Ends the connection as if {@link #poll} had thrown the exception. For callbacks, which cannot throw. Thread-safe. */
+    /** Ends the connection as if {@link #poll} had thrown the exception. For callbacks, which cannot throw. Thread-safe. Only
+     * the first call has an effect, and none after {@link #close}. */
     public final void fail(final Exception cause) {
         sink.onFailure(cause);
     }

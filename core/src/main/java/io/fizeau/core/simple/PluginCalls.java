@@ -14,7 +14,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -49,15 +52,24 @@ final class PluginCalls {
     Acceptor listen(final Address address) {
         final Endpoint endpoint = endpoint(address);
         if (isClientOnly()) {
-            return new Acceptor(endpoint.address().getPort()) {
+            return new Acceptor() {
+                @Override
+                protected int port() {
+                    return endpoint.address().getPort();
+                }
+
                 @Override
                 protected void close() {}
             };
         }
         try {
-            return transport.listen(endpoint);
+            return open(() -> transport.listen(endpoint));
         } catch (final Exception e) {
-            throw new TransportException(RecoveryAction.RETRY, "cannot listen on " + address.text() + ": " + e, e);
+            throw new TransportException(
+                    RecoveryAction.RETRY,
+                    "cannot listen on " + address.text() + ": " + e
+                            + (e.getCause() == null ? "" : ", caused by " + e.getCause()),
+                    e);
         }
     }
 
@@ -66,10 +78,31 @@ final class PluginCalls {
     MessageChannel connect(final Address address) {
         final Endpoint endpoint = endpoint(address);
         try {
-            return transport.connect(endpoint);
+            return open(() -> transport.connect(endpoint));
         } catch (final Exception e) {
             context.errors().onError(new TransportException(RecoveryAction.CONTINUE, "connect threw " + e, e));
             return null;
+        }
+    }
+
+    /**
+     * Calls a library that has its own threads on a thread of the node. Those that it starts then inherit the CPU affinity and
+     * the thread group, by which the harness accounts for them, even if the library takes no thread factory.
+     */
+    private <T> T open(final Callable<T> call) throws Exception {
+        if (!guarantees.ioModel().hasLibraryThreads()) {
+            return call.call();
+        }
+        final FutureTask<T> task = new FutureTask<>(call);
+        newThread(task).start();
+        try {
+            return task.get();
+        } catch (final ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : new IllegalStateException(e.getCause());
+        } catch (final InterruptedException e) {
+            task.cancel(true);
+            Thread.currentThread().interrupt();
+            throw e;
         }
     }
 

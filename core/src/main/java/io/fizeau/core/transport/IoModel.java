@@ -5,6 +5,9 @@ import java.util.Locale;
 /**
  * Which threads send and receive a transport's messages, and whether they block. The harness derives its own threads from
  * the model, and a result shows the wait strategy where the models of its rows differ.
+ *
+ * <p>A {@code SimpleTransport} uses {@link #POLLED}, {@link #LIBRARY_QUEUE} or {@link #LIBRARY_CALLBACKS}, or {@link #BLOCKING} if it is
+ * client-only. Fizeau serializes its own calls to such a transport in every model.
  */
 public enum IoModel {
     /** One thread at a time sends and polls, and neither call blocks. With internal threads, only callbacks may send. */

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -81,6 +83,16 @@ class RunningProcessIT {
 
         await().until(() -> ProcessHandle.of(Long.parseLong(output.get(0)))
                 .flatMap(process -> process.info().command()) // a zombie has none
+                .isEmpty());
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setsid")
+    void shouldKillAChildThatLeftTheProcessGroup() {
+        start("setsid -w sh -c 'echo $$; echo ready; exec sleep 60'; : {port}").close();
+
+        await().until(() -> ProcessHandle.of(Long.parseLong(output.get(0)))
+                .flatMap(process -> process.info().command())
                 .isEmpty());
     }
 

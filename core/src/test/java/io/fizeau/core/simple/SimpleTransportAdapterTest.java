@@ -40,7 +40,12 @@ class SimpleTransportAdapterTest {
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final FakeChannel channel = new FakeChannel();
-    private final Acceptor acceptor = new Acceptor(7) {
+    private final Acceptor acceptor = new Acceptor() {
+        @Override
+        protected int port() {
+            return 7;
+        }
+
         @Override
         protected void close() {
             events.add("acceptor closed");

@@ -4,6 +4,7 @@ import com.sun.management.ThreadMXBean;
 import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.core.transport.ThreadRoleKind;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * threads, as needed for thread-per-connection transports. Thread-safe.
  */
 public final class PinnedThreads implements ThreadFactory {
+    private static final String NAME_PREFIX = "fizeau-";
     private static final LongUnaryOperator CPU_NS = bean()::getThreadCpuTime;
     private static final LongUnaryOperator ALLOCATED_BYTES = bean()::getThreadAllocatedBytes;
 
@@ -30,7 +33,10 @@ public final class PinnedThreads implements ThreadFactory {
     private final AtomicInteger threadCounter = new AtomicInteger();
     private final AtomicLong terminatedCpuNs = new AtomicLong();
     private final AtomicLong terminatedAllocatedBytes = new AtomicLong();
+    private final ThreadGroup group; // of the node's threads, and so of those that a library starts from them
     private volatile String pinningError = "";
+    private long startedThreadCount; // of the JVM, when the snapshot was taken
+
     private Thread @Nullable [] snapshot; // of the live threads, so that reading their counters does not allocate
 
     /**
@@ -48,13 +54,14 @@ public final class PinnedThreads implements ThreadFactory {
         this.driverCpus = driverCpus;
         this.name = name;
         this.cpus = cpus;
+        this.group = new ThreadGroup(NAME_PREFIX + name);
     }
 
     @Override
     public Thread newThread(final Runnable task) {
         final ThreadRole role = ThreadRole.of(task);
         final CpuSet affinity = role.kind() == ThreadRoleKind.WORKER ? cpus : driverCpus.acquire(role);
-        final Thread thread = newThread(task, affinity);
+        final Thread thread = newThread(task, affinity, pinnedTask -> new Thread(group, pinnedTask));
         nodeThreads.put(thread, new NodeThread(role, affinity));
         return thread;
     }
@@ -91,7 +98,7 @@ public final class PinnedThreads implements ThreadFactory {
 
     private static Thread newDaemon(final ThreadFactory threadType, final String name, final Runnable task) {
         final Thread thread = threadType.newThread(task);
-        thread.setName("fizeau-" + name);
+        thread.setName(NAME_PREFIX + name);
         thread.setDaemon(true);
         return thread;
     }
@@ -134,19 +141,32 @@ public final class PinnedThreads implements ThreadFactory {
     }
 
     private synchronized Thread[] snapshot() {
-        if (snapshot == null) {
-            snapshot = liveThreads.toArray(new Thread[0]);
+        final long startedCount = bean().getTotalStartedThreadCount();
+        if (snapshot == null || startedCount != startedThreadCount) {
+            startedThreadCount = startedCount;
+            snapshot = Stream.concat(liveThreads.stream(), libraryThreads()).toArray(Thread[]::new);
         }
         return snapshot;
+    }
+
+    /** Returns the live threads that descend from this factory's, but were created without it. */
+    private Stream<Thread> libraryThreads() {
+        final Thread[] threads = new Thread[2 * group.activeCount() + 1];
+        return Arrays.stream(threads, 0, group.enumerate(threads))
+                .filter(thread ->
+                        !liveThreads.contains(thread) && !thread.getName().startsWith(NAME_PREFIX));
     }
 
     private synchronized void invalidateSnapshot() {
         snapshot = null;
     }
 
-    /** Returns the threads from {@link #newThread(Runnable)} that have not terminated. */
+    /** Returns the threads from {@link #newThread(Runnable)} that have not terminated, and those that a library started from them. */
     List<NodeThread> nodeThreads() {
-        return List.copyOf(nodeThreads.values());
+        return Stream.concat(
+                        nodeThreads.values().stream(),
+                        libraryThreads().map(thread -> new NodeThread(ThreadRole.worker("library"), cpus)))
+                .toList();
     }
 
     private static ThreadMXBean bean() {

@@ -66,6 +66,7 @@ final class CheckCommand implements Callable<Integer> {
     private boolean showSkipped;
 
     private int testCount; // written by showProgress, as is lastProgressNs
+    private int failedCount;
     private long lastProgressNs = System.nanoTime();
 
     @Mixin
@@ -153,7 +154,9 @@ final class CheckCommand implements Callable<Integer> {
 
     /** Redraws one line on a terminal. A log gets a line every few seconds, on standard error. */
     private void showProgress(final TckTestResult result) {
-        final String line = "Checking " + spec + ": " + ++testCount + " tests, " + result.test();
+        failedCount += result.status() == TckTestStatus.FAILED ? 1 : 0;
+        final String line = "Checking " + spec + ": test " + ++testCount
+                + (failedCount > 0 ? " (" + failedCount + " failed), " : ", ") + result.test();
         if (terminal.isInteractive()) {
             terminal.out().print(CLEAR_LINE + terminal.truncate(line));
         } else if (System.nanoTime() - lastProgressNs > LOG_INTERVAL_NS) {

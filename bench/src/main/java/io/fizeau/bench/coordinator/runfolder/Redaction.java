@@ -46,6 +46,9 @@ public final class Redaction {
 
     private static final String LOCALHOST = "localhost";
 
+    /** A word also starts after a percent-encoded character of a spec string. */
+    private static final String WORD_START = "(?:(?<![A-Za-z0-9_])|(?<=%[0-9A-F]{2}))";
+
     /**
      * The JSON fields whose values readers use as identifiers. Only paths are redacted in these fields, so that a host
      * named {@code tcp}, for example, does not change a transport's name.
@@ -78,6 +81,10 @@ public final class Redaction {
             "kernelCommandLine",
             new Replacement(Pattern.compile(" (rd)?init=\\S+| -- .*"), ""));
 
+    /** The server of a client-only transport, in a spec string. */
+    private static final Replacement ADDRESS_OPTION =
+            new Replacement(Pattern.compile("(?<=[?&]address=)[^&\\s]+(?=:\\d)"), HOST);
+
     private static final JsonMapper JSON = JsonMapper.builder()
             // Preserves every digit that JMH wrote.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -104,10 +111,10 @@ public final class Redaction {
         if (Stream.of(users).noneMatch(user -> workingDirectory.equals(user.home()))) {
             // The working directory is replaced first, because it may be inside the user's home. The lookbehind keeps
             // /app from matching in /opt/app.
-            addPathReplacement(pathReplacements, "(?<![A-Za-z0-9_])", workingDirectory, WORKING_DIRECTORY);
+            addPathReplacement(pathReplacements, WORD_START, workingDirectory, WORKING_DIRECTORY);
         }
         Stream.of(users).forEach(user -> addPathReplacement(pathReplacements, "", user.home(), HOME));
-        final List<Replacement> nameReplacements = new ArrayList<>();
+        final List<Replacement> nameReplacements = new ArrayList<>(List.of(ADDRESS_OPTION));
         hostNames.stream()
                 .map(String::strip)
                 .filter(name -> !name.isEmpty() && !name.startsWith(LOCALHOST))
@@ -177,12 +184,19 @@ public final class Redaction {
                 array.set(i, redact(field, array.get(i)));
             }
         } else if (node.isTextual()) {
-            final String value =
-                    apply(IDENTIFIER_FIELDS.contains(field) ? pathReplacements : allReplacements, node.textValue());
+            final String value = IDENTIFIER_FIELDS.contains(field)
+                    ? redactIdentifier(node.textValue())
+                    : redactText(node.textValue());
             final Replacement hostReplacement = HOST_FIELD_REPLACEMENTS.get(field);
             return TextNode.valueOf(hostReplacement == null ? value : apply(List.of(hostReplacement), value));
         }
         return node;
+    }
+
+    /** Keeps the name in a spec string, but not its options, which may have a command or an address. */
+    private String redactIdentifier(final String value) {
+        final int options = value.contains("?") ? value.indexOf('?') : value.length();
+        return apply(pathReplacements, value.substring(0, options)) + redactText(value.substring(options));
     }
 
     private static String apply(final List<Replacement> replacements, final String text) {
@@ -200,8 +214,7 @@ public final class Redaction {
      */
     private record Replacement(Pattern pattern, String substitute) {
         static Replacement ofWord(final String word, final String substitute) {
-            return new Replacement(
-                    Pattern.compile("(?<![A-Za-z0-9_])" + Pattern.quote(word) + "(?![A-Za-z0-9_])"), substitute);
+            return new Replacement(Pattern.compile(WORD_START + Pattern.quote(word) + "(?![A-Za-z0-9_])"), substitute);
         }
     }
 

@@ -11,6 +11,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
 import io.fizeau.core.tck.TckTestResult;
+import io.fizeau.core.transport.Guarantee;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -35,28 +36,31 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
     public TckEntry getOrRun(final ConfiguredTransport transport) {
         final String spec = checkedSpec(transport);
-        final Optional<TckEntry> cachedResult = cache.find(spec);
+        final boolean isCacheable = isCacheable(transport);
+        final Optional<TckEntry> cachedResult = cache.find(spec).filter(any -> isCacheable);
         if (cachedResult.isPresent()) {
             return cachedResult.get();
         }
         if (shutdown.isRequested()) {
             return TckEntry.notRun("interrupted");
         }
-        progress.onStep("conformance tests of " + spec + ", once per build");
+        progress.onStep("conformance tests of " + spec + (isCacheable ? ", once per build" : ""));
         final TckEntry result;
         final int[] finishedTests = new int[1];
         try {
             result = shutdown.runInterruptibly(() -> executor.run(
                     spec,
                     test -> progress.onDetail(
-                            "conformance tests of " + spec + ": " + ++finishedTests[0] + " tests, " + test)));
+                            "conformance tests of " + spec + ": test " + ++finishedTests[0] + ", " + test)));
         } catch (final TransportException e) {
             return TckEntry.notRun(String.valueOf(e.getMessage()));
         }
         if (shutdown.isRequested()) {
             return TckEntry.notRun("interrupted");
         }
-        cache.store(spec, result);
+        if (isCacheable) {
+            cache.store(spec, result);
+        }
         progress.onMessage(
                 "conformance tests of " + spec + ": " + result.verdict() + ", " + result.passed() + " passed, "
                         + result.failed() + " failed, " + result.skipped() + " skipped"
@@ -66,7 +70,14 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
 
     /** Returns the cached result of a transport, or a {@code NOT_RUN} result for {@code --skip-tck}. */
     public TckEntry cachedResult(final ConfiguredTransport transport) {
-        return cache.find(checkedSpec(transport)).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
+        return cache.find(checkedSpec(transport))
+                .filter(any -> isCacheable(transport))
+                .orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
+    }
+
+    /** Returns false if the result also depends on another program, which may have changed since. */
+    private static boolean isCacheable(final ConfiguredTransport transport) {
+        return transport.managedProcess().isEmpty() && !transport.guarantees().has(Guarantee.CLIENT_ONLY);
     }
 
     /** Returns the spec that the TCK checks. The history of each fork checks a consensus protocol instead. */

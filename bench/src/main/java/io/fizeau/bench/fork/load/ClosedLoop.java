@@ -13,6 +13,7 @@ import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
@@ -40,6 +41,7 @@ public final class ClosedLoop implements AutoCloseable {
     private final ControlChannel controlChannel;
     private final Connection connection;
     private final int messageBytes;
+    private final boolean isReliable;
     private final int runId;
 
     private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
@@ -67,6 +69,7 @@ public final class ClosedLoop implements AutoCloseable {
      * @throws TransportException if the connection times out.
      */
     public ClosedLoop(final ClientContext context) {
+        this.isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
         this.messageBytes = context.settings().messageBytes();
         this.requests = new RequestWriter(context.settings(), context.runId());
         this.sizeClasses = SizeClassRecorder.of(context.settings().workload());
@@ -217,12 +220,17 @@ public final class ClosedLoop implements AutoCloseable {
     /**
      * Ends the phase and returns its message counters.
      *
-     * @throws TransportException if a message was corrupt or the server does not respond.
+     * @throws TransportException if a message was corrupt, a reliable transport duplicated one, or the server does not respond.
      */
     public PhaseCounts endPhase() {
         final ServerProgress serverProgress = controlChannel.requestProgress();
         if (corruptCount.get() + serverProgress.corrupt() > 0) {
             throw corruptionError(serverProgress.corrupt());
+        }
+        if (isReliable && staleCount.get() > 0) {
+            throw controlChannel.deliveryFailure(
+                    "the transport guarantees delivery exactly once, but " + staleCount.get() + " responses to "
+                            + nextSequence + " requests were duplicates or had a wrong sequence number");
         }
         return new PhaseCounts(
                 nextSequence, nextSequence, staleCount.get() + serverProgress.outOfOrder(), backPressureCount);

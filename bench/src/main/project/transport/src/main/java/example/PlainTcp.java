@@ -31,7 +31,12 @@ public final class PlainTcp implements SimpleTransport {
     public Acceptor listen(Endpoint endpoint) throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open().bind(endpoint.address());
         server.configureBlocking(false);
-        return new Acceptor(server.socket().getLocalPort()) {
+        return new Acceptor() {
+            @Override
+            protected int port() {
+                return server.socket().getLocalPort();
+            }
+
             @Override
             protected void poll() throws IOException {
                 SocketChannel socket = server.accept();

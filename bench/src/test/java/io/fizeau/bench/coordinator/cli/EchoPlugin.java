@@ -102,6 +102,10 @@ public final class EchoPlugin implements SimpleTransport {
                     switch (count == FAULTY_MESSAGE ? fault : "none") {
                         case "corrupt" -> write(socket, new byte[message.length]);
                         case "repeat" -> write(socket, previous);
+                        case "duplicate" -> {
+                            write(socket, message);
+                            write(socket, message);
+                        }
                         case "drop" -> {}
                         case "exit" -> {
                             System.out.println("out of memory");

@@ -53,6 +53,12 @@ class RedactionTest {
     }
 
     @Test
+    void shouldRedactTheOptionsOfASpec() {
+        assertThat(REDACTION.redactJson("{\"spec\": \"tcp?command=ssh%20lab%20x&address=10.1.2.3:6379\"}"))
+                .contains("tcp?command=ssh%20<host>%20x&address=<host>:6379");
+    }
+
+    @Test
     void shouldRedactContainerIdAndInitArguments() {
         final String id = "0123456789abcdef".repeat(4);
         final String json = REDACTION.redactJson("{\"cgroup\": \"3:cpuset:/; 0::/docker/" + id + "\", \"jarSha256\": \""

@@ -45,7 +45,12 @@ public final class NatsTransport implements SimpleTransport {
     public Acceptor listen(final Endpoint endpoint) throws Exception {
         final BrokerSession session = new BrokerSession(endpoint);
         final Map<String, MessageChannel> clients = new ConcurrentHashMap<>();
-        final Acceptor acceptor = new Acceptor(endpoint.address().getPort()) {
+        final Acceptor acceptor = new Acceptor() {
+            @Override
+            protected int port() {
+                return endpoint.address().getPort();
+            }
+
             @Override
             protected void close() throws InterruptedException {
                 session.close();

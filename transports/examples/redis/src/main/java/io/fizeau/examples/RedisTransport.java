@@ -39,7 +39,7 @@ public final class RedisTransport implements SimpleTransport {
                 .guarantees(Guarantee.CLIENT_ONLY, Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.CONNECTED)
                 .options(SELECT)
                 .ioModel(settings -> settings.get(SELECT) ? IoModel.BLOCKING : IoModel.POLLED)
-                .process("redis-server --bind {host} --port {port} --save ''");
+                .process("redis-server --bind {host} --port {port} --protected-mode no --save ''");
     }
 
     @Override

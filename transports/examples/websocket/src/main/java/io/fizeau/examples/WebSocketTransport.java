@@ -145,7 +145,12 @@ public final class WebSocketTransport implements SimpleTransport {
             setDaemon(true);
             setTcpNoDelay(true);
             setConnectionLostTimeout(0);
-            acceptor = new Acceptor(serverSocket.socket().getLocalPort()) {
+            acceptor = new Acceptor() {
+                @Override
+                protected int port() {
+                    return serverSocket.socket().getLocalPort();
+                }
+
                 @Override
                 protected void close() throws IOException, InterruptedException {
                     stop(TIMEOUT_MS);

@@ -97,11 +97,17 @@ public final class ZeroMqTransport implements SimpleTransport {
         private final Map<ByteBuffer, MessageChannel> clients = new HashMap<>();
         private final ZContext context;
         private final ZMQ.Socket socket;
+        private final int port;
 
         Router(final ZContext context, final ZMQ.Socket socket, final int port) {
-            super(port);
             this.context = context;
             this.socket = socket;
+            this.port = port;
+        }
+
+        @Override
+        protected int port() {
+            return port;
         }
 
         @Override
