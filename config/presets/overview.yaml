@@ -3,12 +3,12 @@
 suites: [roundtrip, throughput, recovery]
 transports: [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc]
 rounds: 4
+sequential: true # later rounds measure only the rows that are still unclear
+timeLimit: 270s
 warmup: 600ms
 jmh: -r 600ms
 
 perSuite:
-  roundtrip:
-    rounds: 5 # TCP and Aeron differ least here
   recovery:
     transports: [tcp-nio, aeron-udp] # tcp-blocking has the same kernel TCP
     jmh: -w 100ms -r 1s -p pattern=gap,tail

@@ -61,7 +61,7 @@ public final class RunResults {
     public String summaryText() {
         final Run run = evaluation.run();
         final CommandOutput output = run.manifest().sweep().isPresent() ? SweepTable.of(run) : new RunTable(evaluation);
-        return OutputFormat.TEXT.render(output, true);
+        return OutputFormat.TEXT.renderForConsole(output, true);
     }
 
     /**

@@ -35,6 +35,7 @@ public final class Engine {
     private final BooleanSupplier isInterrupted;
     private final ScenarioRunner scenarioRunner;
     private final Map<PlannedRow, Integer> consecutiveFailures = new HashMap<>();
+    private final Map<PlannedRow, Duration> forkTimes = new HashMap<>(); // each row's share of its last round
     private int failedForkCount; // written by recordOutcome
 
     /**
@@ -90,7 +91,7 @@ public final class Engine {
             final Duration roundTime = runRound(round, isNeeded, onResult);
             if (sequentialStop.isPresent() && !isStopped()) {
                 final SequentialStop stop = sequentialStop.get();
-                final List<String> estimates = stop.onRoundEnd(writer.path(), round + 1, roundTime);
+                final List<String> estimates = stop.onRoundEnd(writer.path(), round + 1, roundTime, forkTimes);
                 rounds = stop.plannedRounds(round + 1);
                 writer.onStoppingStatus(stop.status(), rounds);
                 final int forksPerRound =
@@ -124,24 +125,26 @@ public final class Engine {
         Duration elapsedTime = Duration.ZERO;
         for (final List<PlannedRow> scenario : schedule.executionOrder(round)) {
             final List<ForkOutcome> outcomes = new ArrayList<>();
-            scenarioRunner.run(
-                    scenario.stream().filter(isNeeded).toList(), writer.forkCount(), round, (row, outcome) -> {
-                        outcomes.add(outcome);
-                        final int orderInRound = writer.forkCount() - firstIndex;
-                        if (isInterrupted.getAsBoolean() && !outcome.isOk()) {
-                            writer.add(row, round, orderInRound, outcome.asInterrupted());
-                            return;
-                        }
-                        writer.add(row, round, orderInRound, outcome);
-                        recordOutcome(row, outcome);
-                        if (outcome.result() != null) {
-                            onResult.accept(row, outcome.result());
-                        }
-                    });
+            final List<PlannedRow> rows = scenario.stream().filter(isNeeded).toList();
+            scenarioRunner.run(rows, writer.forkCount(), round, (row, outcome) -> {
+                outcomes.add(outcome);
+                final int orderInRound = writer.forkCount() - firstIndex;
+                if (isInterrupted.getAsBoolean() && !outcome.isOk()) {
+                    writer.add(row, round, orderInRound, outcome.asInterrupted());
+                    return;
+                }
+                writer.add(row, round, orderInRound, outcome);
+                recordOutcome(row, outcome);
+                if (outcome.result() != null) {
+                    onResult.accept(row, outcome.result());
+                }
+            });
             if (isStopped()) {
                 return elapsedTime;
             }
-            elapsedTime = elapsedTime.plus(wallClockTime(outcomes));
+            final Duration scenarioTime = wallClockTime(outcomes);
+            rows.forEach(row -> forkTimes.put(row, scenarioTime.dividedBy(rows.size())));
+            elapsedTime = elapsedTime.plus(scenarioTime);
         }
         writer.onRoundEnd();
         progress.onRoundEnd(round);

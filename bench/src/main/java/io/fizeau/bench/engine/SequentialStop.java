@@ -10,6 +10,7 @@ import io.fizeau.results.run.StoppingStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,37 +53,52 @@ public final class SequentialStop {
      * finds it unresolved again.
      */
     boolean needsMoreRounds(final PlannedRow row) {
-        return unresolvedRows
-                .map(rows -> rows.contains(new RowKey(row.benchmark(), row.params())))
-                .orElse(true);
+        return unresolvedRows.map(rows -> rows.contains(key(row))).orElse(true);
     }
 
-    /** Evaluates the run folder after a round, and returns the current estimates, one line each. */
-    List<String> onRoundEnd(final Path folder, final int finishedRounds, final Duration roundTime) {
+    private static RowKey key(final PlannedRow row) {
+        return new RowKey(row.benchmark(), row.params());
+    }
+
+    /**
+     * Evaluates the run folder after a round, and returns the current estimates, one line each.
+     *
+     * @param forkTimes how long a fork of each row takes.
+     */
+    List<String> onRoundEnd(
+            final Path folder,
+            final int finishedRounds,
+            final Duration roundTime,
+            final Map<PlannedRow, Duration> forkTimes) {
         elapsed = elapsed.plus(roundTime);
         final RunEvaluation evaluation;
         try {
             evaluation = RunResults.evaluateInterim(folder);
         } catch (final ResultsException e) {
             // The folder is unreadable. The final report explains that.
-            update(finishedRounds, roundTime, Set.of(), false);
+            update(finishedRounds, forkTimes, Set.of(), false);
             return List.of();
         }
         final List<String> estimates = rule.estimates(evaluation);
-        update(finishedRounds, roundTime, rule.unresolvedRows(evaluation), !estimates.isEmpty());
+        update(finishedRounds, forkTimes, rule.unresolvedRows(evaluation), !estimates.isEmpty());
         return estimates;
     }
 
     private void update(
             final int finishedRounds,
-            final Duration roundTime,
+            final Map<PlannedRow, Duration> forkTimes,
             final Set<RowKey> newUnresolvedRows,
             final boolean isTestable) {
+        final boolean isLook = rule.roundsAtNextLook(finishedRounds - 1) == finishedRounds;
+        final Duration nextRoundTime = forkTimes.entrySet().stream()
+                .filter(row -> isLook ? newUnresolvedRows.contains(key(row.getKey())) : needsMoreRounds(row.getKey()))
+                .map(Map.Entry::getValue)
+                .reduce(Duration.ZERO, Duration::plus);
         final boolean isOutOfTime = finishedRounds >= rule.roundsAtNextLook(0)
-                && elapsed.plus(roundTime).compareTo(timeLimit) > 0;
+                && elapsed.plus(nextRoundTime).compareTo(timeLimit) > 0;
         // The analysis at the time limit replaces all remaining analyses, so it does not increase the type I error
         // rate.
-        if (rule.roundsAtNextLook(finishedRounds - 1) != finishedRounds && !isOutOfTime) {
+        if (!isLook && !isOutOfTime) {
             return;
         }
         unresolvedRows = Optional.of(newUnresolvedRows);

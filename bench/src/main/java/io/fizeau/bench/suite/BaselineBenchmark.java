@@ -3,10 +3,13 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.suite.baseline.BaselineTrial;
 import io.fizeau.bench.suite.baseline.BaselineType;
 import io.fizeau.bench.suite.baseline.RoundTripClient;
+import io.fizeau.bench.suite.baseline.SpiClients;
 import io.fizeau.bench.suite.baseline.ThroughputClient;
 import io.fizeau.core.settings.SendMode;
 import java.util.Arrays;
@@ -14,6 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -31,9 +36,8 @@ import org.openjdk.jmh.annotations.TearDown;
  * Measures the overhead of the transport SPI and of reading the clock.
  *
  * <p>The hand-written loops call the same APIs as the transport of the same name, with the same frames, validation,
- * wait strategy, threads and CPU affinity. Compare {@link #closed} with {@link RoundTripBenchmark#closed},
- * {@link #closedBatch} with {@link RoundTripBenchmark#closedBatch}, and {@link #oneWay} with
- * {@link ThroughputBenchmark#oneWay}.
+ * wait strategy, threads and CPU affinity. With {@code -Dfizeau.throughSpi=true}, each benchmark measures that
+ * transport instead, so the overhead is the difference of two variants; see {@code docs/methodology/baselines.md}.
  */
 public class BaselineBenchmark extends BaseBenchmark {
     private static final int BATCH_SIZE = 1_000;
@@ -80,15 +84,22 @@ public class BaselineBenchmark extends BaseBenchmark {
         @Param({"32", "256", "1024"})
         public int messageBytes;
 
-        BaselineTrial trial;
+        private @Nullable BaselineTrial trial; // null if the client is a transport's
+
+        /** Returns the settings of the transport that replaces a hand-written loop. */
+        final TrialSettings settings(final String transport, final SendMode sendMode) {
+            return new TrialSettings(transport, sendMode, messageBytes, "process", clientCpu, serverCpu);
+        }
+
+        abstract AutoCloseable client();
 
         /** Connects the client. Closes the trial on failure. */
         final <T> T connect(final BaselineTrial openTrial, final Function<BaselineTrial, T> connector) {
             trial = openTrial;
             try {
-                return connector.apply(trial);
+                return connector.apply(openTrial);
             } catch (final RuntimeException | Error e) {
-                trial.close();
+                openTrial.close();
                 throw e;
             }
         }
@@ -96,19 +107,23 @@ public class BaselineBenchmark extends BaseBenchmark {
         /** Takes a snapshot of the server's statistics. */
         @Setup(Level.Iteration)
         public void beginIteration() {
-            trial.beginIteration();
+            if (trial != null) {
+                trial.beginIteration();
+            }
         }
 
         /** Publishes the metrics to the profilers. */
         @TearDown(Level.Iteration)
         public void endIteration() {
-            trial.endIteration();
+            if (trial != null) {
+                trial.endIteration();
+            }
         }
 
         /** Closes client and server. */
         @TearDown(Level.Trial)
         public void close() {
-            trial.close();
+            CloseHelper.close(trial != null ? trial : client());
         }
     }
 
@@ -125,9 +140,16 @@ public class BaselineBenchmark extends BaseBenchmark {
         /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
-            roundTripClient = connect(
-                    BaselineTrial.ofRoundTrips(BaselineType.parse(loop), messageBytes, clientCpu, serverCpu),
-                    BaselineTrial::connectRoundTrips);
+            roundTripClient = BenchProperties.isThroughSpi()
+                    ? SpiClients.roundTrips(settings(loop, SendMode.EACH))
+                    : connect(
+                            BaselineTrial.ofRoundTrips(BaselineType.parse(loop), messageBytes, clientCpu, serverCpu),
+                            BaselineTrial::connectRoundTrips);
+        }
+
+        @Override
+        AutoCloseable client() {
+            return roundTripClient;
         }
 
         @Override
@@ -171,9 +193,17 @@ public class BaselineBenchmark extends BaseBenchmark {
         @Setup(Level.Trial)
         public void open() {
             final SendMode sendMode = SendMode.valueOf(sends.toUpperCase(Locale.ROOT));
-            throughputClient = connect(
-                    BaselineTrial.ofOneWay(BaselineType.parse(loop), sendMode, messageBytes, clientCpu, serverCpu),
-                    BaselineTrial::connectOneWay);
+            throughputClient = BenchProperties.isThroughSpi()
+                    ? SpiClients.oneWay(settings(loop, sendMode))
+                    : connect(
+                            BaselineTrial.ofOneWay(
+                                    BaselineType.parse(loop), sendMode, messageBytes, clientCpu, serverCpu),
+                            BaselineTrial::connectOneWay);
+        }
+
+        @Override
+        AutoCloseable client() {
+            return throughputClient;
         }
 
         /** Drains in-flight messages first, so that the next iteration starts empty. */

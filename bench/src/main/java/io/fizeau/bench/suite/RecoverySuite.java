@@ -31,14 +31,18 @@ final class RecoverySuite extends Suite {
         super(SuiteDescriptor.builder("recovery", "PlantedLossBenchmark.recover", "Loss recovery")
                 .compares(SuiteDescriptor.TRANSPORT, "congestion", "rtoMin")
                 .scenario("pattern")
+                .scenarioLabel("pattern", "gap", "one packet lost within a stream")
+                .scenarioLabel("pattern", "burst", "consecutive packets lost")
+                .scenarioLabel("pattern", "tail", "the last packet lost")
+                .scenarioLabel("pattern", "reorder", "one packet reordered")
                 .primary(TIME)
                 .table(
-                        "Loss recovery: time: the latency that one planted loss adds; delayed: the messages that were lost or waited for it; extra:"
-                                + " the bytes beyond those of the loss-free flow, without headers.",
-                        SuiteColumn.of("time", TIME),
-                        SuiteColumn.of("RTTs", ROUND_TRIPS).inAbridgedTable(),
-                        SuiteColumn.of("delayed", DELAYED).inAbridgedTable(),
-                        SuiteColumn.of("extra", EXTRA_BYTES).inAbridgedTable(),
+                        "Loss recovery: per planted loss; messages delayed: those that were lost or waited for it; extra bytes:"
+                                + " those beyond those of the loss-free flow, without headers.",
+                        SuiteColumn.of("added latency", TIME),
+                        SuiteColumn.of("in RTTs", ROUND_TRIPS),
+                        SuiteColumn.of("messages delayed", DELAYED).inAbridgedTable(),
+                        SuiteColumn.of("extra bytes", EXTRA_BYTES).inAbridgedTable(),
                         SuiteColumn.of("RTT", ROUND_TRIP),
                         SuiteColumn.of("losses", LOSSES))
                 .build());

@@ -3,6 +3,7 @@ package io.fizeau.core.simple;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class OwnerLock {
     private synchronized void acquireContended(final long threadId) {
         waiter = Thread.currentThread();
         while (!OWNER.compareAndSet(this, 0L, threadId)) {
-            Thread.yield();
+            LockSupport.parkNanos(1);
         }
         waiter = null;
     }

@@ -24,7 +24,7 @@ final class FormatOption {
 
     void print(final CommandOutput result, final boolean isShort) {
         final PrintWriter out = spec.commandLine().getOut();
-        out.print(format.render(result, isShort));
+        out.print(format.renderForConsole(result, isShort));
         out.flush();
     }
 }

@@ -26,9 +26,9 @@ public enum ComparisonDesign {
         return this == SEQUENTIAL ? SEQUENTIAL_CONFIDENCE : RatioEstimate.CONFIDENCE;
     }
 
-    /** Returns the heading of a column of intervals, such as {@code 95 % CI}. */
+    /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
     public String intervalHeading() {
-        return Math.round(100 * confidence()) + " % CI";
+        return Math.round(100 * confidence()) + "% CI";
     }
 
     double significance() {

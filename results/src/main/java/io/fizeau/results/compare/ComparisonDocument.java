@@ -20,7 +20,6 @@ final class ComparisonDocument {
     /** The number of comparisons that fit on one screen. */
     static final int MAX_SHORT_COMPARISONS = 14;
 
-    private static final int MAX_SENTENCES = 5;
     private static final int MAX_DIFFERENCES = 8;
     private static final int MAX_VALUE_LENGTH = 34;
     private static final int MAX_NAMES = 12;
@@ -53,8 +52,10 @@ final class ComparisonDocument {
         final Footnotes footnotes = new Footnotes();
         final List<DocumentTable> tables = shownComparisons.isEmpty()
                 ? List.of()
-                : List.of(new DocumentTable(ComparisonTable.of(
-                        shownComparisons, metricComparison -> rowNames.shortName(metricComparison.row()), footnotes)));
+                : List.of(new DocumentTable(
+                        isShort
+                                ? ComparisonTable.outcomes(shownComparisons, this::name)
+                                : ComparisonTable.of(shownComparisons, this::name, footnotes)));
         final List<LabeledText> footer = new ArrayList<>();
         LabeledText.of("one side", List.of(onlyInSide("baseline", missingRows), onlyInSide("candidate", addedRows)))
                 .forEach(footer::add);
@@ -66,17 +67,31 @@ final class ComparisonDocument {
         }
         LabeledText.of("problems", comparison.errors()).forEach(footer::add);
         LabeledText.of("differs", differences()).forEach(footer::add);
-        LabeledText.of("legend", legend()).forEach(footer::add);
+        if (isShort) {
+            LabeledText.of(
+                            "note",
+                            shownComparisons.stream()
+                                    .flatMap(shown -> shown.notes().stream())
+                                    .distinct()
+                                    .toList())
+                    .forEach(footer::add);
+        } else {
+            LabeledText.of("legend", legend()).forEach(footer::add);
+        }
         return new Document(
                 Document.WIDE_WIDTH,
                 title(),
                 Stream.concat(
-                                LabeledText.of("summary", summary(shownComparisons)),
+                                LabeledText.of("summary", summary()),
                                 LabeledText.of("all rows", List.of(rowNames.sharedText())))
                         .toList(),
                 tables,
                 footnotes.lines(),
                 footer);
+    }
+
+    private String name(final MetricComparison metricComparison) {
+        return rowNames.shortName(metricComparison.row());
     }
 
     private static List<RowKey> rowsWithOnly(final Map<RowKey, List<MetricComparison>> byRow, final Verdict verdict) {
@@ -115,16 +130,11 @@ final class ComparisonDocument {
                 : "measured at different times";
     }
 
-    /** Returns the number of each verdict, and a sentence for each of the largest significant differences. */
-    private List<String> summary(final List<MetricComparison> shownComparisons) {
+    /** Returns the number of each verdict. */
+    private List<String> summary() {
         final List<String> lines = new ArrayList<>();
         lines.add(NumberFormats.pluralize(comparison.comparisons().size(), "comparison") + ": "
                 + formatVerdictCounts(comparison.comparisons()) + '.');
-        shownComparisons.stream()
-                .filter(metricComparison -> metricComparison.verdict().isDifference())
-                .limit(isShort ? MAX_SENTENCES : shownComparisons.size())
-                .forEach(metricComparison -> lines.add(rowNames.shortName(metricComparison.row()) + " is "
-                        + metricComparison.verdict().label() + ": " + metricComparison.valuesText() + '.'));
         if (comparison.design() == ComparisonDesign.SESSION_CONFOUNDED) {
             lines.add("One run per side allows no verdict, because runs of the same program differ too. Interleave"
                     + " both sides (fizeau run --against), or add runs (--more-base, --more-candidate).");

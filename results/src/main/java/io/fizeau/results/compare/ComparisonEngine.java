@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * a run, two runs, and several runs per side.
  *
  * <p>Holm's correction treats CPU time and allocation as a separate family of tests, so that they do not reduce the
- * statistical power for the primary metrics.
+ * statistical power for the primary metrics. It applies where a user looks for any change among many comparisons. A table of
+ * different transports has no such family: each row answers its own question. See {@code docs/decisions/0043-the-first-result.md}.
  */
 final class ComparisonEngine {
     private final ComparisonDesign design;
@@ -44,11 +45,16 @@ final class ComparisonEngine {
         this.design = design;
     }
 
-    /** Returns one comparison for each selected metric of each pairing, in that order. */
+    /**
+     * Returns one comparison for each selected metric of each pairing, in that order.
+     *
+     * @param isFamily whether Holm's correction applies.
+     */
     static List<MetricComparison> compare(
             final List<RowPairing> pairings,
             final ComparisonDesign design,
-            final ComparisonMetricSelector metricSelector) {
+            final ComparisonMetricSelector metricSelector,
+            final boolean isFamily) {
         final ComparisonEngine engine = new ComparisonEngine(design);
         final List<MetricComparison> comparisons = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
@@ -59,8 +65,8 @@ final class ComparisonEngine {
         IntStream.range(0, comparisons.size())
                 .filter(i -> comparisons.get(i).verdict().isTested())
                 .boxed()
-                .collect(Collectors.partitioningBy(
-                        i -> comparisons.get(i).metric().kind() == MetricKind.COST))
+                .collect(Collectors.<Integer, Object>groupingBy(
+                        i -> isFamily ? (Object) (comparisons.get(i).metric().kind() == MetricKind.COST) : i))
                 .values()
                 .forEach(family -> engine.applyTests(comparisons, family));
         return List.copyOf(comparisons);
@@ -68,9 +74,11 @@ final class ComparisonEngine {
 
     /** Replaces the comparisons at the given indexes with their tested versions. */
     private void applyTests(final List<MetricComparison> comparisons, final List<Integer> family) {
-        final double[] adjustedPValues = HolmCorrection.adjust(family.stream()
+        final double[] pValues = family.stream()
                 .mapToDouble(i -> comparisons.get(i).ratio().pValue())
-                .toArray());
+                .toArray();
+        final double[] adjustedPValues = HolmCorrection.adjust(pValues);
+        final double[] alphas = HolmCorrection.levels(design.significance(), pValues);
         for (int i = 0; i < adjustedPValues.length; i++) {
             final MetricComparison comparison = comparisons.get(family.get(i));
             final Metric metric = comparison.metric();
@@ -85,6 +93,7 @@ final class ComparisonEngine {
                     family.get(i),
                     comparison.withTest(
                             adjustedPValues.length,
+                            alphas[i],
                             adjustedPValues[i],
                             (verdict == Verdict.EQUIVALENT && hasUncertainFork)
                                             || restsOnLowerBound(comparison, verdict)
@@ -111,6 +120,11 @@ final class ComparisonEngine {
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
         final RatioEstimate ratio = hasRatio ? samples.ratio().withConfidence(design.confidence()) : RatioEstimate.NONE;
+        // If the baseline went on without the candidate, both values refer to the host's speed in all the baseline's
+        // rounds.
+        final double hostFactor = design == ComparisonDesign.SEQUENTIAL
+                ? geometricMean(List.copyOf(baseline.valuesByRound.values())) / geometricMean(samples.baseline())
+                : 1;
         final Verdict verdict;
         if (isInvalid(pairing.candidate())) {
             verdict = Verdict.INVALID;
@@ -130,13 +144,18 @@ final class ComparisonEngine {
                 pairing.key(),
                 metric,
                 checks,
-                hasRatio ? baseline.value.withGeometricMean(geometricMean(samples.baseline())) : baseline.value,
-                hasRatio ? candidate.value.withGeometricMean(geometricMean(samples.candidate())) : candidate.value,
+                hasRatio
+                        ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
+                        : baseline.value,
+                hasRatio
+                        ? candidate.value.withGeometricMean(geometricMean(samples.candidate()) * hostFactor)
+                        : candidate.value,
                 design,
                 samples,
                 ratio,
                 Double.NaN,
                 1,
+                design.significance(),
                 verdict,
                 notes(pairing, baseline, candidate));
     }
@@ -207,6 +226,10 @@ final class ComparisonEngine {
         return switch (design) {
             case PAIRED, SEQUENTIAL -> {
                 final Set<String> rounds = new LinkedHashSet<>(baseline.valuesByRound.keySet());
+                if (design == ComparisonDesign.SEQUENTIAL && !candidate.valuesByRound.isEmpty()) {
+                    // A row that has its verdict leaves the run, and the later forks of its baseline have no partner.
+                    rounds.removeIf(round -> baseline.roundIndexes.getOrDefault(round, 0) > candidate.lastRound);
+                }
                 rounds.addAll(candidate.valuesByRound.keySet());
                 yield new ComparisonSamples(true, baseline.inRounds(rounds), candidate.inRounds(rounds));
             }
@@ -258,6 +281,8 @@ final class ComparisonEngine {
     private static final class SideValues {
         private final List<ForkResult> forks = new ArrayList<>();
         private final Map<String, Double> valuesByRound = new LinkedHashMap<>();
+        private final Map<String, Integer> roundIndexes = new LinkedHashMap<>();
+        private final int lastRound;
         private final List<Double> valuesBySession = new ArrayList<>();
         private final RowMetric rowMetric;
         private final MetricValue value;
@@ -274,6 +299,7 @@ final class ComparisonEngine {
                 for (int i = 0; i < values.length; i++) {
                     final String round =
                             Integer.toString(sessionForks.get(i).entry().round());
+                    roundIndexes.put(round, sessionForks.get(i).entry().round());
                     // Plain JMH files and separate runs repeat round numbers.
                     valuesByRound.put(
                             valuesByRound.containsKey(round) ? round + '#' + valuesByRound.size() : round, values[i]);
@@ -282,6 +308,11 @@ final class ComparisonEngine {
                 valuesBySession.add(RatioEstimate.geometricMean(values));
             }
             value = MetricValue.of(rowMetric, forks);
+            lastRound = sessions.stream()
+                    .flatMap(each -> each.row().forks().stream())
+                    .mapToInt(fork -> fork.entry().round())
+                    .max()
+                    .orElse(-1);
         }
 
         List<Double> inRounds(final Set<String> rounds) {

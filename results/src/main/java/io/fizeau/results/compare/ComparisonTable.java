@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The table with one line per comparison and all of its statistics. Stateless. */
+/** The tables with one line per comparison. Stateless. */
 public final class ComparisonTable {
     /** The legend of the statistics. */
     public static final String LEGEND =
@@ -23,7 +23,7 @@ public final class ComparisonTable {
     private ComparisonTable() {}
 
     /**
-     * Returns the table.
+     * Returns the table with all statistics.
      *
      * @param nameFunction returns the heading under which a comparison is listed.
      */
@@ -36,11 +36,7 @@ public final class ComparisonTable {
                 GridColumn.right("baseline"),
                 GridColumn.right("candidate"),
                 GridColumn.right("ratio"),
-                GridColumn.leftJoined(comparisons.stream()
-                        .map(MetricComparison::design)
-                        .findFirst()
-                        .orElse(ComparisonDesign.PAIRED)
-                        .intervalHeading()),
+                GridColumn.leftJoined(intervalHeading(comparisons)),
                 GridColumn.right("p Holm"),
                 GridColumn.right("rank p"),
                 GridColumn.right("delta"),
@@ -55,6 +51,36 @@ public final class ComparisonTable {
         return grid;
     }
 
+    /** Returns the default table of two builds or runs: one line per comparison, with its outcome in words. */
+    public static Grid outcomes(
+            final List<MetricComparison> comparisons, final Function<MetricComparison, String> nameFunction) {
+        final Grid grid = new Grid(
+                GridColumn.left("benchmark"),
+                GridColumn.left("metric"),
+                GridColumn.right("baseline"),
+                GridColumn.right("candidate"),
+                GridColumn.left("vs baseline (" + intervalHeading(comparisons) + ')'));
+        for (final MetricComparison comparison : comparisons) {
+            grid.add(
+                    List.of(
+                            nameFunction.apply(comparison),
+                            comparison.metric().id(),
+                            comparison.baselineValue().text(),
+                            comparison.value().text(),
+                            comparison.outcomeText()),
+                    comparison.highlight());
+        }
+        return grid;
+    }
+
+    private static String intervalHeading(final List<MetricComparison> comparisons) {
+        return comparisons.stream()
+                .map(MetricComparison::design)
+                .findFirst()
+                .orElse(ComparisonDesign.PAIRED)
+                .intervalHeading();
+    }
+
     /** Returns one sentence that explains the verdicts that occur; empty if there are none. */
     public static String verdictLegend(final List<MetricComparison> comparisons) {
         final String text = Arrays.stream(Verdict.values())
@@ -63,7 +89,11 @@ public final class ComparisonTable {
                 .collect(Collectors.groupingBy(
                         Verdict::explanation,
                         LinkedHashMap::new,
-                        Collectors.mapping(Verdict::label, Collectors.joining(", "))))
+                        Collectors.mapping(
+                                verdict -> verdict.isDifference()
+                                        ? (verdict == Verdict.WORSE ? "slower, worse" : "faster, better")
+                                        : verdict.label(),
+                                Collectors.joining(", "))))
                 .entrySet()
                 .stream()
                 .map(entry -> entry.getValue() + ": " + entry.getKey())
@@ -86,7 +116,7 @@ public final class ComparisonTable {
                         : String.format(Locale.ROOT, "%.2f", ranks.cliffsDelta())
                                 .replace("-0.00", "0.00"),
                 NumberFormats.percent(comparison.detectableEffect()),
-                comparison.verdict().label() + footnotes.references(comparison.notes().stream()));
+                comparison.verdictText() + footnotes.references(comparison.notes().stream()));
     }
 
     private static String formatPValue(final double p) {

@@ -1,6 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.RowKey;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param ratio the estimate of {@code value} divided by {@code baselineValue}.
  * @param holmPValue the p-value after Holm's correction; NaN if there was no test.
  * @param familySize the number of comparisons that were corrected together; 1 if there was no test.
+ * @param alpha the significance level that this comparison had in Holm's procedure.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
 public record MetricComparison(
@@ -37,6 +39,7 @@ public record MetricComparison(
         RatioEstimate ratio,
         double holmPValue,
         int familySize,
+        double alpha,
         Verdict verdict,
         List<String> notes) {
     /** The ratio from which a change is printed as a multiple, which is easier to read than a percentage. */
@@ -48,7 +51,8 @@ public record MetricComparison(
     /** What a shared host can exclude within minutes; see {@code docs/decisions/0038-the-gate-fails-closed.md}. */
     private static final double DEFAULT_GATE_THRESHOLD = 0.10;
 
-    MetricComparison withTest(final int testFamilySize, final double adjustedP, final Verdict testVerdict) {
+    MetricComparison withTest(
+            final int testFamilySize, final double testAlpha, final double adjustedP, final Verdict testVerdict) {
         final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
                 && samples.ranks().pValue() < design.significance() / testFamilySize;
         final Stream<String> rankNote = ranksDiffer
@@ -69,6 +73,7 @@ public record MetricComparison(
                 ratio,
                 adjustedP,
                 testFamilySize,
+                testAlpha,
                 testVerdict,
                 Stream.concat(notes.stream(), rankNote).toList());
     }
@@ -99,9 +104,44 @@ public record MetricComparison(
                 : NumberFormats.significant(reportedRatio());
     }
 
+    /**
+     * Returns the interval to show, which always agrees with the verdict. That of a difference, or of its absence, is widened
+     * by Holm's correction. Equivalence needs no correction, and {@link #ratio()} has its interval.
+     */
+    public RatioEstimate interval() {
+        return verdict == Verdict.EQUIVALENT || familySize == 1 ? ratio : ratio.withConfidence(1 - alpha);
+    }
+
+    /** Returns the verdict with the change and its interval, such as {@code 7% slower (2-13%)}. */
+    public String outcomeText() {
+        return OutcomeText.of(this);
+    }
+
+    /** Returns the ratio in words, such as {@code 7% slower} or {@code 37x faster}. The ratio must be positive. */
+    public String changeInWords() {
+        return OutcomeText.change(metric, reportedRatio());
+    }
+
+    /** Returns the verdict in a word or two: faster, slower, same, unclear, or why there was no test. */
+    public String verdictText() {
+        return verdict.isDifference() ? OutcomeText.word(metric, verdict == Verdict.BETTER) : verdict.label();
+    }
+
+    /** Returns how a terminal highlights the outcome. */
+    public Highlight highlight() {
+        return switch (verdict) {
+            case BETTER -> Highlight.GOOD;
+            case WORSE, INVALID -> Highlight.BAD;
+            case EQUIVALENT, NOT_TESTED -> Highlight.NONE;
+            default -> Highlight.UNCLEAR;
+        };
+    }
+
     /** Returns the confidence interval, such as {@code 0.712-1.119}, or an empty string if there is none. */
     public String intervalText() {
-        return hasInterval() ? NumberFormats.interval(ratio.low(), ratio.high(), ratio.ratio()) : "";
+        return hasInterval()
+                ? NumberFormats.interval(interval().low(), interval().high(), ratio.ratio())
+                : "";
     }
 
     /** Returns the ratio in words, such as {@code 23.1 times lower} or {@code 12 % higher}. */
@@ -170,7 +210,7 @@ public record MetricComparison(
 
     /** Returns the CSV columns for the ratio, the test and the verdict. */
     public Fields columns() {
-        final RatioEstimate reportedEstimate = hasInterval() ? ratio : RatioEstimate.NONE;
+        final RatioEstimate reportedEstimate = hasInterval() ? interval() : RatioEstimate.NONE;
         return new Fields()
                 .with("ratio", reportedRatio())
                 .with("ratio_low", reportedEstimate.low())

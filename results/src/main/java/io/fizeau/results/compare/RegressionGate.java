@@ -88,7 +88,7 @@ public final class RegressionGate {
             lines.add("Undecided: no row has a baseline to be compared with.");
         }
         if (outcome() == GateOutcome.PASSED && !unresolvedOptionalMetrics.isEmpty()) {
-            lines.add("Inconclusive, and required only if --metric names them: "
+            lines.add("Unclear, and required only if --metric names them: "
                     + String.join(", ", new LinkedHashSet<>(unresolvedOptionalMetrics)) + '.');
         }
         return lines;

@@ -49,8 +49,8 @@ public final class RunEvaluation {
             }
         }
         final ComparisonMetricSelector metricSelector =
-                new ComparisonMetricSelector(pairings, options, hasVariants() || options.failOnRegression());
-        comparisons = ComparisonEngine.compare(pairings, design(), metricSelector);
+                new ComparisonMetricSelector(pairings, options, looksForChanges());
+        comparisons = ComparisonEngine.compare(pairings, design(), metricSelector, looksForChanges());
         metricErrors = options.metrics().isEmpty() ? List.of() : metricSelector.errors();
         // A metric that the run itself selected is valid, but has no values if its forks failed.
         if (!metricErrors.isEmpty()
@@ -180,6 +180,11 @@ public final class RunEvaluation {
             }
         }
         return gate;
+    }
+
+    /** Returns whether the run asks if anything has changed. Its comparisons then include the costs, and form one family. */
+    boolean looksForChanges() {
+        return hasVariants() || checks.failOnRegression();
     }
 
     private boolean hasVariants() {

@@ -165,7 +165,9 @@ final class ScenarioGrouper {
             titleParameters.stream()
                     .filter(key.params()::containsKey)
                     .filter(name -> !WorkloadLabel.isCoveredBySize(key.params(), name))
-                    .forEach(name -> labels.put(name, describe(key, name)));
+                    .forEach(name -> labels.put(
+                            name,
+                            suite.scenarioLabels().getOrDefault(name + '=' + key.param(name), describe(key, name))));
             return new Scenario(suite, key, labels, key.benchmark().isEmpty() ? "" : comparedParameter(suite), members);
         });
     }

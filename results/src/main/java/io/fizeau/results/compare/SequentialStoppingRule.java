@@ -40,12 +40,17 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                 .orElse(0);
     }
 
-    /** Returns all rows of the scenarios that need more rounds. */
+    /**
+     * Returns the rows that need more rounds. In a family of tests, one verdict depends on the others, so a scenario goes on as
+     * a whole.
+     */
     public Set<RowKey> unresolvedRows(final RunEvaluation evaluation) {
         return decidingComparisons(evaluation)
                 .filter(comparison -> !isResolved(comparison))
-                .flatMap(comparison -> evaluation.scenario(comparison.row()).members().stream())
-                .map(ScenarioMember::key)
+                .flatMap(comparison -> evaluation.looksForChanges()
+                        ? evaluation.scenario(comparison.row()).members().stream()
+                                .map(ScenarioMember::key)
+                        : Stream.of(comparison.row(), comparison.baseline()))
                 .collect(Collectors.toSet());
     }
 

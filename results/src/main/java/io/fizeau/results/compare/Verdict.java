@@ -6,13 +6,13 @@ import io.fizeau.results.suite.MetricDirection;
 /** The result of comparing one metric of a row with its baseline, or the reason why there is none. */
 public enum Verdict {
     /** Significantly worse. */
-    WORSE("worse", "significant after Holm's correction"),
+    WORSE("worse", "the confidence interval excludes 1"),
     /** Significantly better. */
-    BETTER("better", "significant after Holm's correction"),
+    BETTER("better", "the confidence interval excludes 1"),
     /** Equivalent within the threshold. */
-    EQUIVALENT("equivalent", "the confidence interval lies within the threshold"),
+    EQUIVALENT("same", "the confidence interval lies within the threshold"),
     /** Neither a difference nor equivalence was shown. */
-    INCONCLUSIVE("inconclusive", "neither a significant difference nor equivalence"),
+    INCONCLUSIVE("unclear", "neither a significant difference nor equivalence"),
     /** The row is invalid. */
     INVALID("invalid", "the row is invalid"),
     /** The baseline is invalid. */
@@ -42,7 +42,7 @@ public enum Verdict {
     /** The minimum number of runs per side if the sides were not interleaved. */
     public static final int MIN_SESSIONS = 2;
 
-    /** The significance level after Holm's correction, unless the run was sequential. */
+    /** The significance level of a test or a family of tests, unless the run was sequential. */
     public static final double SIGNIFICANCE = 0.05;
 
     private final String label;

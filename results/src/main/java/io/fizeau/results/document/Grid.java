@@ -2,7 +2,10 @@ package io.fizeau.results.document;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A table of text cells, with optional headings that span all columns. Control characters are escaped. Not thread-safe
@@ -10,6 +13,7 @@ import java.util.List;
  */
 public final class Grid {
     private final List<GridColumn> columns;
+    private final Map<Integer, Highlight> highlights = new HashMap<>();
     private final List<List<String>> rows = new ArrayList<>();
 
     /** Creates an empty grid with the given columns, from left to right. */
@@ -19,6 +23,12 @@ public final class Grid {
 
     /** Adds a row with one cell per column. */
     public void add(final List<String> cells) {
+        add(cells, Highlight.NONE);
+    }
+
+    /** Adds a row with one cell per column, whose last cell a terminal may colour. */
+    public void add(final List<String> cells, final Highlight highlight) {
+        highlights.put(rows.size(), highlight);
         if (cells.size() != columns.size()) {
             throw new IllegalArgumentException(cells.size() + " cells for " + columns.size() + " columns");
         }
@@ -42,6 +52,20 @@ public final class Grid {
 
     /** Renders the grid as plain text with a header row. Each column is as wide as its widest cell. */
     public List<String> toText() {
+        return toText(false);
+    }
+
+    /** Returns the length of the longest line of {@link #toText()}, without the headings that span all columns. */
+    public int width() {
+        final List<String> lines = toText();
+        return IntStream.range(0, lines.size())
+                .filter(i -> i == 0 || rows.get(i - 1).size() > 1)
+                .map(i -> lines.get(i).length())
+                .max()
+                .orElseThrow();
+    }
+
+    List<String> toText(final boolean isColoured) {
         final int[] widths = new int[columns.size()];
         for (int i = 0; i < widths.length; i++) {
             widths[i] = columns.get(i).heading().length();
@@ -53,7 +77,16 @@ public final class Grid {
         }
         final List<String> text = new ArrayList<>();
         text.add(align(columns.stream().map(GridColumn::heading).toList(), widths));
-        rows.forEach(cells -> text.add(cells.size() == 1 ? cells.get(0) : align(cells, widths)));
+        for (int i = 0; i < rows.size(); i++) {
+            final List<String> cells = rows.get(i);
+            final String line = cells.size() == 1 ? cells.get(0) : align(cells, widths);
+            final String lastCell = cells.get(cells.size() - 1);
+            text.add(
+                    isColoured && line.endsWith(lastCell)
+                            ? line.substring(0, line.length() - lastCell.length())
+                                    + highlights.getOrDefault(i, Highlight.NONE).colour(lastCell)
+                            : line);
+        }
         return text;
     }
 

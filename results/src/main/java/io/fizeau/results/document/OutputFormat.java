@@ -24,8 +24,21 @@ public enum OutputFormat {
      * @param isAbridged whether text output is truncated to one screen; the other formats are always complete.
      */
     public String render(final CommandOutput result, final boolean isAbridged) {
+        return render(result, isAbridged, false);
+    }
+
+    /** Renders the result for standard output: text has colours if that is a terminal, unless {@code NO_COLOR} is set. */
+    public String renderForConsole(final CommandOutput result, final boolean isAbridged) {
+        return render(
+                result,
+                isAbridged,
+                Boolean.getBoolean("fizeau.terminal")
+                        && System.getenv().getOrDefault("NO_COLOR", "").isEmpty());
+    }
+
+    String render(final CommandOutput result, final boolean isAbridged, final boolean isColoured) {
         return switch (this) {
-            case TEXT -> text(result.document(isAbridged));
+            case TEXT -> text(result.document(isAbridged), isColoured);
             case CSV -> csv(result.records());
             case JSON -> result.data().json().toPrettyString() + '\n';
             case MARKDOWN -> markdown(result.document(false));
@@ -40,21 +53,25 @@ public enum OutputFormat {
                         .collect(Collectors.joining());
     }
 
-    private static String text(final Document document) {
-        final List<String> out = new ArrayList<>(wrap("", document.title(), document.width()));
-        addLabeledLines(out, document.header(), document.width());
+    private static String text(final Document document, final boolean isColoured) {
+        final List<String> lines = new ArrayList<>(wrap("", document.title(), document.width()));
+        addLabeledLines(lines, document.header(), document.width());
+        final StringBuilder text = new StringBuilder();
         for (final DocumentTable table : document.tables()) {
-            out.add("");
+            lines.add("");
             if (!table.title().isEmpty()) {
-                out.add(table.title());
+                lines.addAll(wrap("", table.title(), document.width()));
             }
-            out.addAll(table.grid().toText());
-            addLabeledLines(out, table.footer(), document.width());
+            text.append(ControlCharacters.escapeAndJoin(lines));
+            lines.clear();
+            // A grid has escaped its cells, so that only its own colours remain.
+            table.grid().toText(isColoured).forEach(line -> text.append(line).append('\n'));
+            addLabeledLines(lines, table.footer(), document.width());
         }
-        out.add("");
-        document.footnotes().forEach(note -> out.addAll(wrap("", note, document.width())));
-        addLabeledLines(out, document.footer(), document.width());
-        return ControlCharacters.escapeAndJoin(out);
+        lines.add("");
+        document.footnotes().forEach(note -> lines.addAll(wrap("", note, document.width())));
+        addLabeledLines(lines, document.footer(), document.width());
+        return text + ControlCharacters.escapeAndJoin(lines);
     }
 
     /** Prints a label only on the first of consecutive lines that share it. */
@@ -65,7 +82,7 @@ public enum OutputFormat {
             final int maxWidth =
                     labeledLine.text().matches("(printf .* && )?\\./fizeau .*") ? Integer.MAX_VALUE : width;
             out.addAll(wrap(
-                    labeledLine.label().equals(previousLabel) ? " " : labeledLine.label(),
+                    labeledLine.label().equals(previousLabel) && !previousLabel.isEmpty() ? " " : labeledLine.label(),
                     labeledLine.text(),
                     maxWidth));
             previousLabel = labeledLine.label();
@@ -94,7 +111,7 @@ public enum OutputFormat {
 
     private static List<String> bullets(final List<LabeledText> labeledLines) {
         return labeledLines.stream()
-                .map(labeledLine -> "- " + labeledLine.label() + ": " + labeledLine.text())
+                .map(labeledLine -> "- " + Document.joinNonEmpty(": ", labeledLine.label(), labeledLine.text()))
                 .toList();
     }
 

@@ -63,4 +63,10 @@ public final class ShortNames {
         }
         return name.substring(separatorIndex + 1);
     }
+
+    /** Returns a path relative to the working directory if it lies within it, and otherwise as it is. */
+    public static Path fromWorkingDirectory(final Path path) {
+        final Path directory = Path.of("").toAbsolutePath();
+        return path.startsWith(directory) && !path.equals(directory) ? directory.relativize(path) : path;
+    }
 }

@@ -165,7 +165,7 @@ public record RatioEstimate(
 
     /** Returns a copy whose interval has another confidence level, such as 0.99. */
     public RatioEstimate withConfidence(final double level) {
-        if (level == CONFIDENCE || !(standardError > 0)) {
+        if (!(standardError > 0)) {
             return this;
         }
         final double factor = Math.exp(

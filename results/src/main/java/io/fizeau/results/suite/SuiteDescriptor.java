@@ -1,9 +1,14 @@
 package io.fizeau.results.suite;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +25,7 @@ import java.util.stream.Stream;
  * @param qualifiers the parameters that apply to only some values of the compared parameter, such as TCP's congestion
  *     control. They are part of a row's name and do not separate scenarios.
  * @param scenarioParameters the parameters that a scenario's heading shows even if all rows have the same value.
+ * @param scenarioLabels the words that a heading shows in place of {@code name=value}.
  * @param primaryMetrics the metrics that get verdicts and decide the regression gate. The summary starts with the first
  *     one.
  * @param columns the columns of the full table. Primary metrics without a column get one before these columns.
@@ -36,6 +42,10 @@ public record SuiteDescriptor(
         String comparedParameter,
         List<String> qualifiers,
         List<String> scenarioParameters,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> scenarioLabels,
+
         DefaultBaseline defaultBaseline,
         List<Metric> primaryMetrics,
         List<SuiteColumn> columns,
@@ -59,6 +69,7 @@ public record SuiteDescriptor(
                 .forEach(Objects::requireNonNull);
         qualifiers = List.copyOf(qualifiers);
         scenarioParameters = List.copyOf(scenarioParameters);
+        scenarioLabels = Collections.unmodifiableMap(new TreeMap<>(scenarioLabels));
         primaryMetrics = List.copyOf(primaryMetrics);
         columns = List.copyOf(columns);
         totals = List.copyOf(totals);
@@ -150,6 +161,7 @@ public record SuiteDescriptor(
         private String comparedParameter = TRANSPORT;
         private List<String> qualifiers = List.of();
         private List<String> scenarioParameters = List.of();
+        private final Map<String, String> scenarioLabels = new TreeMap<>();
         private DefaultBaseline defaultBaseline = DefaultBaseline.FIRST;
         private List<Metric> primaryMetrics = List.of();
         private List<SuiteColumn> columns = List.of();
@@ -185,6 +197,12 @@ public record SuiteDescriptor(
         /** Sets the parameters that every heading names. */
         public DescriptorBuilder scenario(final String... parameters) {
             scenarioParameters = List.of(parameters);
+            return this;
+        }
+
+        /** Sets the words for one value of a parameter in a heading. */
+        public DescriptorBuilder scenarioLabel(final String parameter, final String value, final String text) {
+            scenarioLabels.put(parameter + '=' + value, text);
             return this;
         }
 
@@ -230,6 +248,7 @@ public record SuiteDescriptor(
                     comparedParameter,
                     qualifiers,
                     scenarioParameters,
+                    scenarioLabels,
                     defaultBaseline,
                     primaryMetrics,
                     columns,

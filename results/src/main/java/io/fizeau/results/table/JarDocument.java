@@ -1,32 +1,26 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
-import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.Slices;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.IntSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 
 /** The result of a run that compared JMH jars: one line per comparison, the largest changes first. Not thread-safe. */
 final class JarDocument {
@@ -48,12 +42,12 @@ final class JarDocument {
 
     Document document() {
         final List<LabeledText> header = new ArrayList<>();
-        header.add(new LabeledText(Document.SUMMARY_LABEL, summary()));
+
         LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(header::add);
         LabeledText.of("loaded", VariantSummary.libraries(run, names::name)).forEach(header::add);
         final List<LabeledText> footer = new ArrayList<>();
         footer.addAll(findings("invalid", true));
-        footer.addAll(findings("warning", false));
+        footer.addAll(findings("note", false));
         footer.addAll(LabeledText.byReason(
                 "skipped",
                 run.manifest().skipped().stream()
@@ -64,55 +58,18 @@ final class JarDocument {
                         .map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
         footer.addAll(new ProfileTables(evaluation, false).footer());
         LabeledText.of("errors", run.problems()).forEach(footer::add);
-        LabeledText.of("method", List.of(method())).forEach(footer::add);
-        LabeledText.of("machine", List.of(new RunHeader(run).machine())).forEach(footer::add);
-        footer.add(new LabeledText("more", "./fizeau show " + run.location() + " --full"));
-        final String title = (run.manifest().complete()
-                        ? ""
-                        : "*** INCOMPLETE: " + run.manifest().incompleteReason() + " *** ")
-                + run.manifest().label() + ": "
-                + NumberFormats.pluralize(evaluation.scenarios().size(), "benchmark");
+        footer.add(RunDocument.details(run));
         return new Document(
-                Document.NARROW_WIDTH, title, header, List.of(new DocumentTable(grid())), List.of(), footer);
-    }
-
-    private String summary() {
-        final Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
-        comparisons.forEach(comparison -> counts.merge(comparison.verdict(), 1, Integer::sum));
-        if (counts.isEmpty()) {
-            return "Nothing was compared.";
-        }
-        final StringJoiner text = new StringJoiner(", ", "", ".");
-        counts.forEach((verdict, count) -> text.add(
-                verdict.isTested()
-                        ? count + " " + verdict.label()
-                        : count + " without a verdict (" + verdict.label() + ')'));
-        final MetricComparison largest = comparisons.get(0);
-        return largest.verdict().isDifference()
-                ? text + " Largest change: " + name(largest) + ", " + largest.valuesText() + '.'
-                : text.toString();
+                Document.NARROW_WIDTH,
+                new RunHeader(run).headline(),
+                header,
+                List.of(new DocumentTable(grid())),
+                List.of(),
+                footer);
     }
 
     private Grid grid() {
-        final Grid grid = new Grid(
-                GridColumn.left("benchmark"),
-                GridColumn.left("metric"),
-                GridColumn.right("baseline"),
-                GridColumn.right("candidate"),
-                GridColumn.right("ratio"),
-                GridColumn.leftJoined(evaluation.design().intervalHeading()),
-                GridColumn.left("verdict"));
-        for (final MetricComparison comparison : comparisons) {
-            grid.add(List.of(
-                    name(comparison),
-                    comparison.metric().id(),
-                    comparison.baselineValue().text(),
-                    comparison.value().text(),
-                    comparison.ratioText(),
-                    comparison.intervalText(),
-                    comparison.verdict().label()));
-        }
-        return grid;
+        return ComparisonTable.outcomes(comparisons, this::name);
     }
 
     private String name(final MetricComparison comparison) {
@@ -146,19 +103,5 @@ final class JarDocument {
             }
         }
         return LabeledText.byReason(label, entries.stream());
-    }
-
-    private String method() {
-        final IntSummaryStatistics forks =
-                run.rows().stream().mapToInt(row -> row.forks().size()).summaryStatistics();
-        final boolean isSliced =
-                run.rows().stream().flatMap(row -> row.forks().stream()).anyMatch(Slices::isSliced);
-        return Document.joinNonEmpty(
-                " ",
-                (forks.getMin() == forks.getMax() ? "" : forks.getMin() + " to ")
-                        + NumberFormats.pluralize(forks.getMax(), "fork") + " per side, "
-                        + (isSliced ? "in alternating time slices." : "one at a time."),
-                "Values are geometric means.",
-                run.manifest().stopping().map(MethodSummary::describeStopping).orElse(""));
     }
 }

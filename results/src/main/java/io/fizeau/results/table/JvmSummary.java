@@ -21,18 +21,22 @@ final class JvmSummary {
 
     private JvmSummary() {}
 
+    /** Returns whether the variants of a run use different JVMs or JVM options. */
+    static boolean variantsDiffer(final Run run) {
+        return run.manifest().comparison().variants().stream()
+                        .map(variant -> List.of(JvmDescription.of(variant.jvm()), variant.java(), variant.jvmArgs()))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     static List<LabeledText> of(final Run run) {
         final List<Variant> variants = run.manifest().comparison().variants();
         final List<JvmDescription> jvms = variants.stream()
                 .map(variant -> JvmDescription.of(variant.jvm()))
                 .distinct()
                 .toList();
-        if (jvms.size() < 2
-                && variants.stream()
-                                .map(variant -> List.of(variant.java(), variant.jvmArgs()))
-                                .distinct()
-                                .count()
-                        < 2) {
+        if (!variantsDiffer(run)) {
             return LabeledText.of(
                             "jvm",
                             List.of(JvmDescription.of(run.manifest().jvm()).text()))

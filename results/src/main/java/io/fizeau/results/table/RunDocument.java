@@ -17,6 +17,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
@@ -25,6 +26,7 @@ import io.fizeau.results.suite.SuiteTotal;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,79 +39,131 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text form of a run: the summary first, then a table per suite, then warnings and the legend. Not thread-safe. */
+/**
+ * The text form of a run. By default it has a table per suite, and only the notes that change what a reader concludes. The
+ * full form adds a summary, all columns, the statistics and the method. Not thread-safe.
+ */
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
     static final String UNCERTAINTY_LEGEND =
             "host stalls can determine it, some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
 
+    /** The fraction of time from which host stalls get a note. They are a few percent on most virtual machines. */
+    private static final double NOTABLE_STALLED_FRACTION = 0.10;
+
     private final RunEvaluation evaluation;
     private final Run run;
-    private final List<String> summary;
+
     private final List<SkippedTransport> skippedTransports;
-    private final boolean isFull;
+
     private final Footnotes footnotes = new Footnotes();
 
-    RunDocument(
-            final RunEvaluation evaluation,
-            final List<String> summary,
-            final List<SkippedTransport> skippedTransports,
-            final boolean isFull) {
+    RunDocument(final RunEvaluation evaluation, final List<SkippedTransport> skippedTransports) {
+
         this.evaluation = evaluation;
-        this.summary = summary;
+
         this.skippedTransports = skippedTransports;
-        this.isFull = isFull;
+
         run = evaluation.run();
     }
 
-    Document document() {
+    Document abridged() {
+        final RunHeader header = new RunHeader(run);
+        final List<LabeledText> headerLines = variants();
+        final List<DocumentTable> tables = new ArrayList<>();
+        for (final List<Scenario> scenarios : scenariosBySuite()) {
+            final OutcomeTable table = new OutcomeTable(evaluation, scenarios);
+            LabeledText.of("", table.reversals()).forEach(headerLines::add);
+            tables.add(table.table());
+        }
+        sizeClasses().ifPresent(tables::add);
+        final ProfileTables profileTables = new ProfileTables(evaluation, false);
+        final List<LabeledText> notes = new ArrayList<>(totals());
+        LabeledText.of("invalid", invalidRows()).forEach(notes::add);
+        LabeledText.of("note", warnings()).forEach(notes::add);
+        if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION) {
+            notes.add(new LabeledText(
+                    "note",
+                    "The host stalled this run for " + NumberFormats.percent(header.stalledFraction())
+                            + " of the time, which inflates tail latency and lowers throughput."));
+        }
+        if (hasUncertainValue(tables)) {
+            notes.add(new LabeledText("note", "~ marks a value that host stalls or too few samples make uncertain."));
+        }
+        if (JvmSummary.variantsDiffer(run)) {
+            notes.addAll(JvmSummary.of(run));
+        }
+        LabeledText.of("network", List.of(header.network())).forEach(notes::add);
+        notes.addAll(sharedNotes(profileTables));
+        notes.add(details(run));
+        tables.addAll(profileTables.tables());
+        return new Document(Document.NARROW_WIDTH, header.headline(), headerLines, tables, List.of(), notes);
+    }
+
+    Document full(final List<String> summary) {
         final RunHeader header = new RunHeader(run);
         final List<LabeledText> headerLines = new ArrayList<>();
         LabeledText.of(Document.SUMMARY_LABEL, summary).forEach(headerLines::add);
-        LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(headerLines::add);
-        LabeledText.of(
-                        "loaded",
-                        VariantSummary.libraries(
-                                run, key -> Document.joinNonEmpty(" ", key.transport(), key.simpleName())))
-                .forEach(headerLines::add);
+        headerLines.addAll(variants());
         headerLines.addAll(JvmSummary.of(run));
+        headerLines.addAll(header.lines());
         final List<DocumentTable> tables = new ArrayList<>();
-        evaluation.scenarios().stream()
-                .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
-                .values()
+        scenariosBySuite()
                 .forEach(scenarios ->
-                        tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios, isFull).grid(footnotes))));
+                        tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes))));
         sizeClasses().ifPresent(tables::add);
-        final ProfileTables profileTables = new ProfileTables(evaluation, isFull);
-        final List<LabeledText> footerLines = new ArrayList<>();
-        LabeledText.of("replay", replayCoverage()).forEach(footerLines::add);
-        footerLines.addAll(totals());
+        testedComparisons().ifPresent(tables::add);
+        final ProfileTables profileTables = new ProfileTables(evaluation, true);
+        final List<LabeledText> footerLines = new ArrayList<>(totals());
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
-        if (isFull) {
-            headerLines.addAll(header.lines());
-            testedComparisons().ifPresent(tables::add);
-            LabeledText.of("guarantee", guarantees()).forEach(footerLines::add);
-        } else {
-            final String stalls = header.stalls();
-            LabeledText.of("machine", List.of(stalls.isEmpty() ? header.machine() : stalls))
-                    .forEach(footerLines::add);
-            LabeledText.of("network", List.of(header.network())).forEach(footerLines::add);
-            LabeledText.of("invalid", invalidRows()).forEach(footerLines::add);
-            LabeledText.of("warning", warnings()).forEach(footerLines::add);
-        }
-        LabeledText.of("warning", VariantSummary.warnings(run.manifest())).forEach(footerLines::add);
-        footerLines.addAll(LabeledText.byReason(
-                "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
-        footerLines.addAll(TransportSettings.summary(evaluation));
-        footerLines.addAll(profileTables.footer());
-        LabeledText.of("errors", run.problems()).forEach(footerLines::add);
+        LabeledText.of("guarantee", guarantees()).forEach(footerLines::add);
+        footerLines.addAll(TransportSettings.drivers(evaluation));
+        footerLines.addAll(sharedNotes(profileTables));
         LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
-        footerLines.add(
-                isFull
-                        ? new LabeledText("run", run.location().toString())
-                        : new LabeledText("more", "./fizeau show " + run.location() + " --full, or --why ROW"));
+        footerLines.add(new LabeledText("run", run.location().toString()));
         tables.addAll(profileTables.tables());
         return new Document(Document.NARROW_WIDTH, header.title(), headerLines, tables, footnotes.lines(), footerLines);
+    }
+
+    /** Returns the last line of the default output. */
+    static LabeledText details(final Run run) {
+        return new LabeledText(
+                "details", "./fizeau show " + ShortNames.fromWorkingDirectory(run.location()) + " --full");
+    }
+
+    private Collection<List<Scenario>> scenariosBySuite() {
+        return evaluation.scenarios().stream()
+                .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private List<LabeledText> variants() {
+        return Stream.concat(
+                        LabeledText.of("variants", VariantSummary.differences(run.manifest())),
+                        LabeledText.of(
+                                "loaded",
+                                VariantSummary.libraries(
+                                        run, key -> Document.joinNonEmpty(" ", key.transport(), key.simpleName()))))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private List<LabeledText> sharedNotes(final ProfileTables profileTables) {
+        final List<LabeledText> lines = new ArrayList<>();
+        LabeledText.of("note", VariantSummary.warnings(run.manifest())).forEach(lines::add);
+        LabeledText.of("replay", replayCoverage()).forEach(lines::add);
+        lines.addAll(LabeledText.byReason(
+                "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
+        lines.addAll(TransportSettings.notes(evaluation));
+        lines.addAll(profileTables.footer());
+        LabeledText.of("errors", run.problems()).forEach(lines::add);
+        return lines;
+    }
+
+    private static boolean hasUncertainValue(final List<DocumentTable> tables) {
+        return tables.stream()
+                .flatMap(table -> table.grid().rows().stream())
+                .flatMap(List::stream)
+                .anyMatch(cell -> cell.contains("~"));
     }
 
     private Optional<DocumentTable> sizeClasses() {
@@ -269,24 +323,14 @@ final class RunDocument {
                 .map(SuiteColumn::heading)
                 .filter(headings::contains)
                 .collect(Collectors.joining(", "));
-        final boolean isUncertain = tables.stream()
-                .flatMap(documentTable -> documentTable.grid().rows().stream())
-                .flatMap(List::stream)
-                .anyMatch(cell -> cell.contains("~"));
         final Set<String> legend = new LinkedHashSet<>();
         legend.add(Document.joinNonEmpty(
                 " ",
-                isFull
-                        ? "Times and rates are geometric means over forks; range: lowest to highest fork."
-                        : "Values are geometric means over forks.",
+                "Times and rates are geometric means over forks; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
-                isUncertain ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
-        if (isFull) {
-            evaluation
-                    .scenarios()
-                    .forEach(scenario -> legend.add(scenario.suite().legend()));
-            legend.add(ComparisonTable.verdictLegend(evaluation.comparisons()));
-        }
+                hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
+        evaluation.scenarios().forEach(scenario -> legend.add(scenario.suite().legend()));
+        legend.add(ComparisonTable.verdictLegend(evaluation.comparisons()));
         return List.copyOf(legend);
     }
 }

@@ -6,6 +6,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
@@ -37,14 +38,39 @@ final class RunHeader {
         this.manifest = run.manifest();
     }
 
-    /** Returns the one-line title of the run. */
+    /** Returns the first line of the default output: the machine, the JVM, the network and the duration. */
+    String headline() {
+        final String cpuCount = valueOrEmpty(manifest.host(), "availableProcessors");
+        final String cpuModel =
+                valueOrEmpty(manifest.host(), "cpuModel").replaceAll("\\((R|TM)\\)| (CPU|Processor)\\b| @.*", "");
+        final String cpus = Document.joinNonEmpty(
+                " ",
+                cpuCount.isEmpty() ? "" : "on " + cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
+                cpuModel.isEmpty() ? "" : '(' + cpuModel + ')');
+        final String jvm = JvmDescription.of(manifest.jvm()).text();
+        final RoundCounts rounds = manifest.rounds();
+        return incompletePrefix(Document.joinNonEmpty(", ", manifest.incompleteReason(), roundCounts(rounds)))
+                + Document.joinNonEmpty(
+                        ", ",
+                        Document.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
+                        jvm.isEmpty() || JvmSummary.variantsDiffer(run) ? jdks() : jvm,
+                        manifest.isJarRun() ? "" : manifest.topology().toLowerCase(Locale.ROOT))
+                + '.'
+                + (duration().isEmpty() ? "" : ' ' + duration() + '.');
+    }
+
+    private static String roundCounts(final RoundCounts rounds) {
+        return rounds.finished() + " of " + NumberFormats.pluralize(rounds.planned(), "round");
+    }
+
+    /** Returns the title of the full output. */
     String title() {
         final String label = manifest.label().isEmpty() ? "(no label)" : manifest.label();
         if (!run.hasManifest()) {
             return incompletePrefix(manifest.incompleteReason()) + label + ": JMH results without a manifest";
         }
         final RoundCounts rounds = manifest.rounds();
-        final String roundCounts = rounds.finished() + " of " + NumberFormats.pluralize(rounds.planned(), "round");
+        final String roundCounts = roundCounts(rounds);
         final String reason = manifest.incompleteReason();
         return incompletePrefix((reason.isEmpty() ? "" : reason + ", ") + roundCounts)
                 + label + ": "
@@ -93,16 +119,21 @@ final class RunHeader {
 
     private String startAndDuration() {
         try {
-            final Instant startTime = Instant.parse(manifest.startedAt());
-            final String text = TIMESTAMP_FORMAT.format(startTime);
-            if (manifest.endedAt().isEmpty()) {
-                return text;
-            }
-            final long seconds = Duration.between(startTime, Instant.parse(manifest.endedAt()))
-                    .toSeconds();
-            return text + ", " + (seconds < 180 ? seconds + " s" : (seconds + 30) / 60 + " min");
+            return Document.joinNonEmpty(
+                    ", ", TIMESTAMP_FORMAT.format(Instant.parse(manifest.startedAt())), duration());
         } catch (final DateTimeException ignored) {
             return manifest.startedAt();
+        }
+    }
+
+    private String duration() {
+        try {
+            final long seconds = Duration.between(
+                            Instant.parse(manifest.startedAt()), Instant.parse(manifest.endedAt()))
+                    .toSeconds();
+            return seconds < 180 ? seconds + " s" : (seconds + 30) / 60 + " min";
+        } catch (final DateTimeException stillRunning) {
+            return "";
         }
     }
 
@@ -122,6 +153,15 @@ final class RunHeader {
         final String cpuCount = valueOrEmpty(manifest.host(), "availableProcessors");
         final String kernel =
                 valueOrEmpty(manifest.host(), "kernel").replaceFirst("^Linux version (\\S+).*$", "Linux $1");
+        return Document.joinNonEmpty(
+                ", ",
+                valueOrEmpty(manifest.host(), "cpuModel"),
+                cpuCount.isEmpty() ? "" : cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
+                kernel.lines().findFirst().orElse(""),
+                jdks());
+    }
+
+    private String jdks() {
         final String manifestJdks = Stream.concat(
                         Stream.of(manifest.jvm()),
                         manifest.comparison().variants().stream().map(Variant::jvm))
@@ -138,12 +178,7 @@ final class RunHeader {
                         .distinct()
                         .collect(Collectors.joining(" and "))
                 : manifestJdks;
-        return Document.joinNonEmpty(
-                ", ",
-                valueOrEmpty(manifest.host(), "cpuModel"),
-                cpuCount.isEmpty() ? "" : cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
-                kernel.lines().findFirst().orElse(""),
-                jdk.isEmpty() ? "" : "JDK " + jdk);
+        return jdk.isEmpty() ? "" : "JDK " + jdk;
     }
 
     /** Returns the hosts; empty for a single-host run. */
@@ -153,18 +188,26 @@ final class RunHeader {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
-    String stalls() {
-        final List<ForkResult> forks = run.rows().stream()
-                .flatMap(row -> row.successfulForks().stream())
-                .toList();
-        final double fraction = forks.stream()
+    /** Returns the mean fraction of time for which the host stalled the forks; NaN if none recorded stalls. */
+    double stalledFraction() {
+        return forks().stream()
                 .mapToDouble(StallMetrics::fraction)
                 .filter(Double::isFinite)
                 .average()
                 .orElse(Double.NaN);
+    }
+
+    private List<ForkResult> forks() {
+        return run.rows().stream()
+                .flatMap(row -> row.successfulForks().stream())
+                .toList();
+    }
+
+    /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
+    String stalls() {
+        final double fraction = stalledFraction();
         final double maxNs =
-                ForkMetrics.summarize(forks, StallMetrics::maxStallNs).max();
+                ForkMetrics.summarize(forks(), StallMetrics::maxStallNs).max();
         return Double.isNaN(fraction)
                 ? ""
                 : "host stalls: " + NumberFormats.percent(fraction) + " of run time"

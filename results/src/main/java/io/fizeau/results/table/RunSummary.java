@@ -162,15 +162,7 @@ final class RunSummary {
                 .collect(Collectors.joining("; "));
     }
 
-    /**
-     * Formats the change. It is also shown for an inconclusive comparison whose interval excludes 1, because only
-     * Holm's correction makes that change insignificant.
-     */
     private static String changeText(final MetricComparison comparison) {
-        if (comparison.verdict() == Verdict.INCONCLUSIVE
-                && (comparison.ratio().low() > 1 || comparison.ratio().high() < 1)) {
-            return "; " + comparison.changeText() + ", significant only without Holm's correction";
-        }
         return comparison.verdict().isDifference() ? ", " + comparison.changeText() : "";
     }
 
@@ -180,7 +172,8 @@ final class RunSummary {
                 .map(row -> row.getKey() + row.getValue())
                 .collect(Collectors.joining(", "));
         return switch (verdict) {
-            case WORSE, BETTER, EQUIVALENT, INVALID ->
+            case EQUIVALENT -> "the same for " + names;
+            case WORSE, BETTER, INVALID ->
                 rows.size() == 1
                         ? String.join("", rows.keySet()) + " is " + verdict.label() + String.join("", rows.values())
                         : names + " are " + verdict.label();
@@ -213,7 +206,8 @@ final class RunSummary {
         return text.toString();
     }
 
-    private static boolean isRedundant(final MetricComparison comparison, final MetricComparison leadComparison) {
+    /** Returns whether a difference only repeats that of the lead metric. */
+    static boolean isRedundant(final MetricComparison comparison, final MetricComparison leadComparison) {
         return comparison.verdict() == leadComparison.verdict()
                 && (leadComparison.verdict() == Verdict.BETTER
                         || comparison.logRegression() - leadComparison.logRegression() < Math.log(NOTABLE_FACTOR));

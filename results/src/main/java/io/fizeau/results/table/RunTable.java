@@ -76,12 +76,8 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         if (isAbridged && evaluation.run().manifest().isJarRun()) {
             return new JarDocument(evaluation).document();
         }
-        return new RunDocument(
-                        evaluation,
-                        summary(),
-                        skipped(),
-                        !isAbridged || !evaluation.run().hasManifest())
-                .document();
+        final RunDocument document = new RunDocument(evaluation, skipped());
+        return isAbridged && evaluation.run().hasManifest() ? document.abridged() : document.full(summary());
     }
 
     @Override

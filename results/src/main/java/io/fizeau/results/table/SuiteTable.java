@@ -25,27 +25,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table of one suite: a heading for each scenario and a line for each row. Not thread-safe. */
+/** The full table of one suite: a heading for each scenario and a line for each row. Not thread-safe. */
 final class SuiteTable {
     private static final double NS_PER_SECOND = 1e9;
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
     private final SuiteDescriptor suite;
-    private final boolean isFull;
+
     private final List<ScenarioMember> members;
     private final List<GridColumn> gridColumns = new ArrayList<>();
     private final List<Function<ScenarioMember, String>> cellFormatters = new ArrayList<>();
 
-    /**
-     * Creates the table.
-     *
-     * @param isFull false for the abridged output, which shows only the primary metrics and the CPU time.
-     */
-    SuiteTable(final RunEvaluation evaluation, final List<Scenario> scenarios, final boolean isFull) {
+    SuiteTable(final RunEvaluation evaluation, final List<Scenario> scenarios) {
         this.evaluation = evaluation;
         this.scenarios = scenarios;
-        this.isFull = isFull;
+
         suite = scenarios.get(0).suite();
         members = scenarios.stream()
                 .flatMap(scenario -> scenario.members().stream())
@@ -58,8 +53,8 @@ final class SuiteTable {
         if (members.stream().map(this::waitStrategy).distinct().count() > 1) {
             addColumn(GridColumn.left("wait"), this::waitStrategy);
         }
-        columns().forEach(this::addMetrics);
-        if (isFull && suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
+        columns(evaluation, scenarios, true).forEach(this::addMetrics);
+        if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
             addColumn(GridColumn.right("overhead"), this::addedTime);
         }
         addColumn(
@@ -69,7 +64,6 @@ final class SuiteTable {
         addColumn(
                 GridColumn.leftJoined(evaluation.design().intervalHeading()),
                 member -> leadComparison(member)
-                        .filter(comparison -> isFull || comparison.verdict().isTested())
                         .map(MetricComparison::intervalText)
                         .orElse(""));
         if (scenarios.stream().anyMatch(scenario -> scenario.baselines().size() > 1)) {
@@ -80,18 +74,16 @@ final class SuiteTable {
                             .orElse(""));
         }
         addColumn(GridColumn.left("verdict"), member -> verdict(evaluation, member));
-        if (isFull && !evaluation.run().hasManifest()) {
+        if (!evaluation.run().hasManifest()) {
             addColumn(
                     GridColumn.right("forks"),
                     member -> Integer.toString(member.row().successfulForks().size()));
         }
-        if (isFull) {
-            addColumn(
-                    GridColumn.left("valid"),
-                    member -> footnotes.validity(
-                            evaluation.validity(member).reasons(),
-                            evaluation.validity(member).warnings()));
-        }
+        addColumn(
+                GridColumn.left("valid"),
+                member -> footnotes.validity(
+                        evaluation.validity(member).reasons(),
+                        evaluation.validity(member).warnings()));
         if (gridColumns.size() == 1) {
             // Grid would treat a single-cell row as a heading.
             gridColumns.add(GridColumn.left(""));
@@ -127,8 +119,14 @@ final class SuiteTable {
         }
     }
 
-    /** Returns the suite's columns, preceded by one for each primary or lead metric that they lack. */
-    private List<SuiteColumn> columns() {
+    /**
+     * Returns the suite's columns, preceded by one for each primary or lead metric that they lack.
+     *
+     * @param isFull false for only the primary metrics, and the CPU time or the columns that replace it.
+     */
+    static List<SuiteColumn> columns(
+            final RunEvaluation evaluation, final List<Scenario> scenarios, final boolean isFull) {
+        final SuiteDescriptor suite = scenarios.get(0).suite();
         final List<Metric> keyMetrics = Stream.concat(
                         suite.primaryMetrics().stream(), scenarios.stream().map(evaluation::leadMetric))
                 .toList();
@@ -161,8 +159,8 @@ final class SuiteTable {
 
     private void addMetrics(final SuiteColumn column) {
         final Metric firstMetric = column.metrics().get(0);
-        addColumn(GridColumn.right(column.heading()), member -> text(member, column));
-        if (isFull && firstMetric.id().equals(firstMeasuredPrimary().id())) {
+        addColumn(GridColumn.right(column.heading()), member -> text(evaluation, member, column));
+        if (firstMetric.id().equals(firstMeasuredPrimary().id())) {
             addColumn(
                     GridColumn.leftJoined("range"),
                     member -> evaluation.value(member, firstMetric).rangeText());
@@ -177,7 +175,7 @@ final class SuiteTable {
                 .orElse(suite.primaryMetrics().get(0));
     }
 
-    private String text(final ScenarioMember member, final SuiteColumn column) {
+    static String text(final RunEvaluation evaluation, final ScenarioMember member, final SuiteColumn column) {
         final List<MetricValue> values = column.metrics().stream()
                 .map(metric -> evaluation.value(member, metric))
                 .toList();
@@ -237,15 +235,12 @@ final class SuiteTable {
         final Optional<MetricComparison> leadComparison =
                 evaluation.comparison(member, evaluation.leadMetric(scenario));
         return Stream.concat(
-                        leadComparison.stream()
-                                .map(comparison -> comparison.verdict().label()),
+                        leadComparison.stream().map(MetricComparison::verdictText),
                         evaluation.comparisons(member).stream()
                                 .filter(other -> other.verdict().isDifference()
                                         && leadComparison.stream()
                                                 .noneMatch(comparison -> comparison.verdict() == other.verdict()))
-                                .map(other -> other.metric().label()
-                                        + ' '
-                                        + other.verdict().label()))
+                                .map(other -> other.metric().label() + ' ' + other.verdictText()))
                 .collect(Collectors.joining("; "));
     }
 }

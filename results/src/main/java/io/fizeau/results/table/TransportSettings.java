@@ -23,8 +23,8 @@ final class TransportSettings {
 
     private TransportSettings() {}
 
-    /** Returns the driver threading modes, and a warning for each scenario whose rows differ in batch size. */
-    static List<LabeledText> summary(final RunEvaluation evaluation) {
+    /** Returns the threading modes of the media drivers. */
+    static List<LabeledText> drivers(final RunEvaluation evaluation) {
         final String drivers = evaluation.run().rows().stream()
                 .flatMap(row -> row.successfulForks().stream()
                         .filter(fork -> !fork.note("clientDriver").isEmpty())
@@ -38,12 +38,18 @@ final class TransportSettings {
         if (!drivers.isEmpty()) {
             lines.add(new LabeledText("driver", "Threading mode of the Aeron media driver for " + drivers + '.'));
         }
+        return lines;
+    }
+
+    /** Returns the versions of managed processes, and a warning for each scenario whose rows differ in batch size. */
+    static List<LabeledText> notes(final RunEvaluation evaluation) {
+        final List<LabeledText> lines = new ArrayList<>();
         final String versions = evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
                 .flatMap(member -> member.row().successfulForks().stream()
                         .map(fork -> fork.note(ForkResult.PROCESS_VERSION_NOTE))
                         .filter(version -> !version.isEmpty())
-                        .map(version -> member.name() + ": version " + version))
+                        .map(version -> member.name() + " ran version " + version))
                 .distinct()
                 .collect(Collectors.joining("; "));
         LabeledText.of("process", List.of(versions)).forEach(lines::add);

@@ -96,15 +96,19 @@ class CompareCommandTest {
         assertThat(execute("compare", sessions(2))).isZero();
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
-        final List<String> verdicts = verdicts(out.toString());
-        assertThat(verdicts).hasSize(14).containsOnly("worse");
+        assertThat(lines)
+                .filteredOn(line -> line.matches(".* (slower|worse) \\(.*"))
+                .hasSize(14);
         assertThat(out.toString())
                 .contains("3 and 3 runs")
                 .contains("differs   build.gitCommit: 0123456789abcdef -> 89abcdef01234567")
                 .contains("--all shows them");
         assertThat(execute("compare", sessions(2), "--all")).isZero();
         assertThat(out.toString()).doesNotContain("--all shows them");
-        assertThat(verdicts(out.toString())).hasSize(3 * 12).startsWith("worse").endsWith("equivalent");
+        assertThat(verdicts(out.toString()))
+                .hasSize(3 * 12)
+                .startsWith("slower")
+                .endsWith("same");
     }
 
     private static List<String> verdicts(final String text) {
@@ -199,7 +203,7 @@ class CompareCommandTest {
         final List<Path> runs = sessions(fast, fast, "[[20000, 120], [1e8, 3]]");
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
         assertThat(out.toString())
-                .containsPattern("p50 .*equivalent")
+                .containsPattern("p50 .*same")
                 .containsPattern("p99 +59.0 us +~2.43 ms .*uncertain")
                 .contains("candidate: p99 is uncertain in 6 of 12 forks: host stalls, too few messages");
     }
@@ -209,7 +213,7 @@ class CompareCommandTest {
         final List<Path> runs = sessions("[[20000, 1950], [59000, 50]]", "[[20000, 120], [59000, 3]]");
         assertThat(execute("compare", runs, "--fail-on-regression", "--metric=p50,p99"))
                 .isEqualTo(3);
-        assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us +1.00 .*uncertain");
+        assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us .*uncertain");
         assertThat(err.toString()).contains("p99: the percentile is uncertain").hasLineCount(2);
         assertThat(execute("compare", runs, "--fail-on-regression")).isZero();
         assertThat(err.toString()).contains("PASSED", "required only if --metric names them: p99");
@@ -250,7 +254,7 @@ class CompareCommandTest {
                         olderJmhFile("c", "avgt", 100.2, String.format(bytes, "96.01")),
                         olderJmhFile("d", "avgt", 100.3, String.format(bytes, "96.02"))))
                 .isEqualTo(1);
-        assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.00 .*worse");
+        assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.0x worse");
     }
 
     @Test
@@ -261,7 +265,7 @@ class CompareCommandTest {
                         olderJmhFile("c", "sample", 300, ""),
                         olderJmhFile("d", "sample", 303, "")))
                 .isEqualTo(1);
-        assertThat(out.toString()).containsPattern("mean +101 ns +302 ns +3.00 .*worse");
+        assertThat(out.toString()).containsPattern("mean +101 ns +302 ns +3.0x slower");
     }
 
     @Test

@@ -65,7 +65,7 @@ class DocumentedTablesTest {
         final String start = START + " show results/reference/fsync | part 1 -->\n";
 
         assertThat(regenerate("before\n" + start + "outdated\n" + END + "\nafter"))
-                .startsWith("before\n" + start + "```text\nfsync: ")
+                .startsWith("before\n" + start + "```text\nFizeau ")
                 .doesNotContain("outdated", "\n\n")
                 .endsWith("\n```\n" + END + "\nafter");
     }

@@ -12,9 +12,13 @@ import io.fizeau.results.StoredRuns;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
@@ -40,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the behaviour that every suite derives from its descriptor. New suites are covered automatically. */
 class EverySuiteTest {
+    private static final String TEN_TIMES_WORSE = "(9\\.\\d|10)x (slower|worse)";
     private static final SuiteDescriptor PLUG_IN = SuiteDescriptor.builder("locks", "LockBenchmark.contended", "Locks")
             .compares("lock")
             .primary(Metric.higherIsBetter("lock:fairness", "fairness", "points"))
@@ -73,12 +78,7 @@ class EverySuiteTest {
                 .singleElement()
                 .asString()
                 .contains(metric.label());
-        assertThat(summary(outcome))
-                .contains(suite.title())
-                .containsPattern("(" + Pattern.quote(metric.label())
-                        + " compared with old [^:]*: new is worse \\([^,]*, |Worse: new in "
-                        + Pattern.quote(metric.label()) + " \\()(9\\.\\d+|10\\.\\d) times");
-        assertThat(outcome.out()).containsPattern("(?m)^new .*worse$");
+        assertThat(outcome.out()).contains(suite.title()).containsPattern("(?ms)^  new .*" + TEN_TIMES_WORSE);
 
         assertThat(execute("show", run, "--fail-on-regression", "--baseline=new")
                         .status())
@@ -103,9 +103,7 @@ class EverySuiteTest {
                 "--fail-on-regression");
 
         assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
-        assertThat(summary(outcome))
-                .contains("is worse: " + metric.label())
-                .containsPattern("(9\\.\\d+|10\\.\\d) times");
+        assertThat(outcome.out()).containsPattern(Pattern.quote(metric.id()) + " .* " + TEN_TIMES_WORSE);
     }
 
     @ParameterizedTest
@@ -119,9 +117,7 @@ class EverySuiteTest {
         CliOutcome outcome = execute("show", run.write(), "--fail-on-regression");
 
         assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
-        assertThat(summary(outcome))
-                .contains("compared with a ", metric.label())
-                .containsIgnoringCase("worse");
+        assertThat(outcome.out()).contains(" vs a ").containsPattern(TEN_TIMES_WORSE);
     }
 
     @ParameterizedTest
@@ -249,7 +245,7 @@ class EverySuiteTest {
         ObjectNode failed = run.folder().manifest().withArray("forks").get(9).deepCopy();
         run.folder().manifest().withArray("forks").add(failed.put("round", 8).put("status", "FAILED"));
 
-        assertThat(checkRatios(run.write())).isEqualTo(2);
+        assertThat(checkRatios(run.write())).isEqualTo(1);
     }
 
     @Test
@@ -258,20 +254,36 @@ class EverySuiteTest {
                         .filter(file -> !file.endsWith("sweep.zip"))
                         .mapToInt(EverySuiteTest::checkRatios)
                         .sum())
-                .isGreaterThan(200);
+                .isGreaterThan(100);
     }
 
-    /** Checks the printed ratios in the summary and the full tables, and returns their number. */
+    @ParameterizedTest
+    @MethodSource("io.fizeau.results.StoredRuns#all")
+    void shouldPrintOutcomesThatAgreeWithTheirIntervals(Path run) {
+        for (boolean isGate : List.of(false, true)) {
+            for (MetricComparison comparison : RunEvaluation.of(
+                            RunReader.read(run), "", new RunChecks(List.of(), 0, isGate, false))
+                    .comparisons()) {
+                RatioEstimate interval = comparison.interval();
+                boolean excludesOne = interval.low() > 1 || interval.high() < 1;
+                if (comparison.verdict().isDifference()) {
+                    assertThat(excludesOne).as(comparison.outcomeText()).isTrue();
+                } else if (comparison.outcomeText().matches("unclear \\(.* to .*")) {
+                    assertThat(comparison.outcomeText()).matches(".* (slower|worse) to .* (faster|better)\\)");
+                }
+            }
+        }
+    }
+
+    /** Checks the printed ratios in the full tables, and returns their number. */
     private static int checkRatios(Path run) {
         RunTable table = RunTable.of(RunReader.read(run));
         int checked = 0;
-        for (boolean isShort : List.of(true, false)) {
-            for (DocumentTable each : table.document(isShort).tables()) {
-                List<String> headings =
-                        each.grid().columns().stream().map(GridColumn::heading).toList();
-                if (headings.contains("ratio") && !headings.contains("candidate")) {
-                    checked += checkRatios(table, headings, each.grid().rows());
-                }
+        for (DocumentTable each : table.document(false).tables()) {
+            List<String> headings =
+                    each.grid().columns().stream().map(GridColumn::heading).toList();
+            if (headings.contains("ratio") && !headings.contains("candidate")) {
+                checked += checkRatios(table, headings, each.grid().rows());
             }
         }
         return checked;
@@ -343,10 +355,5 @@ class EverySuiteTest {
             run.folder().manifest().set("suites", new ObjectMapper().valueToTree(List.of(suite)));
         }
         return run;
-    }
-
-    /** Returns the text before the first table, on one line. */
-    private static String summary(CliOutcome outcome) {
-        return outcome.out().substring(0, outcome.out().indexOf("\n\n")).replaceAll("\\s+", " ");
     }
 }

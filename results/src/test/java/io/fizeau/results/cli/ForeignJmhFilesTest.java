@@ -70,7 +70,7 @@ class ForeignJmhFilesTest {
         for (final List<Path> sides : List.of(List.of(both, one), List.of(one, both))) {
             assertThat(execute("compare", sides.get(0), sides.get(1))).isZero();
             assertThat(out.toString())
-                    .containsPattern("jmh.mode=avgt\n +time .* run-confounded")
+                    .containsPattern("jmh.mode=avgt +time .*run-confounded")
                     .containsPattern("one side +only in the (baseline|candidate): jmh.mode=thrpt\n");
         }
     }
@@ -85,7 +85,7 @@ class ForeignJmhFilesTest {
         execute("show", file);
         assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ").contains("\nC.one ");
         execute("compare", file, file("other.json", entry("a.p.B.one", "", FORKS), entry("a.q.B.one", "", FORKS)));
-        assertThat(out.toString()).contains("\np.B.one\n", "\nq.B.one\n");
+        assertThat(out.toString()).contains("\np.B.one ", "\nq.B.one ");
         execute("show", file, "--format", "csv");
         assertThat(out.toString()).contains(",a.p.B.one", ",a.q.B.one");
         execute("compare", file, temp.resolve("other.json"), "--format", "csv");

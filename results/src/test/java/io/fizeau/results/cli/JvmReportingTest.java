@@ -50,7 +50,7 @@ class JvmReportingTest {
     void shouldPrintJvmOptionsOtherThanTheDefaults() {
         String zgc = run("zgc", "21.0.2", "Z", "-Xms512m -Xmx512m -XX:+UseZGC");
 
-        assertThat(output(new ShowCommand(), zgc)).contains("jvm JDK 21.0.2, ZGC, -XX:+UseZGC ");
+        assertThat(output(new ShowCommand(), zgc)).contains("JDK 21.0.2, ZGC, -XX:+UseZGC, loopback");
     }
 
     private String run(String name, String version, String collector, String arguments) {

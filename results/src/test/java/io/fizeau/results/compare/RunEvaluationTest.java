@@ -9,6 +9,7 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -173,11 +174,15 @@ class RunEvaluationTest {
         transports("a", "b", "c");
         run.folder().tck(1, "FAILED", "shouldKeepOrder");
 
-        RunEvaluation evaluation = evaluate("");
+        RunEvaluation evaluation =
+                RunEvaluation.of(RunReader.read(run.write()), "", new RunChecks(List.of("p50", "p99"), 0, true, false));
 
         assertThat(evaluation.comparisons().get(0).verdict()).isEqualTo(Verdict.INVALID);
         assertThat(evaluation.comparisons().get(0).reportedRatio()).isNaN();
         assertThat(evaluation.comparisons().get(2).familySize()).isEqualTo(2);
+        assertThat(evaluate("").comparisons().get(2).familySize())
+                .as("without a gate")
+                .isEqualTo(1);
         assertThat(evaluation.gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
         assertThat(evaluation.gate().lines()).contains("Undecided: b (Round trip, 32 B): p50: the row is invalid.");
         assertThat(evaluate("b").comparisons())
@@ -228,6 +233,30 @@ class RunEvaluationTest {
                         .comparisons())
                 .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED);
+    }
+
+    @Test
+    void shouldContinueOnlyTheUnclearRowsOfASequentialRunAndTheirBaseline() {
+        run.folder().manifest().putObject("stopping").put("state", "RUNNING");
+        int[] calls = {0};
+        run.rounds(6).row(ROUND_TRIP, Map.of("transport", "baseline"), 1);
+        run.row(ROUND_TRIP, Map.of("transport", "noisy"), metric -> 1 + 0.2 * Math.sin(calls[0]++));
+        run.rounds(4).row(ROUND_TRIP, Map.of("transport", "slow"), 2);
+
+        RunEvaluation evaluation = evaluate("");
+
+        assertThat(evaluation.design()).isEqualTo(ComparisonDesign.SEQUENTIAL);
+        assertThat(new SequentialStoppingRule(0, RunChecks.DEFAULT).unresolvedRows(evaluation))
+                .extracting(RowKey::transport)
+                .containsExactlyInAnyOrder("baseline", "noisy");
+        assertThat(evaluation.comparisons())
+                .filteredOn(comparison -> comparison.row().transport().equals("slow"))
+                .extracting(MetricComparison::verdict)
+                .containsOnly(Verdict.WORSE);
+        assertThat(evaluate("slow").comparisons())
+                .filteredOn(comparison -> comparison.row().transport().equals("baseline"))
+                .extracting(MetricComparison::verdict)
+                .containsOnly(Verdict.BETTER);
     }
 
     private static SuiteDescriptor suite(String benchmark) {

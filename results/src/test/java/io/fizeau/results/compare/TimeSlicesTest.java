@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.table.RunTable;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +42,8 @@ class TimeSlicesTest {
 
         assertThat(p50.reportedRatio()).isCloseTo(1.02, withinPercentage(0.3));
         assertThat(p50.ratio().halfWidth()).isLessThan(0.005);
-        assertThat(RunResults.read(run).summaryText()).contains("Time-sliced: roundtrip");
+        assertThat(OutputFormat.TEXT.render(RunTable.of(RunReader.read(run)), false))
+                .contains("Time-sliced: roundtrip");
     }
 
     @Test

@@ -51,7 +51,7 @@ class ReferenceReportsTest {
                         .filter(comparison -> comparison.verdict().isTested())
                         .forEach(comparison -> assertThat(firstSection)
                                 .contains(comparison.ratioText() + " (" + comparison.intervalText() + ") "
-                                        + comparison.verdict().label())));
+                                        + comparison.verdictText())));
     }
 
     @ParameterizedTest

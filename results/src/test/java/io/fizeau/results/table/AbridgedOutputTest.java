@@ -21,23 +21,25 @@ class AbridgedOutputTest {
     private Path temp;
 
     @Test
-    void shouldSummariseEachScenarioInOneSentence() {
-        assertThat(abridgedText(rounds(6)))
-                .contains("Round trip, 32 B: p50 compared with tcp-nio (8.02 us): udp is worse (12.0 us, 50 % higher);"
-                        + " shm is better (201 ns, 39.9 times lower); uds is equivalent (8.03 us).");
+    void shouldListTheBestRowFirstWithItsOutcome() {
+        assertThat(abridgedText(rounds(6))).contains("""
+                        Round trip, 32 B      p50      p99  p50 vs tcp-nio (95% CI)
+                          shm              201 ns   603 ns  40x faster (40-40)
+                          tcp-nio         8.02 us  24.1 us  baseline
+                          uds             8.03 us  24.1 us  same (within 3%)
+                          udp             12.0 us  36.1 us  1.5x slower (1.5-1.5)
+                        """);
     }
 
     @Test
     void shouldReportRoundsNeededForVerdict() {
-        assertThat(abridgedText(rounds(2)))
-                .contains(
-                        "no verdict for shm (201 ns), udp (12.0 us), uds (8.01 us), because a verdict needs 4 rounds.");
+        assertThat(abridgedText(rounds(2))).contains("unclear (needs 4 rounds)");
     }
 
     @Test
     void shouldReportInvalidBaseline() {
         assertThat(abridgedText(rounds(6).tck(0, "FAILED", "shouldKeepOrder")))
-                .contains("compared with tcp-nio (invalid)", "because the baseline is invalid.")
+                .containsPattern("shm .* invalid baseline")
                 .contains("tcp-nio: conformance tests failed: shouldKeepOrder");
     }
 
@@ -69,10 +71,12 @@ class AbridgedOutputTest {
 
     @Test
     void shouldShowDriverModeOfClientAndServer() {
-        assertThat(abridgedText(rounds(1)
-                        .note("clientDriver", "invoker")
-                        .note("serverDriver", "dedicated")
-                        .note("serverDriverUnpinned", "1")))
+        assertThat(text(
+                        rounds(1)
+                                .note("clientDriver", "invoker")
+                                .note("serverDriver", "dedicated")
+                                .note("serverDriverUnpinned", "1"),
+                        false))
                 .contains("uds: client invoker, server dedicated (threads not pinned)");
     }
 
@@ -109,10 +113,10 @@ class AbridgedOutputTest {
         }
 
         assertThat(abridgedText(run.folder()))
-                .contains("Round trip, 32 B, link delay=20ms: p50 compared with g1")
+                .containsPattern("Round trip, 32 B, link delay=20ms .* p50 vs g1")
                 .contains("g1: G1, -XX:+UseG1GC z: ZGC (client) and G1 (server), -XX:+UseZGC\n")
                 .contains("Client and server use different JVMs in z: ZGC and G1.")
-                .containsPattern("z .* 700 ns/800 ns ");
+                .containsPattern("z .* 1.50 us ");
     }
 
     private RunFolderBuilder rounds(final int rounds) {
@@ -131,10 +135,14 @@ class AbridgedOutputTest {
         return run;
     }
 
-    /** Returns the abridged output with wrapped lines rejoined. */
     private static String abridgedText(final RunFolderBuilder run) {
+        return text(run, true);
+    }
+
+    /** Returns the output with wrapped lines rejoined. */
+    private static String text(final RunFolderBuilder run, final boolean isAbridged) {
         return OutputFormat.TEXT
-                .render(RunTable.of(RunReader.read(run.write())), true)
+                .render(RunTable.of(RunReader.read(run.write())), isAbridged)
                 .replaceAll("\n {10}", " ");
     }
 }

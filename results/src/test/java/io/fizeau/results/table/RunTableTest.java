@@ -26,7 +26,7 @@ class RunTableTest {
                 RunTable.of(RunReader.read(fourTransports(6).write())), true);
         assertThat(text.lines().count()).isLessThanOrEqualTo(30);
         assertThat(text.lines()).allMatch(line -> line.length() <= 100);
-        assertThat(text).containsPattern("tcp-blocking +blocking +41.0 us .* worse");
+        assertThat(text).containsPattern("tcp-blocking +41.0 us .* 4.9x slower");
     }
 
     @Test

@@ -62,7 +62,7 @@ class InvariantsTest {
                 .closed(3, "udp", 100)
                 .rounds(6, 6)
                 .write());
-        assertThat(RunTable.of(run).document(true).title()).endsWith(", 2 rounds");
+        assertThat(RunTable.of(run).document(false).title()).endsWith(", 2 rounds");
     }
 
     @ParameterizedTest

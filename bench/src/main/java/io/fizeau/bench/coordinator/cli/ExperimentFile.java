@@ -356,6 +356,12 @@ final class ExperimentFile {
         return node == null ? List.of() : texts(key, node, separator);
     }
 
+    /** Returns the value of a key that is true or false; false if it is absent. */
+    boolean flag(final Map<String, Node> entries, final String key) {
+        final Node node = entries.get(key);
+        return node != null && (Boolean) convert(key, node, text(key, node), boolean.class);
+    }
+
     private List<String> texts(final String key, final Node node, final String separator) {
         return (node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node))
                 .stream()

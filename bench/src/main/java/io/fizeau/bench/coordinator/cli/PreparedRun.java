@@ -479,12 +479,14 @@ final class PreparedRun {
         Optional<RunResults> results = Optional.empty();
         try {
             final RunResults runResults = RunResults.read(folder);
-            out.println(runResults.summaryText());
+            out.print(runResults.summaryText());
             results = Optional.of(runResults);
         } catch (final ResultsException e) {
             out.println(e.getMessage());
         }
-        out.println(outcome.notice() + "Run folder: " + folder);
+        if (results.isEmpty() || !outcome.isComplete()) {
+            out.println(outcome.notice() + "Run folder: " + folder);
+        }
         if (Files.isDirectory(folder.resolve(RunFolder.CAPTURE_DIRECTORY))) {
             out.println("Packet captures: " + folder.resolve(RunFolder.CAPTURE_DIRECTORY));
         }

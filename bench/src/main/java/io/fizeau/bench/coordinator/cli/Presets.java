@@ -32,10 +32,12 @@ final class Presets implements Iterable<String> {
     private static final String CUSTOM = "custom";
     private static final String SUITES = "suites";
     private static final String IMPAIRED_SUITES = "impairedSuites";
+    private static final String SEQUENTIAL = "sequential";
     private static final String TIME_LIMIT = "timeLimit";
 
     private static final List<String> KEYS = Stream.concat(
-                    Stream.of(SUITES, IMPAIRED_SUITES, TIME_LIMIT, SuiteSettings.PER_SUITE), SettingsYaml.KEYS.stream())
+                    Stream.of(SUITES, IMPAIRED_SUITES, SEQUENTIAL, TIME_LIMIT, SuiteSettings.PER_SUITE),
+                    SettingsYaml.KEYS.stream())
             .toList();
 
     @Override
@@ -70,7 +72,8 @@ final class Presets implements Iterable<String> {
                         addition, "", addition.entries(addition.root(), "", List.of(SuiteSettings.PER_SUITE))));
             }
         }
-        return new Preset(name, preset.suites(), preset.impairedSuites(), preset.timeLimit(), settings);
+        return new Preset(
+                name, preset.suites(), preset.impairedSuites(), preset.isSequential(), preset.timeLimit(), settings);
     }
 
     /** Reads a user's preset from a mapping. */
@@ -88,6 +91,7 @@ final class Presets implements Iterable<String> {
                 name,
                 file.texts(fields, SUITES, ","),
                 file.texts(fields, IMPAIRED_SUITES, ","),
+                file.flag(fields, SEQUENTIAL),
                 timeLimit == null ? Duration.ZERO : file.parse(TIME_LIMIT, timeLimit, OptionValues::parseTimeLimit),
                 settings);
     }
@@ -100,6 +104,7 @@ final class Presets implements Iterable<String> {
         final Map<String, Object> keys = new LinkedHashMap<>();
         keys.put(SUITES, preset.suites());
         keys.put(IMPAIRED_SUITES, preset.impairedSuites());
+        keys.put(SEQUENTIAL, preset.isSequential() ? true : "");
         keys.put(
                 TIME_LIMIT,
                 preset.timeLimit().isZero() ? "" : preset.timeLimit().toSeconds() + "s");

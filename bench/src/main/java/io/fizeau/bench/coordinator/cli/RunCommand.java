@@ -177,14 +177,15 @@ final class RunCommand extends MeasuringCommand {
         if (!buildCommand.isEmpty()) {
             throw new ExperimentException("buildCommand", "--build-command has no effect without a JAR");
         }
-        selectStopping(variants.all().get(0).isNamed(), options.slurmParts != null);
+        final boolean needsVerdict = variants.all().get(0).isNamed() || preset().isSequential();
+        selectStopping(needsVerdict, options.slurmParts != null);
         needsUnslicedTail = needsUnslicedTail(variants.all());
         if (suites.isEmpty()) {
             suites = variants.pluginSuites();
         }
         // The process that runs a Slurm part cannot tell that it belongs to a Slurm job, and would use sequential
         // stopping unless the number of rounds is fixed.
-        if (!hasRounds() && options.slurmParts != null && variants.all().get(0).isNamed()) {
+        if (!hasRounds() && options.slurmParts != null && needsVerdict) {
             rounds = preset().rounds();
         }
         return experiment(
@@ -204,9 +205,10 @@ final class RunCommand extends MeasuringCommand {
     /**
      * Decides between fixed rounds and sequential stopping, and rejects the options of the other.
      *
+     * @param needsVerdict whether the run is sequential by default.
      * @param isReplicated whether each Slurm part runs all rows, so that none can judge a comparison.
      */
-    private void selectStopping(final boolean hasVariants, final boolean isReplicated) {
+    private void selectStopping(final boolean needsVerdict, final boolean isReplicated) {
         if (rounds != null && rounds < 1) {
             throw new ExperimentException("rounds", "--rounds " + rounds + " must be at least 1");
         }
@@ -220,11 +222,11 @@ final class RunCommand extends MeasuringCommand {
                     "precision",
                     "--precision cannot be combined with --slurm, whose parts are independent: use --rounds");
         }
-        usesSequentialStopping = !hasRounds() && !isReplicated && (!precision.isEmpty() || hasVariants);
+        usesSequentialStopping = !hasRounds() && !isReplicated && (!precision.isEmpty() || needsVerdict);
         if (!usesSequentialStopping && !timeLimit.isEmpty()) {
             throw new ExperimentException(
                     "timeLimit",
-                    "--time-limit needs --against, variants or --precision, and cannot be combined with --rounds or"
+                    "--time-limit needs --against, variants, --precision or a sequential preset, and cannot be combined with --rounds or"
                             + " --slurm");
         }
     }

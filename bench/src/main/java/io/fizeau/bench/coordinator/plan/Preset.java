@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * @param name the name in the plan and in the manifest.
  * @param suites the suites of a run that selects none.
  * @param impairedSuites the suites of a run that selects an impairment but no suite; empty to use {@code suites}.
+ * @param isSequential whether a run of transports goes on until it has its verdicts, as a run of variants always does.
  * @param timeLimit the time limit of a sequential run; zero if the preset sets none.
  * @param settings the default settings; a later element overrides an earlier one.
  */
@@ -17,6 +18,7 @@ public record Preset(
         String name,
         List<String> suites,
         List<String> impairedSuites,
+        boolean isSequential,
         Duration timeLimit,
         List<SuiteSettings> settings) {
     /** Copies the lists. */
@@ -32,6 +34,7 @@ public record Preset(
                 name,
                 suites.isEmpty() ? base.suites : suites,
                 impairedSuites.isEmpty() ? base.impairedSuites : impairedSuites,
+                isSequential,
                 timeLimit.isZero() ? base.timeLimit : timeLimit,
                 Stream.concat(base.settings.stream(), settings.stream()).toList());
     }

@@ -6,7 +6,6 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.metric.MetricValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
@@ -15,24 +14,23 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A progress display that redraws a table in place, followed by the current activity and the remaining time. A daemon
+ * A progress display that redraws one line with the current activity and the remaining time. A daemon
  * thread refreshes the display once a second, which adds negligible load to a running fork. All state is guarded by
  * {@code this}.
  */
 public final class LiveProgress implements ProgressListener {
-    private static final String CURSOR_UP = "\033[%dA\r";
-    private static final String CLEAR_LINE = "\033[K";
-    private static final String CLEAR_BELOW = "\033[J";
+
+    private static final String CLEAR_LINE = "\r\033[K";
 
     private final Terminal terminal;
-    private final InterimTable table;
+
     private final EtaEstimator eta;
     private final ScheduledExecutorService scheduler;
     private final ScheduledFuture<?> refreshTask;
     private int rounds;
-    private List<String> estimates = List.of();
+
     private String activity = "";
-    private int drawnLineCount;
+
     private boolean isMeasuring;
     private boolean isClosed;
 
@@ -43,7 +41,7 @@ public final class LiveProgress implements ProgressListener {
      */
     public LiveProgress(final Terminal terminal, final Schedule schedule) {
         this.terminal = terminal;
-        this.table = new InterimTable(schedule.rows());
+
         this.eta = new EtaEstimator(schedule, System::nanoTime);
         this.rounds = schedule.rounds();
         this.scheduler = Executors.newSingleThreadScheduledExecutor(task -> PinnedThreads.newDaemon("progress", task));
@@ -87,8 +85,7 @@ public final class LiveProgress implements ProgressListener {
 
     @Override
     public synchronized void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {
-        erase();
-        this.estimates = estimates;
+
         this.rounds = rounds;
         eta.updateTotalForks(totalForks);
         draw();
@@ -97,20 +94,15 @@ public final class LiveProgress implements ProgressListener {
     @Override
     public synchronized void onResult(final PlannedRow row, final MetricValue value) {
         eta.onForkEnd();
-        table.add(row, value);
+
         draw();
     }
 
     @Override
     public synchronized void onFailure(final PlannedRow row, final String reason) {
         eta.onForkEnd();
-        table.addFailure(row);
-        onMessage("FAILED  " + row + ": " + reason);
-    }
 
-    @Override
-    public synchronized void onRoundEnd(final int round) {
-        draw();
+        onMessage("FAILED  " + row + ": " + reason);
     }
 
     @Override
@@ -124,20 +116,9 @@ public final class LiveProgress implements ProgressListener {
     }
 
     private synchronized void draw() {
-        if (isClosed) {
-            return;
+        if (!isClosed) {
+            terminal.out().print(CLEAR_LINE + terminal.truncate(status()));
         }
-        final List<String> lines = new ArrayList<>(table.lines());
-        lines.addAll(estimates);
-        lines.add(status());
-        final StringBuilder text = new StringBuilder();
-        if (drawnLineCount > 0) {
-            text.append(String.format(Locale.ROOT, CURSOR_UP, drawnLineCount));
-        }
-        lines.forEach(
-                line -> text.append(terminal.truncate(line)).append(CLEAR_LINE).append('\n'));
-        drawnLineCount = lines.size();
-        terminal.out().print(text);
     }
 
     private String status() {
@@ -149,9 +130,6 @@ public final class LiveProgress implements ProgressListener {
     }
 
     private void erase() {
-        if (drawnLineCount > 0) {
-            terminal.out().print(String.format(Locale.ROOT, CURSOR_UP, drawnLineCount) + CLEAR_BELOW);
-            drawnLineCount = 0;
-        }
+        terminal.out().print(CLEAR_LINE);
     }
 }

@@ -8,10 +8,10 @@ import io.fizeau.bench.engine.Schedule;
 public final class ProgressListeners {
     private ProgressListeners() {}
 
-    /** Returns a live display for an interactive terminal, and append-only output otherwise. */
+    /** Returns a display on standard error: one line that is redrawn on a terminal, and otherwise a line per fork. */
     public static ProgressListener create(final Terminal terminal, final Schedule schedule) {
         return terminal.isInteractive()
-                ? new LiveProgress(terminal, schedule)
-                : new PlainProgress(terminal.out(), schedule, System::nanoTime);
+                ? new LiveProgress(new Terminal(System.err, true, terminal.columns()), schedule)
+                : new PlainProgress(System.err, schedule, System::nanoTime);
     }
 }

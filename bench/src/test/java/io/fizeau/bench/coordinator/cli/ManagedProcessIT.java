@@ -77,7 +77,8 @@ class ManagedProcessIT {
                         RunningProcess.start(command, HostPort.loopback(), Thread::new, line -> {}, error -> {});
                 FizeauProcess fizeau = run("echo", "--server " + server.address() + " --suites roundtrip")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-            assertThat(fizeau.out()).contains("PASSED").doesNotContain("invalid");
+            assertThat(fizeau.err()).contains("PASSED").doesNotContain("once per build");
+            assertThat(fizeau.out()).doesNotContain("invalid");
         }
     }
 
@@ -86,6 +87,7 @@ class ManagedProcessIT {
     @CsvSource({
         "roundtrip, corrupt, corrupts messages",
         "roundtrip, repeat, no response within",
+        "roundtrip, duplicate, were duplicates",
         "roundtrip, drop, no response within",
         "roundtrip, exit, out of memory",
         "openloop, corrupt, corrupt",
@@ -95,7 +97,7 @@ class ManagedProcessIT {
             throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run(spec(server(0, fault)), "--skip-tck --suites " + suite)) {
             assertThat(fizeau.exitStatus()).isNotZero();
-            assertThat(fizeau.out()).contains(error);
+            assertThat(fizeau.out() + fizeau.err()).contains(error);
         }
     }
 

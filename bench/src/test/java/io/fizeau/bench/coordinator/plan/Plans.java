@@ -11,6 +11,7 @@ public final class Plans {
             "test",
             List.of("roundtrip", "openloop", "throughput"),
             List.of(),
+            false,
             Duration.ofMinutes(1),
             List.of(new SuiteSettings("", List.of(), List.of(), List.of(), List.of(), 6, Duration.ZERO, List.of())));
 

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProgressListenerTest {
@@ -45,36 +44,7 @@ class ProgressListenerTest {
         assertThat(text())
                 .contains("[1/6, round 1/3, 24 s left] tcp-nio closed 32 B ... 8.12 us (p50)")
                 .contains("[2/6, round 1/3, 20 s left] aeron-udp closed 32 B ... FAILED: the wire is cut")
-                .containsPattern("tcp-nio +8.12 us \\(1\\)")
-                .containsPattern("aeron-udp +FAILED !1")
                 .doesNotContain("\033");
-    }
-
-    @Test
-    void shouldShowTheGeometricMeanOfTheForksSoFar() {
-        InterimTable table = new InterimTable(PLAN.rows());
-        table.add(TCP, MetricValue.of(Metrics.P50, 9_000));
-        table.add(TCP, MetricValue.of(Metrics.P50, 7_000));
-        table.add(TCP, MetricValue.of(Metrics.P50, 8_500));
-        table.addFailure(TCP);
-
-        assertThat(table.lines()).hasSize(3);
-        assertThat(table.lines().get(1)).startsWith("tcp-nio").endsWith("8.12 us (3 !1)");
-        assertThat(table.lines().get(2)).startsWith("aeron-udp").endsWith("...");
-    }
-
-    @Test
-    void shouldShowEachVariantInItsOwnLine() {
-        List<PlannedRow> rows = Stream.of("base", "candidate")
-                .map(name ->
-                        TransportRows.of("a.B.closed", Map.of("transport", "tcp-nio", "variant", name), "closed", 3))
-                .toList();
-        InterimTable table = new InterimTable(rows);
-        table.add(rows.get(1), MetricValue.of(Metrics.P50, 9_000));
-
-        assertThat(table.lines()).hasSize(3);
-        assertThat(table.lines().get(1)).startsWith("tcp-nio [base] ").endsWith("...");
-        assertThat(table.lines().get(2)).startsWith("tcp-nio [candidate] ").endsWith("9.00 us (1)");
     }
 
     @Test
@@ -85,11 +55,11 @@ class ProgressListenerTest {
             progress.onMessage("a note that stays");
         }
 
-        assertThat(text()).contains("\033[4A").contains("8.12 us").contains("a note that stays\n");
+        assertThat(text()).contains("tcp-nio").contains("a note that stays\n").containsOnlyOnce("\n");
         assertThat(text().lines())
                 .allSatisfy(line ->
                         assertThat(line.replaceAll("\033\\[\\d*[A-Z]|\r", "")).hasSizeLessThan(60));
-        assertThat(text()).endsWith("\033[J");
+        assertThat(text()).endsWith("\033[K");
     }
 
     @Test

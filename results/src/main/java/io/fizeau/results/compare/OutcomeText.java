@@ -1,0 +1,93 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Locale;
+import java.util.Set;
+
+/** Puts a comparison into words, such as {@code 7% slower (2-13%)} or {@code 37x faster (34-40)}. Stateless. */
+final class OutcomeText {
+    /** The factor from which a change is a multiple instead of a percentage of the baseline. */
+    private static final double MIN_FACTOR = 1.5;
+
+    private static final double MAX_FACTOR = 1_000;
+    private static final Set<String> SPEED_UNITS = Set.of("ns", "us", "ms", "s", "ns/op", "1/s", "MB/s", "Mbit/s");
+
+    private OutcomeText() {}
+
+    /** Returns the verdict with the change and its confidence interval. */
+    static String of(final MetricComparison comparison) {
+        final Metric metric = comparison.metric();
+        final RatioEstimate interval = comparison.interval();
+        return switch (comparison.verdict()) {
+            case BETTER, WORSE -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
+            case EQUIVALENT -> "same (within " + percent(metric.threshold()) + "%)";
+            case INCONCLUSIVE -> {
+                if (interval.low() > 1 || interval.high() < 1 || interval.isWithin(metric.threshold())) {
+                    yield "unclear (a value is uncertain)";
+                }
+                final boolean isLowerBetter = metric.better() == MetricDirection.LOWER;
+                yield "unclear (" + change(metric, isLowerBetter ? interval.high() : interval.low()) + " to "
+                        + change(metric, isLowerBetter ? interval.low() : interval.high()) + ')';
+            }
+            case TOO_FEW_ROUNDS -> "unclear (needs " + Verdict.MIN_ROUNDS + " rounds)";
+            default ->
+                comparison.reportedRatio() > 0 && metric.better() != MetricDirection.NEITHER
+                        ? "unclear (" + comparison.verdict().label() + "; ratio " + comparison.ratioText() + ')'
+                        : comparison.verdict().label();
+        };
+    }
+
+    /** Returns a ratio in words, without its interval. */
+    static String change(final Metric metric, final double ratio) {
+        final String amount = factor(ratio) >= MIN_FACTOR ? multiple(factor(ratio)) + 'x' : percent(ratio - 1) + '%';
+        return amount + ' ' + word(metric, (ratio < 1) == (metric.better() == MetricDirection.LOWER));
+    }
+
+    /** Returns "faster" or "slower" for a time or a rate, and otherwise "better" or "worse". */
+    static String word(final Metric metric, final boolean isBetter) {
+        if (metric.kind() != MetricKind.COST && SPEED_UNITS.contains(metric.unit())) {
+            return isBetter ? "faster" : "slower";
+        }
+        return isBetter ? "better" : "worse";
+    }
+
+    /** Formats an interval that excludes 1, in the form that its estimate has. */
+    private static String range(final RatioEstimate interval) {
+        final double near = interval.ratio() < 1 ? interval.high() : interval.low();
+        final double far = interval.ratio() < 1 ? interval.low() : interval.high();
+        return factor(interval.ratio()) >= MIN_FACTOR
+                ? multiple(factor(near)) + '-' + multiple(factor(far))
+                : percent(near - 1) + '-' + percent(far - 1) + '%';
+    }
+
+    private static double factor(final double ratio) {
+        return Math.max(ratio, 1 / ratio);
+    }
+
+    /** Uses two significant digits, or more where these would round to 1 and so contradict the verdict. */
+    private static String multiple(final double factor) {
+        if (factor >= MAX_FACTOR) {
+            return factor > MAX_FACTOR * MAX_FACTOR ? ">1000000" : twoDigits(factor);
+        }
+        return factor < 1.1
+                ? String.format(Locale.ROOT, "%.2f", Math.max(1.01, factor))
+                : String.format(Locale.ROOT, factor < 9.95 ? "%.1f" : "%.0f", factor);
+    }
+
+    /** Formats the magnitude of a fraction. It never rounds to 0, which would contradict the verdict. */
+    private static String percent(final double fraction) {
+        final double percent = Math.abs(fraction) * 100;
+        return percent < 0.95
+                ? String.format(Locale.ROOT, "%.1f", Math.max(0.1, percent))
+                : String.format(Locale.ROOT, "%.0f", percent);
+    }
+
+    private static String twoDigits(final double value) {
+        return BigDecimal.valueOf(value).round(new MathContext(2)).toPlainString();
+    }
+}

@@ -1,0 +1,280 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.Highlight;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The default table of one suite: the best row first, with its main values and its outcome in words. Not thread-safe. */
+final class OutcomeTable {
+    private static final String INDENT = "  ";
+    private static final String SEPARATOR = "; ";
+    private static final int BYTES_PER_KIB = 1024;
+
+    private final RunEvaluation evaluation;
+    private final List<Scenario> scenarios;
+    private final SuiteDescriptor suite;
+    private final List<ScenarioMember> members;
+    private final Map<String, String> sharedQualifiers;
+    private final Map<GridColumn, Function<ScenarioMember, String>> columns = new LinkedHashMap<>();
+
+    OutcomeTable(final RunEvaluation evaluation, final List<Scenario> scenarios) {
+        this.evaluation = evaluation;
+        this.scenarios = scenarios;
+        this.suite = scenarios.get(0).suite();
+        this.members = scenarios.stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .toList();
+        this.sharedQualifiers = sharedQualifiers();
+    }
+
+    DocumentTable table() {
+        for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
+            addColumn(
+                    column.heading(),
+                    column.equals(SuiteColumn.CPU)
+                            ? this::cpuTime
+                            : member -> SuiteTable.text(evaluation, member, column));
+        }
+        final boolean hasOutcomes =
+                members.stream().anyMatch(member -> !outcome(member).isEmpty());
+        if (hasOutcomes || columns.isEmpty()) {
+            columns.put(GridColumn.left(outcomeHeading()), this::outcome);
+        }
+        if (grid(title(), false).width() <= Document.NARROW_WIDTH) {
+            return new DocumentTable(grid(title(), false));
+        }
+        return new DocumentTable(title(), grid("", grid("", false).width() > Document.NARROW_WIDTH), List.of());
+    }
+
+    /** Returns the table; if {@code isNarrow}, each further metric in which a row differs gets its own line. */
+    private Grid grid(final String firstHeading, final boolean isNarrow) {
+        final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.keySet().stream())
+                .toArray(GridColumn[]::new));
+        for (final Scenario scenario : scenarios) {
+            if (scenarios.size() > 1) {
+                grid.addHeading(distinctLabel(scenario));
+            }
+            for (final ScenarioMember member : bestFirst(scenario)) {
+                final List<String> cells = new ArrayList<>(List.of(INDENT + name(member)));
+                columns.values().forEach(cell -> cells.add(cell.apply(member)));
+                final int last = cells.size() - 1;
+                for (final String part :
+                        isNarrow ? List.of(cells.get(last).split(SEPARATOR, -1)) : List.of(cells.get(last))) {
+                    cells.set(last, part);
+                    grid.add(List.copyOf(cells), highlight(member));
+                    Collections.fill(cells, "");
+                }
+            }
+        }
+        return grid;
+    }
+
+    /** Returns a sentence for each row that is better than its baseline in some scenarios, and worse in others. */
+    List<String> reversals() {
+        final Map<String, List<MetricComparison>> differencesByName = new LinkedHashMap<>();
+        for (final ScenarioMember member : members) {
+            leadComparison(member)
+                    .filter(comparison -> comparison.verdict().isDifference())
+                    .ifPresent(comparison -> differencesByName
+                            .computeIfAbsent(name(member), any -> new ArrayList<>())
+                            .add(comparison));
+        }
+        final List<String> sentences = new ArrayList<>();
+        differencesByName.forEach((name, differences) -> {
+            differences.sort(Comparator.comparingDouble(MetricComparison::logRegression));
+            final MetricComparison best = differences.get(0);
+            final MetricComparison worst = differences.get(differences.size() - 1);
+            if (best.verdict() != worst.verdict()) {
+                sentences.add(suite.title() + ": " + name + " is " + describe(worst) + ", but " + describe(best) + '.');
+            }
+        });
+        return sentences;
+    }
+
+    private String describe(final MetricComparison comparison) {
+        return comparison.changeInWords() + " with " + distinctLabel(evaluation.scenario(comparison.row()));
+    }
+
+    /** Returns the suite and all that its scenarios share. */
+    private String title() {
+        final List<String> parts = new ArrayList<>(List.of(suite.title()));
+        scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
+        sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
+        return Document.joinNonEmpty(" ", Document.joinNonEmpty(", ", parts.toArray(String[]::new)), batching());
+    }
+
+    private boolean isShared(final String label) {
+        return scenarios.stream()
+                        .map(scenario -> scenario.labels().getOrDefault(label, ""))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    private String distinctLabel(final Scenario scenario) {
+        return scenario.labels().entrySet().stream()
+                .filter(label -> !isShared(label.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Says that messages are batched, unless that depends on the scenario, whose label then says it. */
+    private String batching() {
+        final boolean isAlwaysBatched = scenarios.stream()
+                .allMatch(scenario -> scenario.members().stream()
+                        .anyMatch(member ->
+                                evaluation.value(member, Metrics.BATCH_SIZE).isPresent()));
+        if (!isAlwaysBatched) {
+            return "";
+        }
+        final double[] sizes = members.stream()
+                .mapToDouble(
+                        member -> evaluation.value(member, Metrics.BATCH_SIZE).value())
+                .filter(Double::isFinite)
+                .distinct()
+                .toArray();
+        if (sizes.length != 1) {
+            return "in batches";
+        }
+        final long bytes = Math.round(sizes[0]);
+        return "in batches of " + (bytes % BYTES_PER_KIB == 0 ? bytes / BYTES_PER_KIB + " KiB" : bytes + " B");
+    }
+
+    /** Returns the qualifiers, such as TCP's congestion control, if no two rows of a scenario differ in them alone. */
+    private Map<String, String> sharedQualifiers() {
+        final Map<String, String> qualifiers = new LinkedHashMap<>();
+        for (final String name : suite.effectParameters().isEmpty() ? suite.qualifiers() : List.<String>of()) {
+            final List<String> values = members.stream()
+                    .filter(member -> !member.name().equals(comparedValue(member)))
+                    .map(member -> member.key().param(name))
+                    .distinct()
+                    .toList();
+            if (values.size() != 1) {
+                return Map.of();
+            }
+            qualifiers.put(name, values.get(0));
+        }
+        return qualifiers;
+    }
+
+    private String comparedValue(final ScenarioMember member) {
+        return member.key().param(evaluation.scenario(member.key()).comparedParameter());
+    }
+
+    private String name(final ScenarioMember member) {
+        return sharedQualifiers.isEmpty() || comparedValue(member).isEmpty() ? member.name() : comparedValue(member);
+    }
+
+    private void addColumn(final String heading, final Function<ScenarioMember, String> cell) {
+        if (members.stream().map(cell).anyMatch(text -> !text.equals(NumberFormats.NONE))) {
+            columns.put(GridColumn.right(heading), cell);
+        }
+    }
+
+    /** Returns the CPU time of client and server together. A server that is not Fizeau's has none. */
+    private String cpuTime(final ScenarioMember member) {
+        final MetricValue client = evaluation.value(member, Metrics.CLIENT_CPU);
+        final MetricValue server = evaluation.value(member, Metrics.SERVER_CPU);
+        if (client.isPresent() && server.isPresent()) {
+            return NumberFormats.duration(client.value() + server.value());
+        }
+        if (client.isPresent() || server.isPresent()) {
+            return client.isPresent() ? "client " + client.text() : "server " + server.text();
+        }
+        return NumberFormats.NONE;
+    }
+
+    private List<ScenarioMember> bestFirst(final Scenario scenario) {
+        if (scenario.baselines().size() != 1) {
+            return scenario.members(); // each row stays next to its own baseline
+        }
+        final Metric metric = evaluation.leadMetric(scenario);
+        final double sign = metric.better() == MetricDirection.HIGHER ? -1 : 1;
+        return scenario.members().stream()
+                .sorted(Comparator.comparing((ScenarioMember member) ->
+                                !evaluation.validity(member).isValid())
+                        .thenComparingDouble(member ->
+                                sign * evaluation.value(member, metric).value()))
+                .toList();
+    }
+
+    private String outcomeHeading() {
+        final List<String> baselines = baselineNames();
+        if (baselines.isEmpty()) {
+            return "";
+        }
+        final boolean hasOneMetric = suite.primaryMetrics().size() == 1
+                && leadMetrics()
+                        .equals(suite.primaryMetrics().stream()
+                                .map(Metric::label)
+                                .toList());
+        return (hasOneMetric || leadMetrics().size() > 1 ? "" : leadMetrics().get(0) + ' ') + "vs "
+                + (baselines.size() == 1 ? baselines.get(0) : "baseline") + " ("
+                + evaluation.design().intervalHeading() + ')';
+    }
+
+    private List<String> baselineNames() {
+        return scenarios.stream()
+                .flatMap(scenario -> scenario.baselines().stream())
+                .map(this::name)
+                .distinct()
+                .toList();
+    }
+
+    private List<String> leadMetrics() {
+        return scenarios.stream()
+                .map(scenario -> evaluation.leadMetric(scenario).label())
+                .distinct()
+                .toList();
+    }
+
+    private String outcome(final ScenarioMember member) {
+        final Optional<MetricComparison> lead = leadComparison(member);
+        if (!evaluation.validity(member).isValid() || lead.isEmpty()) {
+            return SuiteTable.verdict(evaluation, member);
+        }
+        final Scenario scenario = evaluation.scenario(member.key());
+        return (leadMetrics().size() > 1 ? lead.get().metric().label() + ' ' : "")
+                + lead.get().outcomeText()
+                + (scenario.baselines().size() > 1
+                        ? " vs " + name(scenario.member(lead.get().baseline()))
+                        : "")
+                + evaluation.comparisons(member).stream()
+                        .filter(other -> other.verdict().isDifference() && !RunSummary.isRedundant(other, lead.get()))
+                        .map(other -> SEPARATOR + other.metric().label() + ' ' + other.changeInWords())
+                        .collect(Collectors.joining());
+    }
+
+    private Highlight highlight(final ScenarioMember member) {
+        return evaluation.validity(member).isValid()
+                ? leadComparison(member).map(MetricComparison::highlight).orElse(Highlight.NONE)
+                : Highlight.BAD;
+    }
+
+    private Optional<MetricComparison> leadComparison(final ScenarioMember member) {
+        return evaluation.comparison(member, evaluation.leadMetric(evaluation.scenario(member.key())));
+    }
+}
