@@ -222,7 +222,7 @@
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>io.fizeau.bench.jmh.BenchmarksMain</mainClass>
+              <mainClass>io.fizeau.bench.coordinator.plain.BenchmarksMain</mainClass>
               <manifestEntries>
                 <Multi-Release>true</Multi-Release>
                 <!-- These apply to `java -jar`. JMH forks take their options from the benchmarks. -->

@@ -1,6 +1,7 @@
 package io.fizeau.bench.suite;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Provides the suites of a study or a plug-in. Loaded by {@code ServiceLoader}, so it needs a no-argument constructor.
@@ -12,4 +13,12 @@ public interface SuiteProvider {
 
     /** Returns the suites in display order. */
     List<Suite> suites();
+
+    /**
+     * Returns what each suite measures, by label, in at most 85 characters. {@code java -jar benchmarks.jar -l} lists
+     * only the suites that have a summary, so a suite that measures the harness itself has none.
+     */
+    default Map<String, String> summaries() {
+        return Map.of();
+    }
 }

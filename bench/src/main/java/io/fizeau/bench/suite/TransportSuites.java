@@ -125,6 +125,21 @@ public final class TransportSuites implements SuiteProvider {
     TransportSuites() {}
 
     @Override
+    public Map<String, String> summaries() {
+        return Map.of(
+                "roundtrip", "round-trip time with one message in flight",
+                "batch", "mean round-trip time, for transports that are too fast to time each message",
+                "openloop", "latency at a fixed rate, free of coordinated omission",
+                "throughput", "one-way messages per second",
+                "security", "latency and throughput with TLS, encryption or checksums",
+                "recovery", "time to recover one lost packet",
+                "losses", "latency under random packet loss",
+                "goodput", "payload bits per second under packet loss",
+                "competing", "goodput that is left for a TCP flow on the same bottleneck",
+                "blackout", "time until delivery resumes after an outage");
+    }
+
+    @Override
     public List<Suite> suites() {
         return List.of(
                 ROUND_TRIP,

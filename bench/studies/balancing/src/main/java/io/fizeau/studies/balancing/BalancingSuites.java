@@ -11,6 +11,7 @@ import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
+import java.util.Map;
 
 /** The suites {@code balancing} and {@code caching}. */
 @AutoService(SuiteProvider.class)
@@ -52,6 +53,13 @@ public final class BalancingSuites implements SuiteProvider {
                     SuiteColumn.of("stale", Metrics.fraction("caching:stale")),
                     SuiteColumn.of("load", Metrics.fraction("caching:load")))
             .build();
+
+    @Override
+    public Map<String, String> summaries() {
+        return Map.of(
+                "balancing", "response time under each load-balancing policy",
+                "caching", "response time and server load with a client-side cache");
+    }
 
     @Override
     public List<Suite> suites() {

@@ -72,6 +72,13 @@ public final class ConsensusSuites implements SuiteProvider {
             .build();
 
     @Override
+    public Map<String, String> summaries() {
+        return Map.of(
+                "consensus", "commit latency and throughput of Raft and Multi-Paxos",
+                "failover", "unavailability of a cluster after its leader fails");
+    }
+
+    @Override
     public List<Suite> suites() {
         return List.of(new ClusterSuite(COMMIT), new ClusterSuite(PIPELINED_COMMITS), new ClusterSuite(FAILOVER));
     }

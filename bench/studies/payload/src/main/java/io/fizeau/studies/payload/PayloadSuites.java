@@ -11,6 +11,7 @@ import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The suites {@code codecs} and {@code compression}. */
@@ -66,6 +67,13 @@ public final class PayloadSuites implements SuiteProvider {
                     SuiteColumn.of("model (stream)", Metric.descriptive("compression:predictedBreakEven", "Mbit/s")),
                     SuiteColumn.of("model (latency)", Metric.descriptive("compression:latencyBreakEven", "Mbit/s")))
             .build();
+
+    @Override
+    public Map<String, String> summaries() {
+        return Map.of(
+                "codecs", "time to encode and decode a message with SBE, Protobuf, JSON and others",
+                "compression", "bandwidth below which compression increases goodput");
+    }
 
     @Override
     public List<Suite> suites() {

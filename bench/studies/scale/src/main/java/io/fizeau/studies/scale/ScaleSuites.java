@@ -16,6 +16,7 @@ import io.fizeau.studies.scale.connections.MultiConnectionParams;
 import io.fizeau.studies.scale.fanout.FanOutMetrics;
 import io.fizeau.studies.scale.fanout.FanOutParams;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The suites {@code connections} and {@code fanout}. */
@@ -84,6 +85,13 @@ public final class ScaleSuites implements SuiteProvider {
                     SuiteColumn.of("slow", FanOutMetrics.SLOW_RATE),
                     SuiteColumn.of("backlog/lost", FanOutMetrics.SLOW_BACKLOG, FanOutMetrics.SLOW_LOST))
             .build();
+
+    @Override
+    public Map<String, String> summaries() {
+        return Map.of(
+                "connections", "time to connect, and throughput and memory with many connections",
+                "fanout", "latency from a publisher to the last of many subscribers");
+    }
 
     @Override
     public List<Suite> suites() {
