@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures export and query time for many generated runs: a full export, a no-op export, an incremental export of one
- * run, and a regression query. Each of these runs in its own process and reports its peak memory. See docs/how-to/store.md for
+ * run, and a regression query. Each of these runs in its own process and reports its peak memory. See docs/reference/store.md for
  * usage.
  */
 public final class StoreBenchmark {
