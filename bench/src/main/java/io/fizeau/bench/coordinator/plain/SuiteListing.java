@@ -5,6 +5,7 @@ import io.fizeau.bench.suite.Suites;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The list of the suites for users: those that have a {@linkplain SuiteProvider#summaries() summary}. */
@@ -29,15 +30,19 @@ final class SuiteListing {
     static List<String> suites() {
         final Map<String, String> summaries = summaries();
         final List<String> lines = new ArrayList<>(List.of("Benchmarks:"));
-        labels(false).forEach(label -> lines.add("  %-13s%s".formatted(label, summaries.get(label))));
+        labels(false).forEach(label -> lines.add(line(label, summaries)));
         lines.addAll(List.of("", "These need an emulated link. Run them with 'fizeau run --suites NAME':"));
-        labels(true).forEach(label -> lines.add("  %-13s%s".formatted(label, summaries.get(label))));
+        labels(true).forEach(label -> lines.add(line(label, summaries)));
         return lines;
     }
 
     /** Returns the listed suites that plain JMH can run. */
     static List<String> labelsWithoutLink() {
         return labels(false);
+    }
+
+    private static String line(final String label, final Map<String, String> summaries) {
+        return String.format(Locale.ROOT, "  %-12s %s", label, summaries.get(label));
     }
 
     private static List<String> labels(final boolean needsLink) {
