@@ -53,6 +53,9 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(names = "--prune", description = "remove runs from the Parquet tables if their folder no longer exists")
     private boolean shouldPrune;
 
+    @Option(names = "--work", hidden = true, defaultValue = RunsDirectoryOption.WORK_DIRECTORY)
+    private Path workDirectory = Path.of(".");
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -87,8 +90,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private int writeTables(final List<Path> locations) {
-        final Path store =
-                outputPath == null ? Path.of(System.getProperty("fizeau.home", "."), "results", "store") : outputPath;
+        final Path store = outputPath == null ? workDirectory.resolve("results/store") : outputPath;
         RunOutputs.check(store, locations);
         final ExportProgress progress =
                 ConsoleMessages.progress(spec.commandLine().getErr());

@@ -29,7 +29,7 @@ public final class QueryCommand implements Callable<Integer> {
     @Option(
             names = "--store",
             paramLabel = "DIR",
-            defaultValue = "${sys:fizeau.home:-.}/results/store",
+            defaultValue = RunsDirectoryOption.WORK_DIRECTORY + "/results/store",
             description = "the output directory of 'fizeau export' (default: ${DEFAULT-VALUE})")
     private Path store = Path.of("results", "store");
 

@@ -10,10 +10,13 @@ import picocli.CommandLine.Spec;
 
 /** The {@code --runs} option: the directory in which run names are resolved. Populated by picocli. */
 final class RunsDirectoryOption {
+    /** The parent of default outputs, as a picocli variable: the working tree, or the current directory for a release. */
+    static final String WORK_DIRECTORY = "${sys:fizeau.work:-${sys:fizeau.home:-.}}";
+
     @Option(
             names = "--runs",
             paramLabel = "DIR",
-            defaultValue = "${sys:fizeau.home:-.}/results/runs",
+            defaultValue = WORK_DIRECTORY + "/results/runs",
             description = "the directory of the run folders (default: ${DEFAULT-VALUE})")
     private Path directory = Path.of("results", "runs");
 

@@ -11,12 +11,18 @@ import java.util.List;
  * The settings that the launcher passes as system properties. Each has a fallback for running without the launcher.
  * Immutable.
  *
- * @param home the root of the working tree, which contains run folders and caches.
+ * @param home the root of the working tree, or the directory of a release.
+ * @param workDirectory the parent of run folders and caches: the working tree, or the current directory for a release.
  * @param terminal the destination of user-facing output.
  * @param commandLine the arguments of this process.
  */
-public record LaunchSettings(Path home, Terminal terminal, List<String> commandLine) {
+public record LaunchSettings(Path home, Path workDirectory, Terminal terminal, List<String> commandLine) {
     private static final int DEFAULT_COLUMNS = 120;
+
+    /** Creates the settings of a working tree, which holds its own run folders and caches. */
+    public LaunchSettings(final Path home, final Terminal terminal, final List<String> commandLine) {
+        this(home, home, terminal, commandLine);
+    }
 
     /** Returns the settings of this process, given its arguments. */
     public static LaunchSettings fromSystem(final String... arguments) {
@@ -25,6 +31,7 @@ public record LaunchSettings(Path home, Terminal terminal, List<String> commandL
                 (home == null ? homeOfJar() : Path.of(home)).toAbsolutePath().normalize();
         return new LaunchSettings(
                 root,
+                Path.of(System.getProperty("fizeau.work", root.toString())),
                 new Terminal(
                         System.out,
                         Boolean.getBoolean("fizeau.terminal"),
@@ -34,12 +41,12 @@ public record LaunchSettings(Path home, Terminal terminal, List<String> commandL
 
     /** Returns the default parent directory of run folders. It may not exist yet. */
     public Path runsDirectory() {
-        return home.resolve("results/runs");
+        return workDirectory.resolve("results/runs");
     }
 
     /** Returns the cache directory. It may not exist yet. */
     public Path cacheDirectory() {
-        return home.resolve(".fizeau");
+        return workDirectory.resolve(".fizeau");
     }
 
     /** Returns the working tree if the jar is in its bench/target, and otherwise the current directory. */

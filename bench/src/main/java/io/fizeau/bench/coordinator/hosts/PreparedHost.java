@@ -17,7 +17,9 @@ record PreparedHost(HostShell host, String home, String address, String manifest
 
     /** Returns a script that runs the launcher on the host. */
     String launcherScript(final List<String> arguments) {
-        return "export " + KeyDirectory.ENVIRONMENT_VARIABLE + '='
+        // On another host, the caches stay with the copy of this build, not in the login directory.
+        final String work = host.isLocal() ? "" : "FIZEAU_WORK=" + HostShell.quoted(home) + ' ';
+        return "export " + work + KeyDirectory.ENVIRONMENT_VARIABLE + '='
                 + HostShell.quoted(host.workDirectory() + '/' + KEYS_DIRECTORY) + "; exec "
                 + HostShell.quoted(home + "/fizeau") + ' ' + HostShell.quoted(arguments);
     }
