@@ -88,7 +88,7 @@ public record Percentile(String latencyName, String percentileName) implements F
         return Saturation.isLatencyUnbounded(fork) || !OpenLoopMetrics.isRateSustained(fork);
     }
 
-    private double percent() {
+    double percent() {
         return percentileName.equals(MAX) ? 100 : Double.parseDouble(percentileName.substring(1));
     }
 

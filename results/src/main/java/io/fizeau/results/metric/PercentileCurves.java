@@ -36,6 +36,7 @@ public final class PercentileCurves {
     /** Absorbs rounding errors: 100 - 99.9 is slightly above 0.1. */
     private static final double EPSILON = 1e-6;
 
+    private static final List<String> TAIL_PERCENTILES = List.of("p90", "p99", "p99.9", "p99.99");
     private static final List<String> LATENCY_ORDER = List.of("response", "service", "scheduleLag", "send", "flight");
     private static final Comparator<String> BY_DISPLAY_ORDER =
             Comparator.comparingInt(PercentileCurves::displayOrder).thenComparing(Comparator.naturalOrder());
@@ -69,6 +70,24 @@ public final class PercentileCurves {
             });
         }
         return new RowCurves(curves, problems);
+    }
+
+    /**
+     * Returns the percentile at which the curves of a row must end: the last one before the first that the tables mark as
+     * uncertain, or 100 if they mark none.
+     */
+    public static double highestCertainPercentile(final Row row, final String latencyName) {
+        final boolean isRoundTrip =
+                latencyName.equals(SAMPLED) || (latencyName.equals("service") && !OpenLoopMetrics.isOpenLoop(row));
+        double highest = 50;
+        for (final String name : TAIL_PERCENTILES) {
+            final Percentile percentile = new Percentile(isRoundTrip ? Percentile.CLOSED_LOOP : latencyName, name);
+            if (ForkMetrics.summarize(row, percentile).isMedianUncertain()) {
+                return highest;
+            }
+            highest = percentile.percent();
+        }
+        return MAX_PERCENTILE;
     }
 
     private static int displayOrder(final String latencyName) {

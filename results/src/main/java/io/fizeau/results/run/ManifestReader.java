@@ -136,6 +136,7 @@ final class ManifestReader {
                 flag(node, "available", true),
                 text(node, "reason"),
                 new TckOutcome(verdict.isEmpty() ? "NOT_RUN" : verdict, text(node.path("tck"), "detail")),
+                flag(node, "plugin", false),
                 text(node, "baseSpec"));
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
  * @param available false if the transport cannot run on this host.
  * @param reason the reason why the transport is unavailable, otherwise empty.
  * @param tck the TCK result.
+ * @param plugin whether the transport or one of its layers comes from a plug-in of the user.
  * @param baseSpec the spec without layers and built-in security; empty if the spec has neither.
  */
 public record ManifestTransport(
@@ -23,4 +24,5 @@ public record ManifestTransport(
         boolean available,
         String reason,
         TckOutcome tck,
+        boolean plugin,
         String baseSpec) {}

@@ -1,6 +1,7 @@
 package io.fizeau.results.store;
 
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
@@ -11,13 +12,17 @@ import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.Validity;
 import java.time.Instant;
@@ -113,7 +118,11 @@ final class RunRecords {
 
     private void addRow(final long rowIndex, final Row row) {
         final RowKey key = row.key();
-        final ScenarioMember member = evaluation.scenario(key).member(key);
+        final Scenario scenario = evaluation.scenario(key);
+        final ScenarioMember member = scenario.member(key);
+        final TransportParameter transport = TransportParameter.parse(key.transport());
+        final LinkParameter link = LinkParameter.of(key);
+        final String congestion = key.param("congestion");
         final Validity validity = evaluation.validity(member);
         final long successfulForkCount = row.successfulForks().size();
         sink.add(
@@ -134,7 +143,22 @@ final class RunRecords {
                 row.forks().size() - successfulForkCount,
                 validity.isValid(),
                 textOrNull(String.join("; ", validity.reasons())),
-                textOrNull(String.join("; ", validity.warnings())));
+                textOrNull(String.join("; ", validity.warnings())),
+                row.suite().map(SuiteDescriptor::label).orElse(null),
+                evaluation.leadMetric(scenario).id(),
+                textOrNull(scenario.title()),
+                textOrNull(member.name()),
+                key.param(WorkloadLabel.MESSAGE_BYTES).isEmpty() ? null : key.workloadLabel(),
+                textOrNull(transport.name()),
+                transport.options(),
+                textOrNull(transport.topLayer()),
+                run.transport(key).map(ManifestTransport::plugin).orElse(false),
+                congestion.equals("host") ? null : textOrNull(congestion),
+                finiteOrNull(LinkParameter.quantity(key.param("rtoMin"))),
+                finiteOrNull(link.delayNs()),
+                finiteOrNull(link.lossPercent()),
+                finiteOrNull(link.bitsPerSecond()),
+                textOrNull(link.withoutLoss()));
         validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
             addMetric(rowIndex, key, evaluation.value(member, rowMetric.metric()), validity.isValid());
@@ -144,9 +168,18 @@ final class RunRecords {
         }
         final RowCurves curves = PercentileCurves.read(run, row, latency -> true);
         problems.addAll(curves.problems());
+        final Map<String, Double> highestCertain = new LinkedHashMap<>();
         for (final ForkCurve curve : curves.curves()) {
+            final double limit = highestCertain.computeIfAbsent(
+                    curve.latencyName(), name -> PercentileCurves.highestCertainPercentile(row, name));
             for (final CurvePoint point : curve.points()) {
-                addPercentile(rowIndex, row, curve, point, validity.isValid());
+                addPercentile(
+                        rowIndex,
+                        row,
+                        curve,
+                        point,
+                        validity.isValid(),
+                        point.isUncertain() || point.percentile() > limit);
             }
         }
     }
@@ -193,7 +226,12 @@ final class RunRecords {
     }
 
     private void addPercentile(
-            final long rowIndex, final Row row, final ForkCurve curve, final CurvePoint point, final boolean isValid) {
+            final long rowIndex,
+            final Row row,
+            final ForkCurve curve,
+            final CurvePoint point,
+            final boolean isValid,
+            final boolean isUncertain) {
         addRowRecord(
                 StoreTable.PERCENTILES,
                 rowIndex,
@@ -203,7 +241,8 @@ final class RunRecords {
                 point.percentile(),
                 finiteOrNull(point.valueNs()),
                 point.tailCount(),
-                isValid);
+                isValid,
+                isUncertain);
     }
 
     private void addFinding(final long rowIndex, final Row row, final Finding finding) {

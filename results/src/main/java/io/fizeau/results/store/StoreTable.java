@@ -22,7 +22,11 @@ public enum StoreTable {
     /** One record per benchmark and parameter combination. */
     ROWS("row BIGINT, benchmark VARCHAR, benchmark_full VARCHAR, mode VARCHAR, variant VARCHAR, transport VARCHAR,"
             + " wait_strategy VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR, params MAP(VARCHAR,VARCHAR),"
-            + " forks_ok BIGINT, forks_failed BIGINT, valid BOOLEAN, reasons VARCHAR, warnings VARCHAR"),
+            + " forks_ok BIGINT, forks_failed BIGINT, valid BOOLEAN, reasons VARCHAR, warnings VARCHAR,"
+            + " suite VARCHAR, lead_metric VARCHAR, scenario VARCHAR, name VARCHAR, workload VARCHAR,"
+            + " transport_name VARCHAR, transport_options MAP(VARCHAR,VARCHAR), top_layer VARCHAR, plugin BOOLEAN,"
+            + " congestion VARCHAR, rto_min_ns DOUBLE, link_delay_ns DOUBLE, link_loss_percent DOUBLE, link_bits_per_s DOUBLE,"
+            + " link_without_loss VARCHAR"),
     /** One record per finding of a row. */
     FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),
@@ -37,7 +41,7 @@ public enum StoreTable {
     /** One record per point of a fork's percentile curve. */
     PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT,"
-            + " valid BOOLEAN"),
+            + " valid BOOLEAN, uncertain BOOLEAN"),
     /** One record per sweep result: the maximum sustainable rate that a sweep, or one Slurm part of a sweep, found. */
     BRACKETS(
             "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"

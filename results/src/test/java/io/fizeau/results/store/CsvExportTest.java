@@ -47,7 +47,9 @@ class CsvExportTest {
         assertThat(header(out, "rows"))
                 .isEqualTo(
                         "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"
-                                + "forks_ok,forks_failed,valid,reasons,warnings");
+                                + "forks_ok,forks_failed,valid,reasons,warnings,suite,lead_metric,scenario,name,workload,transport_name,"
+                                + "transport_options,top_layer,plugin,congestion,rto_min_ns,link_delay_ns,link_loss_percent,link_bits_per_s,"
+                                + "link_without_loss");
         assertThat(header(out, "metrics"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,metric,unit,better,value,min,max,forks,"
@@ -58,7 +60,8 @@ class CsvExportTest {
                                 + "uncertain");
         assertThat(header(out, "percentiles"))
                 .isEqualTo(
-                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid");
+                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,"
+                                + "uncertain");
         assertThat(header(out, "brackets"))
                 .isEqualTo("run,variant,transport,message_bytes,impair,part,sustained_per_s,failed_per_s,state,reason");
         assertThat(out.resolve("colours.json")).content().contains("\"tcp-nio\"");
@@ -95,7 +98,7 @@ class CsvExportTest {
         assertThat(out.resolve("percentiles.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,0,sample,50,8000,1020,true\r\n");
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,0,sample,50,8000,1020,true,false\r\n");
     }
 
     @Test

@@ -361,7 +361,11 @@ final class PreparedRun {
         for (final PlannedVariant variant : plan.variants()) {
             final Deployment deployment = Objects.requireNonNull(deployments.get(variant.name()));
             final List<MeasuredTransportEntry> variantTransports = deployment.transportEntries(
-                    settings.cacheDirectory().resolve("tck"), options.skipTck, progress, shutdown);
+                    settings.cacheDirectory().resolve("tck"),
+                    options.skipTck,
+                    variants.userPluginNames(variant),
+                    progress,
+                    shutdown);
             variantTransports.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
             entries.add(new VariantEntry(
                     variant.name(),

@@ -230,6 +230,17 @@ final class VariantSet {
         return Plugin.load(plugins(variant));
     }
 
+    /** Returns the transports and layers of a variant's plug-ins, except those of the bundled plug-ins. */
+    Set<String> userPluginNames(final PlannedVariant variant) {
+        final Set<String> names = new LinkedHashSet<>();
+        for (final Plugin plugin : plugins(variant)) {
+            if (!bundledPaths.contains(plugin.path())) {
+                names.addAll(plugin.providedNames());
+            }
+        }
+        return names;
+    }
+
     private List<Plugin> plugins(final PlannedVariant variant) {
         return variant.plugins().stream().map(this::plugin).toList();
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param available whether the transport can run on this host.
  * @param reason why the transport is unavailable, or empty.
  * @param tck the TCK result.
+ * @param plugin whether the transport or one of its layers comes from a plug-in of the user, not from a bundled one.
  * @param baseSpec the spec without layers and built-in security; null if the transport has neither.
  */
 public record MeasuredTransportEntry(
@@ -25,5 +26,7 @@ public record MeasuredTransportEntry(
         boolean available,
         String reason,
         TckEntry tck,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean plugin,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String baseSpec) {}

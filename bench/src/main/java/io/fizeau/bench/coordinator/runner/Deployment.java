@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -66,10 +67,12 @@ public record Deployment(
      *
      * @param cacheDirectory the directory of cached TCK results.
      * @param skipTck true to use only cached results.
+     * @param pluginNames the transports and layers that the plug-ins of the user provide.
      */
     public List<MeasuredTransportEntry> transportEntries(
             final Path cacheDirectory,
             final boolean skipTck,
+            final Set<String> pluginNames,
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
@@ -86,7 +89,8 @@ public record Deployment(
                     registry,
                     transport,
                     metadata,
-                    skipTck ? tckResults.cachedResult(transport) : tckResults.getOrRun(transport)));
+                    skipTck ? tckResults.cachedResult(transport) : tckResults.getOrRun(transport),
+                    pluginNames));
         });
         return entries;
     }

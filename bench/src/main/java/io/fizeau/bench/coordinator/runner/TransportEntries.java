@@ -8,6 +8,7 @@ import io.fizeau.core.registry.Transports;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Creates the manifest's entries for transports. */
@@ -24,7 +25,8 @@ public final class TransportEntries {
                         Transports.installed(),
                         transport,
                         BuildQueryMain.transport(transport),
-                        tckResults.apply(transport)))
+                        tckResults.apply(transport),
+                        Set.of()))
                 .toList();
     }
 
@@ -34,14 +36,20 @@ public final class TransportEntries {
      * @param transport the spec as resolved by this build.
      * @param metadata the metadata reported by the transport's own build.
      * @param tckResult the TCK result of that build.
+     * @param pluginNames the transports and layers that the plug-ins of the user provide.
      */
     static MeasuredTransportEntry of(
             final Transports registry,
             final ConfiguredTransport transport,
             final Map<String, Object> metadata,
-            final TckEntry tckResult) {
+            final TckEntry tckResult,
+            final Set<String> pluginNames) {
         final Map<String, Object> fields = new LinkedHashMap<>(metadata);
         fields.put("tck", tckResult);
+        fields.put(
+                "plugin",
+                pluginNames.contains(transport.spec().transport().name())
+                        || transport.spec().layers().stream().anyMatch(layer -> pluginNames.contains(layer.name())));
         registry.baselineOf(transport)
                 .ifPresent(baseline -> fields.put("baseSpec", baseline.spec().text()));
         return JSON.convertValue(fields, MeasuredTransportEntry.class);

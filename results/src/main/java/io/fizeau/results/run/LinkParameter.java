@@ -1,0 +1,81 @@
+package io.fizeau.results.run;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The numbers in a row's impairment (see {@code docs/reference/impairment.md}), for the direction from the client to the
+ * server. A malformed value is NaN. Immutable.
+ */
+public final class LinkParameter {
+    /** The name of the JMH parameter. */
+    public static final String NAME = "impair";
+
+    private static final String LOSS = "loss";
+    private static final String TO_SERVER = "up.";
+    private static final Pattern QUANTITY = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,30})?)([a-z%]+)");
+    private static final Map<String, Double> UNITS = Map.of(
+            "%", 1.0, "ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9, "bit", 1.0, "kbit", 1e3, "mbit", 1e6, "gbit", 1e9);
+
+    private final Map<String, String> settings = new LinkedHashMap<>();
+
+    private LinkParameter(final String impairment) {
+        for (final String setting : impairment.split(":", -1)) {
+            final String[] nameAndValue = setting.split("=", 2);
+            if (nameAndValue.length == 2) {
+                settings.put(nameAndValue[0], nameAndValue[1]);
+            }
+        }
+    }
+
+    /** Returns the link of a row. A row without an impairment has no delay, loss or rate limit. */
+    public static LinkParameter of(final RowKey key) {
+        return new LinkParameter(key.param(NAME));
+    }
+
+    /** Returns a duration in nanoseconds, a rate in bits per second, or a percentage; otherwise NaN. */
+    public static double quantity(final String text) {
+        final Matcher matcher = QUANTITY.matcher(text);
+        return matcher.matches()
+                ? Double.parseDouble(matcher.group(1)) * UNITS.getOrDefault(matcher.group(2), Double.NaN)
+                : Double.NaN;
+    }
+
+    /** Returns the added one-way delay. */
+    public double delayNs() {
+        return value("delay").isEmpty() ? 0 : quantity(value("delay"));
+    }
+
+    /** Returns the percentage of packets that are lost at random: 0 without loss, and NaN for other kinds of loss only. */
+    public double lossPercent() {
+        if (!value(LOSS).isEmpty()) {
+            return quantity(value(LOSS));
+        }
+        return Stream.of("gilbert", "drops", "blackout", "corrupt")
+                        .allMatch(name -> value(name).isEmpty())
+                ? 0
+                : Double.NaN;
+    }
+
+    /** Returns the rate limit, or NaN if there is none. */
+    public double bitsPerSecond() {
+        return quantity(value("rate"));
+    }
+
+    /** Returns the impairment without {@link #lossPercent()}; empty if nothing else remains. */
+    public String withoutLoss() {
+        return settings.entrySet().stream()
+                .filter(setting ->
+                        !setting.getKey().equals(LOSS) && !setting.getKey().equals(TO_SERVER + LOSS))
+                .map(setting -> setting.getKey() + '=' + setting.getValue())
+                .collect(Collectors.joining(":"));
+    }
+
+    private String value(final String name) {
+        return settings.getOrDefault(TO_SERVER + name, settings.getOrDefault(name, ""));
+    }
+}
