@@ -19,16 +19,18 @@ record ChartPoint(double x, double y, double min, double max, boolean valid, Str
         return new ChartPoint(x, y, y, y, true, "");
     }
 
-    /** Returns the point of a row. Its note also states whether the value is uncertain or a lower bound. */
+    /** Returns the point of a row. An uncertain percentile is a gap, and the note of a lower bound says so. */
     static ChartPoint of(final double x, final MetricValue value, final boolean isValid, final String note) {
-        final String doubt = value.isLowerBound() ? "lower bound (>=)" : value.isUncertain() ? "uncertain (~)" : "";
+        if (value.isUncertain() && !value.isLowerBound()) {
+            return at(x, Double.NaN);
+        }
         return new ChartPoint(
                 x,
                 value.value(),
                 value.forks().min(),
                 value.forks().max(),
                 isValid,
-                Document.joinNonEmpty("; ", note, doubt));
+                Document.joinNonEmpty("; ", note, value.isLowerBound() ? "lower bound (>=)" : ""));
     }
 
     /** Returns a copy in another unit of the y axis. */

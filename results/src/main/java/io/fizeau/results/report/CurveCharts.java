@@ -4,18 +4,14 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
-import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
-import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +24,7 @@ final class CurveCharts {
     private static final Metric LATENCY = Metric.lowerIsBetter("latency", "latency", "ns");
     static final String DESCRIPTION =
             "Line: geometric mean over forks at each percentile; band: min to max over all forks."
-                    + " A line ends where fewer than half of the forks have ten samples beyond the percentile.";
+                    + " A line ends at the highest percentile that the run supports.";
 
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -70,7 +66,7 @@ final class CurveCharts {
     }
 
     /**
-     * Returns the percentiles for which at least half of the forks have enough samples. Each point aggregates all
+     * Returns the percentiles that are certain in the tables, and for which half of the forks have enough samples. Each point aggregates all
      * forks, so the band is monotonic.
      */
     List<ChartPoint> points(final Run run, final Row row, final String latencyName, final boolean isValid) {
@@ -79,6 +75,7 @@ final class CurveCharts {
         problems.addAll(rowCurves.problems());
         final List<ForkCurve> curves = rowCurves.curves();
         final List<ChartPoint> points = new ArrayList<>();
+        final double highest = PercentileCurves.highestCertainPercentile(row, latencyName);
         for (final double percentile : PercentileCurves.PERCENTILES) {
             final List<CurvePoint> curvePoints = curves.stream()
                     .flatMap(curve -> curve.points().stream())
@@ -86,7 +83,7 @@ final class CurveCharts {
                     .toList();
             final long certainCount =
                     curvePoints.stream().filter(point -> !point.isUncertain()).count();
-            if (!curvePoints.isEmpty() && 2 * certainCount >= curvePoints.size()) {
+            if (percentile <= highest && !curvePoints.isEmpty() && 2 * certainCount >= curvePoints.size()) {
                 points.add(ChartPoint.of(
                         percentile,
                         MetricValue.of(
@@ -95,10 +92,7 @@ final class CurveCharts {
                                         .mapToDouble(CurvePoint::valueNs)
                                         .toArray()),
                         isValid,
-                        percentile < MIN_TAIL_PERCENTILE
-                                ? ""
-                                : describeTailSamples(curvePoints, certainCount)
-                                        + uncertaintyNote(row, latencyName, percentile)));
+                        percentile < MIN_TAIL_PERCENTILE ? "" : describeTailSamples(curvePoints, certainCount)));
             }
         }
         return points;
@@ -113,22 +107,6 @@ final class CurveCharts {
                         ? ", uncertain in " + (curvePoints.size() - certainCount) + " of "
                                 + NumberFormats.pluralize(curvePoints.size(), "fork")
                         : "");
-    }
-
-    /**
-     * Returns a note if the table marks the percentile as uncertain. The table's criteria also include episodes and
-     * schedule lag.
-     */
-    private static String uncertaintyNote(final Row row, final String latencyName, final double percentile) {
-        final String percentileName =
-                "p" + BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString();
-        final Percentile displayedPercentile = latencyName.equals(primaryLatencyName(row))
-                ? Percentile.of(row, percentileName)
-                : new Percentile(latencyName, percentileName);
-        return Metrics.PERCENTILES.contains(percentileName)
-                        && ForkMetrics.summarize(row, displayedPercentile).isMedianUncertain()
-                ? ", uncertain (~)"
-                : "";
     }
 
     /** Returns the name of the distribution whose percentiles the row's table shows. */

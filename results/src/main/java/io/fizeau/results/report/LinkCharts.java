@@ -7,6 +7,7 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -18,37 +19,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Charts for impaired links: goodput versus loss, with model predictions. Stateless. */
 final class LinkCharts {
-    private static final String IMPAIR = "impair";
     private static final String MODEL_PREFIX = "model:";
-    /** Matches impairments that lose packets (see docs/reference/impairment.md). */
-    private static final Pattern LOSSY_LINK = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
-
-    private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
 
     private LinkCharts() {}
 
     /** Returns the random packet loss of a link in percent: 0 if it loses nothing, and NaN for other kinds of loss. */
     static double lossPercent(final RowKey key) {
-        final Matcher loss = RANDOM_LOSS.matcher(key.param(IMPAIR));
-        if (loss.find()) {
-            return new RowKey("", Map.of("loss", loss.group(1))).number("loss");
-        }
-        return LOSSY_LINK.matcher(key.param(IMPAIR)).find() ? Double.NaN : 0;
+        return LinkParameter.of(key).lossPercent();
     }
 
     /** Returns the title of a scenario without its random packet loss. */
     static String titleWithoutLoss(final Scenario scenario) {
-        final String link = RANDOM_LOSS
-                .matcher(scenario.key().param(IMPAIR))
-                .replaceFirst("")
-                .replaceFirst("^(:|none$)", "");
-        return Document.joinNonEmpty(", ", scenario.titleWithout(IMPAIR), link.isEmpty() ? "" : "link " + link);
+        final String link = LinkParameter.of(scenario.key()).withoutLoss();
+        return Document.joinNonEmpty(
+                ", ", scenario.titleWithout(LinkParameter.NAME), link.isEmpty() ? "" : "link " + link);
     }
 
     static List<Chart> goodputCharts(final RunEvaluation evaluation, final Palette palette) {
@@ -60,6 +48,13 @@ final class LinkCharts {
                     .forEach(member -> groups.computeIfAbsent(titleWithoutLoss(scenario), title -> new ArrayList<>())
                             .add(member));
         }
+        // One loss rate gives no curve.
+        groups.values()
+                .removeIf(members -> members.stream()
+                                .map(member -> lossPercent(member.key()))
+                                .distinct()
+                                .count()
+                        < 2);
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, members) -> charts.add(new Chart(
                 "Goodput vs. loss, " + title + '.',

@@ -20,11 +20,13 @@ import java.util.function.Function;
 
 /** Charts of latency and throughput versus offered rate, from a sweep or an open loop at several rates. Stateless. */
 final class LoadCharts {
+    static final String P50_TITLE = ": p50 vs. load.";
     static final String P99_TITLE = ": p99 vs. load.";
 
     private static final String DESCRIPTION =
             "Latency is measured from the intended send time. Line: geometric mean over forks; band: min to"
-                    + " max. At a rate that a fork did not sustain, the latency is a lower bound.";
+                    + " max. At a rate that a fork did not sustain, the latency is a lower bound."
+                    + " Uncertain percentiles are omitted.";
 
     private LoadCharts() {}
 
@@ -46,7 +48,7 @@ final class LoadCharts {
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, pointsBySeries) -> {
             if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
-                charts.add(latencyChart(title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
+                charts.add(latencyChart(title + P50_TITLE, pointsBySeries, LoadPoint::p50Ns, palette));
                 charts.add(latencyChart(title + P99_TITLE, pointsBySeries, LoadPoint::p99Ns, palette));
                 charts.add(latencyChart(title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
                 charts.add(throughputChart(title, pointsBySeries, palette));

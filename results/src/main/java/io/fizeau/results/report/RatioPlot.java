@@ -10,20 +10,23 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.table.RunTable;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /**
- * Renders scenarios as an SVG forest plot. Each row has a dot per fork, its ratio to the baseline with the confidence interval,
- * and its verdict. The plot needs no script, and inherits the text colour of the page. Not thread-safe.
+ * Renders scenarios as an SVG forest plot. Each row has its value, a dot per fork, its ratio to the baseline with the
+ * confidence interval, and the outcome. The best row is first. The plot needs no script, and inherits the text colour of the page. Not thread-safe.
  */
 final class RatioPlot {
     private static final int LINE_HEIGHT = 22;
     private static final int PANEL_WIDTH = 250;
+    private static final int VALUE_WIDTH = 100;
     private static final int MARGIN = 12;
     private static final int RADIUS = 4;
 
@@ -52,7 +55,7 @@ final class RatioPlot {
                 .mapToInt(member -> member.name().length())
                 .max()
                 .orElse(0);
-        this.forksLeft = (int) (CHARACTER_WIDTH * nameLength) + 2 * MARGIN;
+        this.forksLeft = (int) (CHARACTER_WIDTH * nameLength) + VALUE_WIDTH + 2 * MARGIN;
         this.ratiosLeft = forksLeft + PANEL_WIDTH + 4 * MARGIN;
     }
 
@@ -83,7 +86,9 @@ final class RatioPlot {
 
     private void drawScenario(final Scenario scenario) {
         final Metric metric = evaluation.leadMetric(scenario);
-        final List<ScenarioMember> members = scenario.members();
+        final List<ScenarioMember> members = scenario.members().stream()
+                .sorted(Comparator.comparingDouble(member -> rank(member, metric)))
+                .toList();
         final double[] values = members.stream()
                 .flatMapToDouble(member -> forkValues(member, metric))
                 .toArray();
@@ -118,18 +123,30 @@ final class RatioPlot {
         for (final ScenarioMember member : members) {
             y += LINE_HEIGHT;
             drawForks(member, metric, forkAxis);
-            final String ratio = evaluation
-                    .comparison(member, metric)
-                    .filter(comparison -> isPlausible(comparison.reportedRatio()))
-                    .map(comparison -> drawRatio(comparison, palette.colour(member.name()), ratioAxis))
-                    .orElse("");
+            final Optional<MetricComparison> comparison =
+                    evaluation.comparison(member, metric).filter(each -> isPlausible(each.reportedRatio()));
+            comparison.ifPresent(each -> drawRatio(each, palette.colour(member.name()), ratioAxis));
             drawText(
                     ratiosLeft + (ratios.length > 0 ? PANEL_WIDTH + 2 * MARGIN : 0),
                     y,
                     "",
-                    ratio + table.verdict(member) + baselineSuffix(scenario, member));
+                    comparison.map(RatioPlot::outcomeText).orElseGet(() -> table.verdict(member))
+                            + baselineSuffix(scenario, member));
         }
         y += LINE_HEIGHT + MARGIN;
+    }
+
+    /** Returns the words for a comparison. */
+    static String outcomeText(final MetricComparison comparison) {
+        return comparison.ratioText()
+                + (hasInterval(comparison) ? " (" + comparison.intervalText() + ") " : " ")
+                + comparison.verdict().label();
+    }
+
+    /** Returns the sort key of a row: the best value is first, and NaN is last. */
+    private double rank(final ScenarioMember member, final Metric metric) {
+        final double value = evaluation.value(member, metric).value();
+        return metric.better() == MetricDirection.HIGHER ? -value : value;
     }
 
     /** Names a row's baseline if the scenario has several. */
@@ -148,6 +165,11 @@ final class RatioPlot {
 
     private void drawForks(final ScenarioMember member, final Metric metric, final LogAxis axis) {
         drawText(0, y, "", member.name());
+        drawText(
+                forksLeft - MARGIN,
+                y,
+                "text-anchor=\"end\"",
+                evaluation.value(member, metric).text());
         final String colour = palette.colour(member.name());
         // The dots are round line caps of one path, which keeps the report of a long run small.
         final boolean isValid = evaluation.validity(member).isValid();
@@ -163,8 +185,8 @@ final class RatioPlot {
                 isValid ? "stroke-width=\"8\" stroke-linecap=\"round\" opacity=\"0.8\"" : "stroke-width=\"1.5\""));
     }
 
-    /** Draws a ratio with its confidence interval, and returns both as text. */
-    private String drawRatio(final MetricComparison comparison, final String colour, final LogAxis axis) {
+    /** Draws a ratio with its confidence interval. */
+    private void drawRatio(final MetricComparison comparison, final String colour, final LogAxis axis) {
         final DoubleSummaryStatistics interval = ratioAndBounds(comparison).summaryStatistics();
         body.append(String.format(
                 Locale.ROOT,
@@ -175,7 +197,6 @@ final class RatioPlot {
                 axis.x(comparison.reportedRatio()),
                 y - RADIUS - 5,
                 colour));
-        return comparison.ratioText() + (hasInterval(comparison) ? " (" + comparison.intervalText() + ") " : " ");
     }
 
     private static boolean hasInterval(final MetricComparison comparison) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The HTML report of one run. It opens with the conclusion and a chart for each suite. Sections without data are omitted.
+ * The HTML report of one run. It opens with the machine, the date and the result tables as charts. Sections without data are omitted.
  * Stateless.
  */
 public final class RunReport {
@@ -37,6 +37,7 @@ public final class RunReport {
         final List<Chart> loadCharts = LoadCharts.of(evaluation, palette);
 
         page.section(run.hasManifest() ? "summary" : "results", run.hasManifest() ? "Summary" : "Results");
+        page.paragraph(ManifestSection.machineAndDate(run.manifest()));
         if (!run.manifest().complete()) {
             page.warning("INCOMPLETE: "
                     + (run.manifest().incompleteReason().isEmpty()
@@ -46,7 +47,8 @@ public final class RunReport {
         if (isSweep) {
             page.summary(document);
             loadCharts.stream()
-                    .filter(chart -> chart.title().endsWith(LoadCharts.P99_TITLE))
+                    .filter(chart -> chart.title().endsWith(LoadCharts.P50_TITLE)
+                            || chart.title().endsWith(LoadCharts.P99_TITLE))
                     .forEach(page::chart);
         } else if (run.hasManifest()) {
             writeSummary(page, new RunTable(evaluation), palette);
@@ -80,7 +82,7 @@ public final class RunReport {
         return new HtmlReport(PageTemplate.page(document.title(), generator, page), problems);
     }
 
-    /** Writes each suite's conclusion, the charts that fit its scenarios, and its ratios. */
+    /** Writes each suite's trends over its scenarios, and its table as a chart. */
     private static void writeSummary(final PageBuilder page, final RunTable table, final Palette palette) {
         final RunEvaluation evaluation = table.evaluation();
         evaluation.scenarios().stream()
@@ -89,14 +91,13 @@ public final class RunReport {
                     if (!suite.title().isEmpty()) {
                         page.subtitle(suite.title());
                     }
-                    table.summary(suite).forEach(page::paragraph);
                     TrendCharts.of(evaluation, scenarios, palette).forEach(page::chart);
-                    for (final EventTimeline timeline : suite.timelines()) {
-                        EventCharts.of(timeline, evaluation, scenarios, palette).forEach(page::chart);
-                    }
                     final String plot = RatioPlot.svg(table, scenarios, palette, "");
                     if (!plot.isEmpty()) {
                         page.rawHtml("<div class=\"wide ratios\" tabindex=\"0\">" + plot + "</div>\n");
+                    }
+                    for (final EventTimeline timeline : suite.timelines()) {
+                        EventCharts.of(timeline, evaluation, scenarios, palette).forEach(page::chart);
                     }
                 });
     }

@@ -10,6 +10,7 @@ import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TimelineBin;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.validity.Validity;
@@ -62,15 +63,16 @@ final class TimelineSection {
         page.section("timeline", "Latency over time");
         page.paragraph(
                 "Each chart shows the median fork of a row, by intended send time. A ring marks a GC pause or a host stall at"
-                        + " the height of its duration, so a ring on a spike explains that spike. Gaps are the time slices of other rows,"
-                        + " or times without a response.");
+                        + " the height of its duration, so a ring on a spike explains that spike. The slices of a time-sliced fork are joined."
+                        + " In other forks, a gap is a time without a response.");
         final int chartsPerSuite = Math.max(1, MAX_CHARTS / membersBySuite.size());
         for (final List<ScenarioMember> members : membersBySuite) {
             final List<Chart> charts = new ArrayList<>();
             for (final ScenarioMember member : members.subList(0, Math.min(members.size(), chartsPerSuite))) {
                 final ForkResult fork = medianFork(member, evaluation.leadMetric(evaluation.scenario(member.key())));
                 try {
-                    final List<TimelineBin> bins = fork.latencies().timeline();
+                    final List<TimelineBin> recorded = fork.latencies().timeline();
+                    final List<TimelineBin> bins = Slices.isSliced(fork) ? joined(recorded) : recorded;
                     charts.add(chart(
                             evaluation.fullName(member.key()) + ", round "
                                     + (fork.entry().round() + 1) + '.',
@@ -104,6 +106,19 @@ final class TimelineSection {
                         RowMetrics.read(member.row(), metric).forkMetric()))
                 .toList();
         return forks.get(forks.size() / 2);
+    }
+
+    /** Moves each bin to the end of the previous one, which removes the slices of the other rows. */
+    private static List<TimelineBin> joined(final List<TimelineBin> bins) {
+        final List<TimelineBin> joined = new ArrayList<>();
+        long startUs = 0;
+        for (final TimelineBin bin : bins) {
+            joined.add(new TimelineBin(
+                    startUs, bin.widthUs(), bin.count(), bin.meanNs(), bin.maxNs(), bin.disturbancesNs()));
+            // A bin without messages holds only a disturbance, which is drawn at the next bin.
+            startUs += bin.count() > 0 ? bin.widthUs() : 0;
+        }
+        return joined;
     }
 
     /** Returns what the chart of a fork cannot show. */

@@ -21,13 +21,10 @@ class CurveChartsTest {
                 .isNotEmpty()
                 .allSatisfy(row -> {
                     final MetricValue table = RowMetrics.value(row, Metrics.P99);
-                    final ChartPoint chart = new CurveCharts()
-                            .points(run, row, "response", true).stream()
-                                    .filter(mark -> mark.x() == 99)
-                                    .findFirst()
-                                    .orElseThrow();
-                    assertThat(chart.y()).isCloseTo(table.value(), withinPercentage(0.2));
-                    assertThat(chart.note().contains("~")).isEqualTo(table.isUncertain());
+                    assertThat(new CurveCharts().points(run, row, "response", true))
+                            .filteredOn(point -> point.x() == 99)
+                            .hasSize(table.isUncertain() ? 0 : 1)
+                            .allSatisfy(point -> assertThat(point.y()).isCloseTo(table.value(), withinPercentage(0.2)));
                 });
     }
 }

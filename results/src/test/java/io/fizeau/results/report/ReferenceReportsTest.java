@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.SuiteDescriptor;
-import io.fizeau.results.table.RunTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,24 +27,25 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReferenceReportsTest {
     @ParameterizedTest
     @MethodSource("io.fizeau.results.StoredRuns#all")
-    void shouldOpenWithEachSuitesConclusionAndAChart(final Path file) {
+    void shouldOpenWithTheMachineTheDateAndAChartOfEachSuite(final Path file) {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(file));
         final String html = RunReport.of(evaluation, "test").html();
         final String firstSection = html.substring(html.indexOf("<section"), html.indexOf("</section>"));
 
-        if (evaluation.run().manifest().sweep().isPresent()) {
+        final Manifest manifest = evaluation.run().manifest();
+        assertThat(firstSection)
+                .containsSubsequence(
+                        manifest.host().get("cpuModel"), manifest.startedAt().substring(0, 10));
+        if (manifest.sweep().isPresent()) {
             assertThat(firstSection).containsSubsequence("max rate", "<figure");
             return;
         }
-        final RunTable table = new RunTable(evaluation);
         final List<SuiteDescriptor> suites =
                 evaluation.scenarios().stream().map(Scenario::suite).distinct().toList();
         final String[] parts = firstSection.split("<h3>", -1);
         assertThat(parts).hasSize(suites.size() + 1);
         for (int i = 0; i < suites.size(); i++) {
-            assertThat(parts[i + 1])
-                    .containsSubsequence(
-                            HtmlText.escape(table.summary(suites.get(i)).get(0)), "<svg");
+            assertThat(parts[i + 1]).contains("<svg");
         }
         evaluation
                 .scenarios()
@@ -50,8 +53,32 @@ class ReferenceReportsTest {
                         .flatMap(member -> evaluation.comparison(member, evaluation.leadMetric(scenario)).stream())
                         .filter(comparison -> comparison.verdict().isTested())
                         .forEach(comparison -> assertThat(firstSection)
-                                .contains(comparison.ratioText() + " (" + comparison.intervalText() + ") "
-                                        + comparison.verdict().label())));
+                                .containsSubsequence(
+                                        HtmlText.escape(comparison.value().text()),
+                                        RatioPlot.outcomeText(comparison))));
+    }
+
+    @Test
+    void shouldDrawSlicedForksWithoutGapsAndOnlyUpToP99() {
+        final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(Path.of("reference/overview.zip")));
+        final PageBuilder page = new PageBuilder();
+        final Palette palette = new Palette(List.of(evaluation));
+        final List<Row> rows = evaluation.run().rows().stream()
+                .filter(row -> row.successfulForks().stream().allMatch(Slices::isSliced))
+                .toList();
+
+        TimelineSection.write(page, evaluation, rows, palette);
+        final List<Chart> curves = new CurveCharts().charts(evaluation, rows, palette);
+
+        assertThat(points(page.charts())).isNotEmpty().allMatch(point -> Double.isFinite(point.y()));
+        assertThat(points(curves).stream().mapToDouble(ChartPoint::x).max()).hasValue(99);
+    }
+
+    private static List<ChartPoint> points(final List<Chart> charts) {
+        return charts.stream()
+                .flatMap(chart -> chart.series().stream())
+                .flatMap(series -> series.points().stream())
+                .toList();
     }
 
     @ParameterizedTest

@@ -32,7 +32,8 @@ final class ReportFixture {
         int fork = 0;
         for (int round = 0; round < ROUNDS; round++) {
             for (final String spec : new String[] {"tcp-nio", "aeron-udp"}) {
-                builder.closed(round, spec, 8_000 * factor);
+                // As many samples as the log has, so that the table supports the same percentiles.
+                builder.closed(round, spec, "32", "[[" + 8_000 * factor + ", 19600], [" + 24_000 * factor + ", 400]]");
                 HistogramLogFixture.write(
                         folder, fork, "service", RunFolderBuilder.CLOSED, latencies(fork, 8_000 * factor));
                 fork++;

@@ -8,9 +8,12 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +31,7 @@ class RunReportTest {
     private Path temp = Path.of("");
 
     @Test
-    void shouldKeepBandsMonotonic() {
+    void shouldKeepBandsMonotonicAndEndWhereTheTableIsUncertain() {
         final Run run = RunReader.read(new RunFolderBuilder(temp.resolve("run"))
                 .transport("tcp-nio", "spinning", "reliable")
                 .closed(0, "tcp-nio", "32", "[[8000, 19000], [20000, 900], [50000, 100]]")
@@ -37,11 +40,23 @@ class RunReportTest {
 
         final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", true);
 
-        assertThat(marks).extracting(ChartPoint::x).contains(99.0, 99.9);
+        assertThat(marks).extracting(ChartPoint::x).endsWith(90.0);
 
         assertThat(marks).extracting(ChartPoint::min).isSorted();
         assertThat(marks).extracting(ChartPoint::max).isSorted().endsWith(9e7);
-        assertThat(marks.get(marks.size() - 1).note()).isEqualTo("0 beyond, uncertain in 1 of 2 forks");
+        assertThat(marks.get(marks.size() - 1).note()).isEqualTo("15 beyond");
+    }
+
+    @Test
+    void shouldLeaveAGapForAnUncertainPercentile() {
+        final Summary uncertain = new Summary(1, 5, 5, 5, 1, true);
+
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, false), true, "")
+                        .y())
+                .isNaN();
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, true), true, "")
+                        .y())
+                .isEqualTo(5);
     }
 
     @Test
@@ -87,9 +102,9 @@ class RunReportTest {
             assertThat(mark.get(1).doubleValue())
                     .isLessThanOrEqualTo(mark.get(3).doubleValue());
         }
-        // 20,000 messages per fork: ten are beyond p99.95 and two beyond p99.99.
-        assertThat(last.get(0).doubleValue()).isEqualTo(99.95);
-        assertThat(last.get(5).asText()).isEqualTo("10 beyond");
+        // 20,000 messages per fork: only two are beyond p99.99, the next percentile of the tables.
+        assertThat(last.get(0).doubleValue()).isEqualTo(99.9);
+        assertThat(last.get(5).asText()).isEqualTo("20 beyond");
     }
 
     @Test

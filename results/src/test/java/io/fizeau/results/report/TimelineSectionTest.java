@@ -28,7 +28,7 @@ class TimelineSectionTest {
     }
 
     @Test
-    void shouldBreakTheLineBetweenSlicesAndShadeAFault() {
+    void shouldBreakTheLineAtAGapAndShadeAFault() {
         final List<ChartSeries> series = TimelineSection.chart(
                         "",
                         "",
