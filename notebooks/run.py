@@ -10,7 +10,6 @@ import sys
 import time
 
 HERE = pathlib.Path(__file__).resolve().parent
-TARGET = HERE / "target"
 CELL_TIMEOUT_SECONDS = 120
 
 
@@ -23,7 +22,7 @@ def parse_arguments():
     parser.add_argument("runs", nargs="*", metavar="RUN", help="a run, or a directory of runs")
     parser.add_argument("--only", action="append", metavar="NOTEBOOK", help="a notebook by name or number, such as 02")
     parser.add_argument("--figures", metavar="DIR", help="save the charts as SVG files in this directory")
-    parser.add_argument("--out", metavar="DIR", default=TARGET, help="the output directory (default: notebooks/target)")
+    parser.add_argument("--out", metavar="DIR", help="the output directory (default: notebooks/target)")
     parser.add_argument("--open", action="store_true", help="start Jupyter on copies of the notebooks")
     return parser.parse_args()
 
@@ -80,7 +79,7 @@ def execute(path, out):
 
     notebook = nbformat.read(path, as_version=4)
     client = nbclient.NotebookClient(
-        notebook, timeout=CELL_TIMEOUT_SECONDS, kernel_name="python3", resources={"metadata": {"path": str(HERE)}}
+        notebook, timeout=CELL_TIMEOUT_SECONDS, kernel_name="python3", resources={"metadata": {"path": str(out)}}
     )
     problem = None
     try:
@@ -108,13 +107,12 @@ def export_runs():
         fail(str(error))
 
 
-def open_copies(notebooks):
+def open_copies(notebooks, copies):
     """Starts Jupyter on copies, so that experiments do not modify tracked files."""
-    copies = TARGET / "open"
     copies.mkdir(parents=True, exist_ok=True)
     for notebook in notebooks:
         if not (copies / notebook.name).exists():
-            shutil.copy(notebook, copies)
+            shutil.copyfile(notebook, copies / notebook.name)
     module = "jupyterlab" if _is_installed("jupyterlab") else "notebook"
     if not _is_installed(module):
         fail("the Jupyter web interface is not installed: apt install jupyter-notebook (or pip install notebook)")
@@ -133,15 +131,19 @@ def main():
     args = parse_arguments()
     os.environ.setdefault("MPLBACKEND", "agg")
     notebooks, runs = select_notebooks(args.only), find_runs(args.runs)
+    import fizeau
+
+    target = fizeau.WORK / "notebooks" / "target"
+    os.environ["FIZEAU_WORK"] = str(fizeau.WORK)  # the kernels run in another directory
     if runs:
         os.environ["FIZEAU_RUNS"] = os.pathsep.join(str(pathlib.Path(r).resolve()) for r in runs)
     if args.figures:
         os.environ["FIZEAU_FIGURES"] = str(pathlib.Path(args.figures).resolve())
     if args.open:
         del os.environ["MPLBACKEND"]
-        open_copies(notebooks)
+        open_copies(notebooks, target / "open")
     del os.environ["MPLBACKEND"]
-    out = pathlib.Path(args.out)
+    out = pathlib.Path(args.out or target)
     out.mkdir(parents=True, exist_ok=True)
     failed = 0
     os.environ["FIZEAU_EXPORTED"] = export_runs()
@@ -153,8 +155,8 @@ def main():
             problem, seconds = next(executed)
             if problem is None:
                 print(f"{seconds:.0f} s, {out / (notebook.stem + '.html')}", flush=True)
-            elif problem[0] and runs and not args.only:
-                # The user's runs need not contain the data for every notebook.
+            elif problem[0] and not args.only:
+                # The runs need not contain the data for every notebook.
                 print(f"SKIPPED: {problem[1]}", flush=True)
             else:
                 failed += 1

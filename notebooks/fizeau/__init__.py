@@ -8,10 +8,10 @@ colon-separated list of runs), and then ``results/reference`` next to the launch
 """
 
 from .charts import (
-    colour, count_axis, count_text, legend, mark_invalid, percentile_axis, percentile_position, plot_lines,
-    plot_percentiles, plot_ranges, plot_ratio, ratio_axis, save, series_style, sizes_axis, style, time_axis,
-    time_text,
+    colour, count_axis, count_text, legend, mark_invalid, percentile_axis, percentile_chart, percentile_position,
+    plot_lines, plot_percentiles, plot_ranges, plot_ratio, range_chart, ratio_axis, save, series_style, set_title,
+    sizes_axis, style, time_axis, time_text,
 )
 from .tables import (
-    Data, Missing, compare, export, fizeau, folders, left_aligned, load, read, show,
+    WORK, Data, Missing, across, compare, export, fizeau, folders, left_aligned, load, outcome, read, scenarios, show,
 )

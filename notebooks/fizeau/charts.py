@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import textwrap
 import zlib
 
 import matplotlib.pyplot as plt
@@ -15,45 +16,37 @@ _DASHES = ["-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 2, 1, 2))]
 _MARKERS = ["o", "s", "^", "D", "v", "P", "X", "<", ">", "h", "*"]
 # From the palette of Okabe and Ito.
 _RUN_COLOURS = ["#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9"]
+_saved = set()
 
 
-def _family(transport):
-    """Returns the consensus protocol of a spec string, or else its transport's name."""
-    names = [part.split("?")[0] for part in str(transport).split(" [")[0].split("+")]
-    return names[-1] if names[-1] in COLOURS else names[0]
-
-
-def colour(transport):
-    """Returns the transport's colour, which is the same in every chart. Options and layers do not change it,
-    except that a consensus protocol has its own."""
-    family = _family(transport)
+def colour(family):
+    """Returns the colour of a row's ``family``, which is the same in every chart."""
     if family in COLOURS:
         return COLOURS[family]
     fallback = COLOURS.get("*", _RUN_COLOURS)
     return fallback[zlib.crc32(family.encode()) % len(fallback)]
 
 
-def series_style(transport, transports=()):
-    """Returns the colour, dash pattern and marker of a transport. Series remain distinct in greyscale."""
-    families = sorted({_family(t) for t in transports} | {_family(transport)})
-    same_colour = {t for t in transports if colour(t) == colour(transport)} | {transport}
-    variants = sorted(same_colour, key=lambda t: (len(t), t))
+def series_style(row, rows):
+    """Returns the colour, dash pattern and marker of a row among others. Series remain distinct in greyscale."""
+    names = list(rows.series.unique())
+    same_colour = rows.series[rows.family.map(colour) == colour(row.family)].unique()
     return {
-        "color": colour(transport),
-        "linestyle": _DASHES[variants.index(transport) % len(_DASHES)],
-        "marker": _MARKERS[families.index(_family(transport)) % len(_MARKERS)],
+        "color": colour(row.family),
+        "linestyle": _DASHES[sorted(same_colour, key=lambda s: (len(s), s)).index(row.series) % len(_DASHES)],
+        "marker": _MARKERS[sorted(names).index(row.series) % len(_MARKERS)],
     }
 
 
 def _series(row, rows):
     """Returns the label and style of a row. Among rows of several runs, the colour identifies the run."""
-    transports, runs = list(rows.transport.unique()), list(rows.run.unique())
-    options = series_style(row.transport, transports)
+    names, runs = list(rows.series.unique()), list(rows.run.unique())
+    options = series_style(row, rows)
     if len(runs) == 1:
-        return row.transport, options
+        return row.series, options
     options["color"] = _RUN_COLOURS[runs.index(row.run) % len(_RUN_COLOURS)]
-    options["linestyle"] = _DASHES[transports.index(row.transport) % len(_DASHES)]
-    return f"{row.run}: {row.transport}", options
+    options["linestyle"] = _DASHES[names.index(row.series) % len(_DASHES)]
+    return f"{row.run}: {row.series}", options
 
 
 def style():
@@ -106,6 +99,9 @@ def _set_log_ticks(axis):
     axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0,)))
     axis.set_minor_formatter(ticker.NullFormatter())
     low, high = axis.get_view_interval()
+    if high / low < 1.2:  # ticks would have equal labels
+        low, high = low / 1.1, high * 1.1
+        axis.axes.set(**{f"{axis.axis_name}lim": (low, high)})
     if high / low < 5:
         axis.set_major_locator(ticker.MaxNLocator(nbins=4))
     elif high / low < 30:
@@ -192,21 +188,20 @@ def _geometric_mean(values):
 def plot_percentiles(ax, data, rows, latency, label):
     """Plots the percentile curve of each row: the geometric mean over forks, with a band from min to max.
 
-    Every fork contributes at every percentile. A curve ends where fewer than half of the forks have ten samples above
-    the percentile. Invalid rows are faded and end in a cross.
+    Every fork contributes at every percentile. A curve ends at the highest percentile that the run supports, as in the
+    report. Invalid rows are faded and end in a cross.
     """
-    highest = 50.0
+    highest = 90.0
     for _, row in rows.iterrows():
         points = data.percentiles[(data.percentiles.run == row.run) & (data.percentiles.row == row.row)]
         points = points[(points.latency == latency) & (points.percentile >= 50) & (points.percentile < 100)]
         if points.empty:
             continue
-        has_enough_samples = (points.percentile == 50) | (points.beyond >= 10)
-        is_plotted = has_enough_samples.groupby(points.percentile).mean() >= 0.5
+        is_plotted = points.groupby("percentile").uncertain.mean() <= 0.5
         stats = points.groupby("percentile").value_ns.agg(mean=_geometric_mean, min="min", max="max")[is_plotted]
         x = percentile_position(stats.index)
         name, options = _series(row, rows)
-        options.pop("marker")
+        options["markevery"] = [-1]
         ax.fill_between(x, stats["min"], stats["max"], color=options["color"], alpha=0.18, linewidth=0)
         ax.plot(x, stats["mean"], label=name if row.valid else f"{name} (INVALID)",
                 alpha=1 if row.valid else 0.55, **options)
@@ -217,17 +212,19 @@ def plot_percentiles(ax, data, rows, latency, label):
     percentile_axis(ax, highest)
 
 
-def plot_lines(ax, summary, x, y, by="transport", label=None):
-    """Plots one line per transport: the values of the tables, with error bars from min to max. Crosses mark invalid rows."""
-    has_several_runs = summary.run.nunique() > 1
-    for (run, key), group in summary.dropna(subset=[y]).groupby(["run", by], sort=False):
+def plot_lines(ax, summary, x, y):
+    """Plots one line per series: the values of the tables, with error bars from min to max.
+
+    Hollow points are uncertain, and crosses mark invalid rows.
+    """
+    for _, group in summary.dropna(subset=[y]).groupby(["run", "series"], sort=False):
         group = group.sort_values(x)
-        _, options = _series(group.iloc[0], summary)
-        options.update((label or {}).get(key, {}))
-        name = options.pop("label", key)
-        name = f"{run}: {name}" if has_several_runs else name
+        name, options = _series(group.iloc[0], summary)
         spread = [(group[y] - group[f"{y}_low"]).clip(lower=0), (group[f"{y}_high"] - group[y]).clip(lower=0)]
         ax.errorbar(group[x], group[y], yerr=spread, capsize=3, elinewidth=1, label=name, **options)
+        if f"{y}_uncertain" in group:
+            uncertain = group[group[f"{y}_uncertain"].astype(bool)]
+            ax.plot(uncertain[x], uncertain[y], **{**options, "linestyle": ""}, markerfacecolor="white", zorder=3)
         invalid = group[~group.valid]
         ax.plot(invalid[x], invalid[y], linestyle="", marker="x", color="black", markersize=9, markeredgewidth=1.4)
     mark_invalid(ax, summary)
@@ -239,9 +236,9 @@ def mark_invalid(ax, summary):
         ax.plot([], [], linestyle="", marker="x", color="black", markersize=8, label="INVALID row")
 
 
-def plot_ranges(ax, summary, metric, text=time_text):
-    """Plots one metric as a dot per row, with its range over forks. The lowest value is at the top."""
-    plotted = summary.dropna(subset=[metric]).sort_values(metric, ascending=False).reset_index(drop=True)
+def plot_ranges(ax, summary, metric, text=time_text, higher_is_better=False):
+    """Plots one metric as a dot per row, with its range over forks. The best value is at the top."""
+    plotted = summary.dropna(subset=[metric]).sort_values(metric, ascending=higher_is_better).reset_index(drop=True)
     for y, row in plotted.iterrows():
         _, options = _series(row, summary)
         low, high = row[f"{metric}_low"], row[f"{metric}_high"]
@@ -250,7 +247,35 @@ def plot_ranges(ax, summary, metric, text=time_text):
         ax.annotate(text(row[metric]), (row[metric], y), (0, 7), textcoords="offset points", ha="center")
     ax.set_yticks(range(len(plotted)), [_series(row, summary)[0] for _, row in plotted.iterrows()])
     ax.set_ylim(-0.6, len(plotted) - 0.3)
+    ax.margins(x=0.1)
     ax.grid(axis="y", visible=False)
+
+
+def range_chart(summary, metric, title, label, is_rate=False):
+    """Returns a figure with ``plot_ranges`` of a time, or of a rate."""
+    figure, ax = plt.subplots(figsize=(7.8, 1.3 + 0.45 * len(summary)))
+    plot_ranges(ax, summary, metric, count_text if is_rate else time_text, higher_is_better=is_rate)
+    (count_axis if is_rate else time_axis)(ax.xaxis, label)
+    set_title(ax, title)
+    return figure
+
+
+def percentile_chart(data, rows, latency, title, label):
+    """Returns a figure with ``plot_percentiles``, or says in a line that the rows support only the median."""
+    tail = data.percentiles.merge(rows[["run", "row"]]).query("latency == @latency and 50 < percentile < 100")
+    if tail.uncertain.all():
+        print(f"{title}: no percentile above p50 is certain; measure for longer, or on an idle machine.")
+        return None
+    figure, ax = plt.subplots(figsize=(8.4, 4.2))
+    plot_percentiles(ax, data, rows, latency, label)
+    set_title(ax, title)
+    legend(ax)
+    return figure
+
+
+def set_title(ax, title):
+    """Sets a left-aligned title, and wraps it."""
+    ax.set_title(textwrap.fill(title, 64), loc="left", fontsize=10)
 
 
 def legend(ax, title=None, axes=None):
@@ -262,15 +287,16 @@ def legend(ax, title=None, axes=None):
     # The marker for invalid rows comes last.
     labels = sorted(handles, key=lambda label: label == "INVALID row")
     ax.legend(
-        [handles[label] for label in labels], labels, title=title,
+        [handles[label] for label in labels], [textwrap.fill(label, 36) for label in labels], title=title,
         loc="upper left", bbox_to_anchor=(1.01, 1.0), borderaxespad=0,
     )
 
 
 def save(figure, name):
-    """Saves the figure as NAME.svg in the directory FIZEAU_FIGURES. Does nothing if that variable is unset."""
+    """Saves the figure as NAME.svg in the directory FIZEAU_FIGURES, if set. Only the first figure of a name is saved."""
     directory = os.environ.get("FIZEAU_FIGURES")
-    if directory:
+    if directory and name not in _saved:
+        _saved.add(name)
         pathlib.Path(directory).mkdir(parents=True, exist_ok=True)
         figure.savefig(
             pathlib.Path(directory) / f"{name}.svg", metadata={"Date": None, "Creator": None}, facecolor="white"

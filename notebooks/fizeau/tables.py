@@ -25,6 +25,8 @@ def _find_home():
 
 HOME = _find_home()
 REFERENCE = HOME / "results" / "reference"
+# The parent of runs and outputs. As in the launcher, a release never writes to its installation.
+WORK = pathlib.Path(os.environ.get("FIZEAU_WORK") or ".").resolve() if (HOME / "lib").is_dir() else HOME
 
 # The report's palette, which each export contains.
 COLOURS = {}
@@ -38,7 +40,8 @@ class Missing(Exception):
 class Data:
     """The tables that ``./fizeau export`` writes for a set of runs.
 
-    In ``rows``, the column ``rate`` (the offered rate) is renamed to ``offered``.
+    In ``rows``, the column ``rate`` (the offered rate) is renamed to ``offered``. ``series`` is the label of a
+    row in a chart, and ``family`` selects its colour.
     """
 
     runs: pd.DataFrame
@@ -49,39 +52,40 @@ class Data:
     brackets: pd.DataFrame
     folders: dict
 
-    def select_run(self, benchmark, command, run=None, prefer=None):
-        """Returns a run that contains the benchmark: ``run`` if given, else ``prefer``, else the latest.
+    def select_run(self, *suites, run=None, prefer=None, command=None):
+        """Returns a run with results of one of the suites: ``run`` if given, else ``prefer``, else the latest.
 
-        ``benchmark`` is a substring of ``Class.method``. ``command`` is the command that produces such a run.
+        ``command`` produces such a run; the default runs the suites.
         """
-        matching = self.rows[self.rows.benchmark.str.contains(benchmark, regex=False)].run.unique()
-        if run is not None and run not in matching:
-            raise Missing(f"{run} has no {benchmark} results; run: {command}")
-        if len(matching) == 0:
-            raise Missing(f"no run has {benchmark} results; run: {command}")
-        if run is None and prefer in matching:
-            run = prefer
-        if run is None:
-            started = self.runs[self.runs.run.isin(matching)].sort_values("started_at")
-            run = started.run.iloc[-1]
-        return run
+        matching = set(self.rows.run[self.rows.suite.isin(suites) & (self.rows.forks_ok > 0)])
+        if run is not None:
+            matching &= {run}
+        if not matching:
+            command = command or f"./fizeau run --suites {','.join(suites)}"
+            raise Missing(f"needs the suite {' or '.join(suites)}: {command}")
+        if prefer in matching:
+            return prefer
+        return self.runs[self.runs.run.isin(matching)].sort_values("started_at").run.iloc[-1]
+
+    def family(self, transport):
+        """Returns the ``family`` of the rows with this transport."""
+        return next(iter(self.rows.family[self.rows.transport == transport]), "")
 
     def describe(self, run):
         """Returns a one-line summary of the run's metadata."""
         r = self.runs[self.runs.run == run].iloc[0]
         commit = "" if pd.isna(r.commit) or str(r.commit).startswith("unavailable") else f", commit {str(r.commit)[:10]}"
         incomplete = "" if r.complete else f"; INCOMPLETE: {r.incomplete_reason}"
+        if pd.isna(r.started_at):
+            return f"{run}: JMH results without a manifest"
         return (
             f"{run}: {str(r.started_at)[:16].replace('T', ' ')} UTC, {r.cpu}, {r.cpus:.0f} CPUs,"
             f" JDK {r.jdk}, {r.topology}{commit}{incomplete}"
         )
 
-    def rows_of(self, run, benchmark, **filters):
-        """Returns the rows of a benchmark in a run, filtered by columns or parameters such as ``mode="sample"``."""
-        rows = self.rows[(self.rows.run == run) & self.rows.benchmark.str.contains(benchmark, regex=False)]
-        for name, value in filters.items():
-            rows = rows[rows[name] == value if name in rows else rows.params.map(lambda p: p.get(name)) == value]
-        return rows
+    def rows_of(self, run, suite):
+        """Returns the rows of a suite in a run."""
+        return self.rows[(self.rows.run == run) & (self.rows.suite == suite)]
 
     def values(self, rows, metric):
         """Returns one record for each fork of the rows that has a value for the metric."""
@@ -90,11 +94,11 @@ class Data:
         return forks.dropna(subset=["value"])
 
     def summary(self, rows, *metrics):
-        """Returns the rows with each metric m as the tables print it, and its range over forks as m_low and m_high."""
+        """Returns the rows with each metric m as the tables print it, with m_low and m_high over forks, and m_uncertain."""
         out = rows.copy()
         for metric in metrics:
-            spread = self.metrics.loc[self.metrics.metric == metric, ["run", "row", "value", "min", "max"]]
-            spread.columns = ["run", "row", metric, f"{metric}_low", f"{metric}_high"]
+            spread = self.metrics.loc[self.metrics.metric == metric, ["run", "row", "value", "min", "max", "uncertain"]]
+            spread.columns = ["run", "row", metric, f"{metric}_low", f"{metric}_high", f"{metric}_uncertain"]
             out = out.merge(spread, on=["run", "row"], how="left")
         return out
 
@@ -114,6 +118,7 @@ class Data:
         uncertain = self.values(self.rows, metric).groupby(["run", "row"]).uncertain.any().reset_index()
         rows = self.summary(self.rows, metric).merge(uncertain, on=["run", "row"])
         rows = rows.merge(runs[["run", "started_at", "machine"]].dropna(), on="run")
+        rows["title"] = (rows.suite.fillna(rows.benchmark) + ", " + rows.scenario).str.strip(", ")
         rows["scenario"] = [
             " ".join([r.benchmark, *(f"{k}={v}" for k, v in sorted(r.params.items()) if k not in ("transport", "variant"))])
             for r in rows.itertuples()
@@ -129,9 +134,42 @@ class Data:
     def invalid(self, rows):
         """Returns a table of the invalid rows and their reasons."""
         invalid = rows[~rows.valid]
-        table = invalid[["benchmark", "transport", "message_bytes", "offered", "impair", "reasons"]]
+        table = invalid[["suite", "scenario", "name", "reasons"]]
         table = table.replace("", np.nan).dropna(axis="columns", how="all").reset_index(drop=True)
         return left_aligned(table) if len(table) else "All plotted rows are valid."
+
+
+def scenarios(rows, suite, metric, limit=4):
+    """Returns the titles and rows of the first scenarios with a value of the metric. Says in a line what it omits."""
+    rows = rows.dropna(subset=[metric]).sort_values(["message_bytes", "scenario"])
+    groups = list(rows.groupby("scenario", sort=False))
+    if not groups:
+        print(f"This chart needs the suite {suite}: ./fizeau run --suites {suite}")
+    elif len(groups) > limit:
+        print(f"The first {limit} of {len(groups)} scenarios; ./fizeau show has all.")
+    return groups[:limit]
+
+
+def across(rows, *parameters):
+    """Prepares rows for a chart with these parameters on an axis: ``series`` names whatever else separates its rows."""
+    settings = []
+    for row in rows.itertuples():
+        own = {name: f"{name}={value}" for name, value in row.params.items() if name not in ("workload", "payload")}
+        own["messageBytes"] = row.workload
+        settings.append({name: text for name, text in own.items() if name not in parameters})
+    labels = []
+    for series, own in zip(rows.series, settings):
+        others = [each for name, each in zip(rows.series, settings) if name == series]
+        labels.append(", ".join([series, *(v for k, v in own.items() if any(o.get(k) != v for o in others))]))
+    return rows.assign(series=labels)
+
+
+def outcome(record):
+    """Returns the word for the verdict of a record of ``show`` or ``compare``."""
+    is_speed = record.unit in ("ns", "1/s", "Mbit/s") and not record.metric.endswith("cpu.norm")
+    words = {"BETTER": "faster", "WORSE": "slower"} if is_speed else {}
+    words.update(EQUIVALENT="same", INCONCLUSIVE="unclear")
+    return words.get(record.verdict, str(record.verdict).lower().replace("_", " "))
 
 
 def left_aligned(table):
@@ -175,7 +213,7 @@ def folders(*names):
     given = list(names) or [p for p in os.environ.get("FIZEAU_RUNS", "").split(os.pathsep) if p]
     found = []
     for each in given or [REFERENCE]:
-        candidates = [pathlib.Path(each), REFERENCE / each, HOME / "results" / "runs" / each]
+        candidates = [pathlib.Path(each), REFERENCE / each, WORK / "results" / "runs" / each]
         path = next((p for p in candidates if p.exists() or _packed(p).is_file()), candidates[0])
         if path.suffix == ".zip" and not path.with_suffix("").exists():
             path = path.with_suffix("")
@@ -223,19 +261,19 @@ def read(directory, paths=None):
     if colours_file.exists():
         COLOURS.update(json.loads(colours_file.read_text()))
 
-    def table(name, **dtypes):
-        frame = pd.read_csv(directory / f"{name}.csv", dtype=dtypes, keep_default_na=False, na_values=[""])
-        if {"transport", "variant"} <= set(frame.columns):
-            # Charts group by transport, so each variant needs a distinct name.
-            frame["transport"] = frame.transport + (" [" + frame.variant + "]").fillna("")
-        return frame
+    def table(name, /, **dtypes):
+        return pd.read_csv(directory / f"{name}.csv", dtype=dtypes, keep_default_na=False, na_values=[""])
 
-    text = {c: "string" for c in ("benchmark", "variant", "transport", "impair", "run")}
-    rows = table("rows", params="string", reasons="string", warnings="string", wait_strategy="string", **text)
-    rows = rows.rename(columns={"rate": "offered"})
-    rows["params"] = rows.params.map(json.loads)
-    rows["impair"] = rows.impair.fillna("")
-    rows["reasons"] = rows.reasons.fillna("")
+    text = {c: str for c in ("benchmark", "variant", "transport", "impair", "run")}
+    blank = ["impair", "reasons", "scenario", "name", "workload", "transport_name", "top_layer", "congestion",
+             "link_without_loss"]
+    rows = table("rows", **{**text, **{c: str for c in [*blank, "suite", "warnings", "wait_strategy"]}})
+    rows = rows.rename(columns={"rate": "offered"}).fillna({c: "" for c in blank})
+    for column in ("params", "transport_options"):
+        rows[column] = rows[column].fillna("{}").map(json.loads)
+    rows["series"] = rows.name.where(rows.name != "", rows.benchmark)
+    # A consensus protocol is a layer with a colour of its own.
+    rows["family"] = rows.top_layer.where(rows.top_layer.isin(COLOURS), rows.transport_name)
     forks = table("forks", metric="string", unit="string", **text)
     return Data(
         table("runs", run="string", label="string", incomplete_reason="string", commit="string", jdk="string"),

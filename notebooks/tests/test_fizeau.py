@@ -33,7 +33,7 @@ class AgreementTest(unittest.TestCase):
                 for row in re.findall(r"<tr.*?</tr>", page.read_text())
             ]
         records = fizeau.show(run)
-        records = records[records.benchmark.str.contains("RoundTrip") & (records.metric == "p50")]
+        records = records[(records.suite == "roundtrip") & (records.metric == "p50")]
         self.assertGreaterEqual(len(records), 4)
         for record in records.itertuples():
             with self.subTest(record.transport):
@@ -53,7 +53,7 @@ class TwoRunsTest(unittest.TestCase):
     def setUpClass(cls):
         cls.data = fizeau.load("overview", "quick")
         rows = cls.data.rows
-        rows = rows[rows.benchmark.str.contains("RoundTrip") & (rows.transport == "tcp-nio")]
+        rows = rows[(rows.suite == "roundtrip") & (rows.transport == "tcp-nio")]
         cls.rows = rows.drop_duplicates("run").sort_values("run")
 
     def setUp(self):
@@ -100,8 +100,10 @@ class TwoRunsTest(unittest.TestCase):
 
 class StyleTest(unittest.TestCase):
     def test_transports_of_one_chart_are_distinguishable(self):
-        transports = ["tcp-nio", "tcp-nio+raft", "tcp-nio+multi-paxos", "http1", "http1?client=plain", "http2", "shm"]
+        data = fizeau.load("consensus")
+        rows = data.rows.drop_duplicates("series")
 
-        styles = [fizeau.series_style(transport, transports) for transport in transports]
+        styles = [fizeau.series_style(row, rows) for row in rows.itertuples()]
 
-        self.assertEqual(len({(style["color"], style["linestyle"]) for style in styles}), len(transports))
+        self.assertGreater(len(rows), 1)
+        self.assertEqual(len({(style["color"], style["linestyle"]) for style in styles}), len(rows))
