@@ -27,7 +27,8 @@
     count: v => v === 0 ? '0' : formatScaled(v, [[1e9, 'G', 1e9], [1e6, 'M', 1e6], [1e4, 'k', 1e3], [1, '', 1]]),
     percent: v => String(Number(v.toPrecision(9))) + ' %',
     mbit: formatNumber,
-    number: v => Number.isInteger(v) ? String(v) : formatNumber(v), // a size of 1024 B is not 1020
+    // A size of 1024 B is not 1020. The inverse of a log scale has rounding errors.
+    number: v => Math.abs(v - Math.round(v)) < 1e-6 ? String(Math.round(v)) : formatNumber(v),
   };
   const formatTick = (unit, v) => FORMAT[unit](v).replace(/(\.\d*?)0+(?=\D|$)/, '$1').replace(/\.(?=\D|$)/, '');
   // Axis label suffixes. Times and percentages have their unit on each tick instead.
