@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
 /**
@@ -22,6 +23,7 @@ public final class JitCompilers implements AutoCloseable {
     private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_INTERVAL_MS = 20;
+    private static final long YIELD_POLL_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final int REQUIRED_IDLE_POLLS = 2;
     /** Compilers that use less than 5% of a CPU are idle. */
     private static final long IDLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MS) / 20;
@@ -61,6 +63,18 @@ public final class JitCompilers implements AutoCloseable {
             idlePolls = currentCpuNs - previousCpuNs < IDLE_THRESHOLD_NS ? idlePolls + 1 : 0;
             previousCpuNs = currentCpuNs;
         }
+    }
+
+    /** Sleeps while a compiler is busy, which leaves it this thread's CPU. Returns false if it still is after the timeout. */
+    public boolean yieldTo(final long timeoutNs) {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        while (isCompiling()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(YIELD_POLL_NS);
+        }
+        return true;
     }
 
     /** Returns whether a compiler thread that {@link #cpuNs()} has found is running or runnable. Does not allocate. */
