@@ -1,11 +1,8 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.host.ClockProbe;
-import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.suite.baseline.BaselineTrial;
 import io.fizeau.bench.suite.baseline.BaselineType;
 import io.fizeau.bench.suite.baseline.RoundTripClient;
@@ -13,7 +10,6 @@ import io.fizeau.bench.suite.baseline.SpiClients;
 import io.fizeau.bench.suite.baseline.ThroughputClient;
 import io.fizeau.core.settings.SendMode;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -77,7 +73,7 @@ public class BaselineBenchmark extends BaseBenchmark {
         }
     }
 
-    /** The client and server of a hand-written loop. Subclasses open them. */
+    /** The client and server, which subclasses open. It has no fixtures at {@code Level.Iteration}, which would prevent time slices. */
     @State(Scope.Thread)
     public abstract static class BaselineState extends PinnedBenchmark {
         /** The length of each message in bytes, header included. */
@@ -104,22 +100,6 @@ public class BaselineBenchmark extends BaseBenchmark {
             }
         }
 
-        /** Takes a snapshot of the server's statistics. */
-        @Setup(Level.Iteration)
-        public void beginIteration() {
-            if (trial != null) {
-                trial.beginIteration();
-            }
-        }
-
-        /** Publishes the metrics to the profilers. */
-        @TearDown(Level.Iteration)
-        public void endIteration() {
-            if (trial != null) {
-                trial.endIteration();
-            }
-        }
-
         /** Closes client and server. */
         @TearDown(Level.Trial)
         public void close() {
@@ -135,13 +115,12 @@ public class BaselineBenchmark extends BaseBenchmark {
         public String loop;
 
         private RoundTripClient roundTripClient;
-        private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
 
         /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
             roundTripClient = BenchProperties.isThroughSpi()
-                    ? SpiClients.roundTrips(settings(loop, SendMode.EACH))
+                    ? SpiClients.roundTrips(settings(BaselineType.parse(loop).spec(), SendMode.EACH))
                     : connect(
                             BaselineTrial.ofRoundTrips(BaselineType.parse(loop), messageBytes, clientCpu, serverCpu),
                             BaselineTrial::connectRoundTrips);
@@ -150,29 +129,6 @@ public class BaselineBenchmark extends BaseBenchmark {
         @Override
         AutoCloseable client() {
             return roundTripClient;
-        }
-
-        @Override
-        public void beginIteration() {
-            serviceTimes.drain();
-            super.beginIteration();
-        }
-
-        @Override
-        public void endIteration() {
-            final LatencyDistribution distribution = serviceTimes.drain();
-            if (distribution.count() > 0) {
-                IterationMetrics.ofClosedLoop(distribution, List.of()).publish();
-            }
-            super.endIteration();
-        }
-
-        /** Records one round trip in the same way as {@link RoundTripBenchmark}. */
-        private long recordedRoundTrip() {
-            final long startNs = System.nanoTime();
-            final long sequence = roundTripClient.roundTrip();
-            serviceTimes.record(System.nanoTime() - startNs);
-            return sequence;
         }
     }
 
@@ -194,7 +150,7 @@ public class BaselineBenchmark extends BaseBenchmark {
         public void open() {
             final SendMode sendMode = SendMode.valueOf(sends.toUpperCase(Locale.ROOT));
             throughputClient = BenchProperties.isThroughSpi()
-                    ? SpiClients.oneWay(settings(loop, sendMode))
+                    ? SpiClients.oneWay(settings(BaselineType.parse(loop).spec(), sendMode))
                     : connect(
                             BaselineTrial.ofOneWay(
                                     BaselineType.parse(loop), sendMode, messageBytes, clientCpu, serverCpu),
@@ -204,13 +160,6 @@ public class BaselineBenchmark extends BaseBenchmark {
         @Override
         AutoCloseable client() {
             return throughputClient;
-        }
-
-        /** Drains in-flight messages first, so that the next iteration starts empty. */
-        @Override
-        public void endIteration() {
-            throughputClient.drain();
-            super.endIteration();
         }
     }
 
@@ -238,7 +187,7 @@ public class BaselineBenchmark extends BaseBenchmark {
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
     public long closed(final BaselineRoundTripState state) {
-        return state.recordedRoundTrip();
+        return state.roundTripClient.roundTrip();
     }
 
     /**

@@ -2,7 +2,7 @@ package io.fizeau.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.bench.common.settings.BenchProperties;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,6 @@ class BaselineIT {
     void shouldMeasureRoundTripBaseline(final String loop) throws RunnerException {
         final RunResult result = run(options("closed$").param("loop", loop).param("messageBytes", "32"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
-        assertThat(secondary(result, "server:messages")).isPositive();
     }
 
     @ParameterizedTest
@@ -54,7 +53,17 @@ class BaselineIT {
         final RunResult result =
                 run(options("oneWay").param("loop", loop).param("sends", sends).param("messageBytes", messageBytes));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
-        assertThat(secondary(result, "server:messages")).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"closed$", "oneWay"})
+    void shouldMeasureThroughTheSpi(final String method) throws RunnerException {
+        final RunResult result = run(options(method)
+                .param("loop", "aeron-ipc")
+                .param("sends", "batched")
+                .param("messageBytes", "32")
+                .jvmArgsAppend("-D" + BenchProperties.THROUGH_SPI_PROPERTY + "=true"));
+        assertThat(result.getPrimaryResult().getScore()).isPositive();
     }
 
     @Test
@@ -70,7 +79,6 @@ class BaselineIT {
     private static ChainedOptionsBuilder options(final String method) {
         return new OptionsBuilder()
                 .include("BaselineBenchmark." + method)
-                .addProfiler(ServerProfiler.class)
                 .forks(1)
                 .warmupIterations(0)
                 .measurementIterations(1)

@@ -36,6 +36,11 @@ public final class DriverDirectories {
         return parent(SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace(), System.getenv("FIZEAU_AERON_FALLBACK_DIR"));
     }
 
+    /** Returns whether {@code /dev/shm} has at least 1 GiB, which a container's default does not. */
+    public static boolean hasLargeSharedMemory() {
+        return SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace() >= MIN_SHARED_MEMORY_BYTES;
+    }
+
     /** Chooses the parent. The fallback is opt-in, because writeback to a disk can add to Aeron's latency. */
     static Path parent(final long sharedMemoryBytes, final @Nullable String fallback) {
         if (sharedMemoryBytes < MIN_SHARED_MEMORY_BYTES && fallback != null && !fallback.isEmpty()) {

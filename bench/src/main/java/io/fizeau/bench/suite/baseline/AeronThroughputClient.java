@@ -1,13 +1,16 @@
 package io.fizeau.bench.suite.baseline;
 
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The client of the throughput baseline over Aeron. It offers one burst per driver duty cycle. Not thread-safe. */
+/** The client of the throughput baseline over Aeron. It offers one MTU per driver duty cycle. Not thread-safe. */
 final class AeronThroughputClient extends BaselineClient implements ThroughputClient {
-    private static final int OFFERS_PER_DUTY_CYCLE = 64;
+
     private static final int POLL_LIMIT = 256;
 
     private final AeronBaselineStreams streams;
@@ -30,7 +33,8 @@ final class AeronThroughputClient extends BaselineClient implements ThroughputCl
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
         this.windowSize = settings.windowSize();
-        this.burstSize = settings.burstSize(OFFERS_PER_DUTY_CYCLE);
+        this.burstSize = settings.burstSize(settings.type().mtuBytes(true)
+                / BitUtil.align(DataHeaderFlyweight.HEADER_LENGTH + messageBytes, FrameDescriptor.FRAME_ALIGNMENT));
         this.onCredit = (buffer, offset, length, header) -> acknowledgedCount = BenchmarkFrame.sequence(buffer, offset);
     }
 

@@ -3,13 +3,10 @@ package io.fizeau.bench.suite.baseline;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.jmh.PauseProfiler;
-import io.fizeau.bench.jmh.ServerStatisticsHolder;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.bench.server.BenchmarkServer;
 import io.fizeau.bench.server.ServerProcess;
 import io.fizeau.bench.server.ServerSettings;
-import io.fizeau.bench.server.ServerStatistics;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
@@ -19,7 +16,6 @@ import io.fizeau.core.settings.SendMode;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +33,6 @@ public final class BaselineTrial implements AutoCloseable {
     private final @Nullable RingEchoServer ringServer;
     private final BenchmarkServer server;
     private @Nullable AutoCloseable clientLoop;
-    private @Nullable ServerStatistics startStatistics;
 
     private BaselineTrial(final BaselineSettings settings, final String clientCpu, final String serverCpu) {
         this.settings = settings;
@@ -140,21 +135,6 @@ public final class BaselineTrial implements AutoCloseable {
             return client;
         } catch (final IOException e) {
             throw timeout.failure("cannot connect to the server: " + e.getMessage(), e);
-        }
-    }
-
-    /** Starts an iteration and takes a snapshot of the server's statistics. */
-    public void beginIteration() {
-        PauseProfiler.startTiming(server);
-        startStatistics = server.statistics().orElse(null);
-    }
-
-    /** Ends an iteration and publishes the server's statistics to the profiler. */
-    public void endIteration() {
-        final Optional<ServerStatistics> endStatistics = server.statistics();
-        PauseProfiler.stopTiming(server);
-        if (endStatistics.isPresent() && startStatistics != null) {
-            ServerStatisticsHolder.publish(endStatistics.get().since(startStatistics));
         }
     }
 

@@ -57,4 +57,10 @@ public enum BaselineType {
     int maxPayloadBytes(final boolean isOneWay) {
         return mtuBytes(isOneWay) - DataHeaderFlyweight.HEADER_LENGTH;
     }
+
+    /** Returns the spec string of the transport with the settings of this loop. */
+    public String spec() {
+        // A fork of a jar comparison gets no keep-alive turns while the other one warms up.
+        return label() + (isAeron() ? "?liveness=60s" : "");
+    }
 }
