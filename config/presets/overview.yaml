@@ -4,14 +4,14 @@ suites: [roundtrip, throughput, recovery]
 transports: [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc]
 rounds: 4
 sequential: true # later rounds measure only the rows that are still unclear
-timeLimit: 270s
+timeLimit: 250s
 warmup: 600ms
 jmh: -r 600ms
 
 perSuite:
   recovery:
     transports: [tcp-nio, aeron-udp] # tcp-blocking has the same kernel TCP
-    jmh: -w 100ms -r 1s -p pattern=gap,tail
+    jmh: -w 100ms -r 600ms -p pattern=gap,tail
     perLink: # the first of these link emulators that this host has
       tun: {}
       udp-proxy: {transports: [arq-selective, arq-nak]} # carries neither TCP nor Aeron

@@ -17,6 +17,7 @@ import numpy as np
 
 import fizeau
 
+OUTCOMES = dict(BASELINE="baseline", BETTER="faster", WORSE="slower", EQUIVALENT="same", INCONCLUSIVE="unclear")
 NS_PER_UNIT = {"ns": 1, "us": 1e3, "ms": 1e6}
 
 
@@ -24,7 +25,7 @@ class AgreementTest(unittest.TestCase):
     def test_terminal_csv_report_and_frames_agree(self):
         run = fizeau.folders("overview")[0]
         data = fizeau.load(run)
-        terminal = re.search(r"(?ms)^Round trip +wait.*?\n\n", fizeau.fizeau("show", run)).group()
+        terminal = re.search(r"(?ms)^Round trip, .*?\n\n", fizeau.fizeau("show", run)).group()
         with tempfile.TemporaryDirectory() as directory:
             page = pathlib.Path(directory) / "report.html"
             fizeau.fizeau("show", run, "--html", "--out", page)
@@ -35,14 +36,21 @@ class AgreementTest(unittest.TestCase):
         records = fizeau.show(run)
         records = records[(records.suite == "roundtrip") & (records.metric == "p50")]
         self.assertGreaterEqual(len(records), 4)
+        most_forks = max(
+            len(data.values(data.find_rows("overview", record.benchmark, record.params), "p50"))
+            for record in records.itertuples()
+        )
         for record in records.itertuples():
             with self.subTest(record.transport):
                 forks = data.values(data.find_rows("overview", record.benchmark, record.params), "p50")
-                self.assertAlmostEqual(np.exp(np.log(forks.value).mean()) / record.value, 1, places=3)
-                line = re.search(rf"(?m)^{record.transport} +\w+ +(([\d.]+) (\w+)).* (\w+)$", terminal)
+                if len(forks) == most_forks:  # a row that left the run early is scaled to the baseline's rounds
+                    self.assertAlmostEqual(np.exp(np.log(forks.value).mean()) / record.value, 1, places=3)
+                line = re.search(
+                    rf"(?m)^  {record.transport} +(([\d.]+) (\w+)).*? (baseline|faster|slower|same|unclear)", terminal
+                )
                 printed, number, unit, verdict = line.groups()
                 self.assertAlmostEqual(float(number) * NS_PER_UNIT[unit] / record.value, 1, delta=0.005)
-                self.assertEqual(verdict, record.verdict.lower())
+                self.assertEqual(verdict, OUTCOMES[record.verdict])
                 cells = next(" ".join(row) for row in report_rows if row[:1] == [record.transport])
                 self.assertIn(printed, cells)
                 self.assertIn(verdict, cells)

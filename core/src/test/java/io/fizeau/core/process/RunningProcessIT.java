@@ -57,7 +57,7 @@ class RunningProcessIT {
 
     @Test
     void shouldNotMistakeAnotherProgramOnThePortForTheProcess() throws IOException {
-        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ManagedProcess process = new ManagedProcess("sleep 60; : {port}", "", Duration.ofSeconds(30));
 
             assertThatThrownBy(() -> start(process, new HostPort("127.0.0.1", other.getLocalPort())))

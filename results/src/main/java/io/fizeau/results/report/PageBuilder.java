@@ -143,8 +143,8 @@ final class PageBuilder {
 
     private static String verdictCssClass(final String cell) {
         return switch (cell) {
-            case "better" -> " good";
-            case "worse" -> " bad";
+            case "better", "faster" -> " good";
+            case "worse", "slower" -> " bad";
             default -> "";
         };
     }

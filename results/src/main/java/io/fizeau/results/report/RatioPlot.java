@@ -130,17 +130,10 @@ final class RatioPlot {
                     ratiosLeft + (ratios.length > 0 ? PANEL_WIDTH + 2 * MARGIN : 0),
                     y,
                     "",
-                    comparison.map(RatioPlot::outcomeText).orElseGet(() -> table.verdict(member))
+                    comparison.map(MetricComparison::outcomeText).orElseGet(() -> table.verdict(member))
                             + baselineSuffix(scenario, member));
         }
         y += LINE_HEIGHT + MARGIN;
-    }
-
-    /** Returns the words for a comparison. */
-    static String outcomeText(final MetricComparison comparison) {
-        return comparison.ratioText()
-                + (hasInterval(comparison) ? " (" + comparison.intervalText() + ") " : " ")
-                + comparison.verdict().label();
     }
 
     /** Returns the sort key of a row: the best value is first, and NaN is last. */
@@ -207,8 +200,8 @@ final class RatioPlot {
         return (hasInterval(comparison)
                         ? DoubleStream.of(
                                 comparison.reportedRatio(),
-                                comparison.ratio().low(),
-                                comparison.ratio().high())
+                                comparison.interval().low(),
+                                comparison.interval().high())
                         : DoubleStream.of(comparison.reportedRatio()))
                 .filter(RatioPlot::isPlausible);
     }

@@ -3,6 +3,7 @@ package io.fizeau.results.run;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -22,7 +23,7 @@ public final class JarRows {
     private static final String PARAM_PREFIX = "@";
 
     private final Map<String, Set<String>> benchmarksBySimpleName = new HashMap<>();
-    private final Map<String, Set<String>> modesByBenchmark = new HashMap<>();
+    private final Map<List<String>, Set<String>> valuesByBenchmarkAndParam = new HashMap<>();
 
     /** Creates the names for the rows of one run. */
     public JarRows(final Collection<RowKey> keys) {
@@ -30,9 +31,10 @@ public final class JarRows {
             benchmarksBySimpleName
                     .computeIfAbsent(key.simpleName(), any -> new HashSet<>())
                     .add(key.benchmark());
-            modesByBenchmark
-                    .computeIfAbsent(key.benchmark(), any -> new HashSet<>())
-                    .add(key.param(MODE));
+            key.params()
+                    .forEach((param, value) -> valuesByBenchmarkAndParam
+                            .computeIfAbsent(List.of(key.benchmark(), param), any -> new HashSet<>())
+                            .add(value));
         }
     }
 
@@ -44,7 +46,7 @@ public final class JarRows {
         return new RowKey(benchmark, rowParams);
     }
 
-    /** Returns a short name without the variant. It has the package and the mode only if they distinguish it. */
+    /** Returns a short name without the variant. It has the package, parameters and the mode only if they distinguish it. */
     public String name(final RowKey key) {
         final StringJoiner name = new StringJoiner(" ");
         name.add(
@@ -52,16 +54,22 @@ public final class JarRows {
                         ? key.benchmark()
                         : key.simpleName());
         key.params().forEach((param, value) -> {
-            if (param.startsWith(PARAM_PREFIX)) {
+            if (param.startsWith(PARAM_PREFIX) && varies(key, param)) {
                 name.add(param.substring(PARAM_PREFIX.length()) + '=' + value);
             }
         });
-        if (modesByBenchmark.getOrDefault(key.benchmark(), Set.of()).size() > 1) {
+        if (varies(key, MODE)) {
             name.add('(' + key.param(MODE) + ')');
         }
         if (!key.param(THREADS).equals("1")) {
             name.add('(' + key.param(THREADS) + " threads)");
         }
         return name.toString();
+    }
+
+    /** Returns whether a parameter has another value in the run's rows of the same benchmark. */
+    private boolean varies(final RowKey key, final String param) {
+        return valuesByBenchmarkAndParam.getOrDefault(List.of(key.benchmark(), param), Set.of()).stream()
+                .anyMatch(value -> !value.equals(key.param(param)));
     }
 }

@@ -30,6 +30,24 @@ final class JvmSummary {
                 > 1;
     }
 
+    /** Describes the JVM with the options of all forks. A single suite may add others. */
+    static String sharedText(final Run run) {
+        final JvmDescription jvm = JvmDescription.of(run.manifest().jvm());
+        final List<String> forkOptions = run.rows().stream()
+                .flatMap(row -> row.successfulForks().stream())
+                .map(fork -> fork.note("clientJvmArgs"))
+                .filter(options -> !options.isEmpty())
+                .toList();
+        return new JvmDescription(
+                        jvm.version(),
+                        jvm.collector(),
+                        jvm.options().stream()
+                                .filter(option -> forkOptions.stream().allMatch(options -> options.contains(option))
+                                        || forkOptions.stream().noneMatch(options -> options.contains(option)))
+                                .toList())
+                .text();
+    }
+
     static List<LabeledText> of(final Run run) {
         final List<Variant> variants = run.manifest().comparison().variants();
         final List<JvmDescription> jvms = variants.stream()
@@ -37,10 +55,7 @@ final class JvmSummary {
                 .distinct()
                 .toList();
         if (!variantsDiffer(run)) {
-            return LabeledText.of(
-                            "jvm",
-                            List.of(JvmDescription.of(run.manifest().jvm()).text()))
-                    .toList();
+            return LabeledText.of("jvm", List.of(sharedText(run))).toList();
         }
         final List<String> lines = new ArrayList<>();
         for (final Variant variant : variants) {

@@ -6,7 +6,6 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
@@ -47,7 +46,7 @@ final class RunHeader {
                 " ",
                 cpuCount.isEmpty() ? "" : "on " + cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
                 cpuModel.isEmpty() ? "" : '(' + cpuModel + ')');
-        final String jvm = JvmDescription.of(manifest.jvm()).text();
+        final String jvm = JvmSummary.sharedText(run);
         final RoundCounts rounds = manifest.rounds();
         return incompletePrefix(Document.joinNonEmpty(", ", manifest.incompleteReason(), roundCounts(rounds)))
                 + Document.joinNonEmpty(

@@ -10,7 +10,6 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,10 +46,10 @@ final class RunSummary {
      * Returns the sentences. Within a suite, scenarios with a regression come first, then valid scenarios, then
      * scenarios with packet loss.
      */
-    List<String> sentences(final Predicate<SuiteDescriptor> suiteFilter) {
+    List<String> sentences() {
         final List<String> sentences = new ArrayList<>();
         evaluation.scenarios().stream()
-                .filter(scenario -> !scenario.suite().title().isEmpty() && suiteFilter.test(scenario.suite()))
+                .filter(scenario -> !scenario.suite().title().isEmpty())
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .forEach((suite, scenarios) -> {
                     final List<Scenario> rankedScenarios = scenarios.stream()

@@ -18,7 +18,6 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
 import io.fizeau.results.suite.SuiteColumn;
-import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +42,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
 
     /** Returns the conclusions as sentences, at least one for each suite. */
     public List<String> summary() {
-        return new RunSummary(evaluation).sentences(suite -> true);
-    }
-
-    /** Returns the sentences of {@link #summary()} that are about one suite. */
-    public List<String> summary(final SuiteDescriptor suite) {
-        return new RunSummary(evaluation).sentences(suite::equals);
+        return new RunSummary(evaluation).sentences();
     }
 
     /** Returns the verdict of a row as the table shows it. */

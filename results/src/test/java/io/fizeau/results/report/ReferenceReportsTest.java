@@ -55,7 +55,7 @@ class ReferenceReportsTest {
                         .forEach(comparison -> assertThat(firstSection)
                                 .containsSubsequence(
                                         HtmlText.escape(comparison.value().text()),
-                                        RatioPlot.outcomeText(comparison))));
+                                        HtmlText.escape(comparison.outcomeText()))));
     }
 
     @Test

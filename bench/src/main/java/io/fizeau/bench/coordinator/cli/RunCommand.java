@@ -414,15 +414,17 @@ final class RunCommand extends MeasuringCommand {
                 + PreparedRun.formatRounded(plan.estimatedDuration())
                 + "; seed " + plan.seed();
         final String stoppingText = usesSequentialStopping
-                ? "; more rounds until " + (precision.isEmpty() ? "a verdict" : "a precision of " + precision)
+                ? "Then: more rounds until " + (precision.isEmpty() ? "a verdict" : "a precision of " + precision)
                         + (limit.compareTo(plan.estimatedDuration()) < 0
                                 ? ", but the first " + plan.rounds() + " rounds already exceed --time-limit"
                                 : ", for at most " + PreparedRun.formatRounded(limit))
                 : "";
         final String methodLine = "Method: " + plan.slices().description()
-                + (isUnsliced ? " (--no-slices)" : needsUnslicedTail ? " (for the tail percentile of --metric)" : "")
-                + stoppingText;
+                + (isUnsliced ? " (--no-slices)" : needsUnslicedTail ? " (for the tail percentile of --metric)" : "");
         final List<String> lines = new ArrayList<>(List.of(sizeLine, methodLine));
+        if (usesSequentialStopping) {
+            lines.add(stoppingText);
+        }
         if (!enabledOptions.isEmpty()) {
             lines.add("Options: " + enabledOptions);
         }

@@ -73,7 +73,7 @@ public final class EchoPlugin implements SimpleTransport {
         public static void main(String[] args) throws IOException {
             System.out.println("echo version 4.2");
             try (ServerSocket listener =
-                    new ServerSocket(Integer.parseInt(args[0]), 100, InetAddress.getByName("127.0.0.1"))) {
+                    new ServerSocket(Integer.parseInt(args[0]), 100, InetAddress.getLoopbackAddress())) {
                 while (true) {
                     Socket socket = listener.accept();
                     new Thread(() -> serve(socket, 1_000 * Long.parseLong(args[1]), args[2])).start();
