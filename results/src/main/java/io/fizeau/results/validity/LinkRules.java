@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** Checks that an emulated link applied its impairment and nothing else. One faulty fork invalidates the row. */
 final class LinkRules {
+    private static final int FORKS_PER_OUTLIER = 4;
+
     private static final Set<String> NO_IMPAIRMENT = Set.of("", "none");
 
     private LinkRules() {}
@@ -47,9 +49,21 @@ final class LinkRules {
             case "OK" -> Stream.empty();
             // Host stalls also delay the emulator. They are part of the latency, and the row reports them.
             case "DELAY_INACCURATE" ->
-                Stream.of(Finding.of(FindingKind.LINK_DELAY_INACCURATE, !StallMetrics.isRecorded(row), detail));
+                Stream.of(Finding.of(
+                        FindingKind.LINK_DELAY_INACCURATE,
+                        !StallMetrics.isRecorded(row) && !isRarelyInaccurate(row),
+                        detail));
             default -> Stream.of(Finding.invalid(FindingKind.LINK_FAULT, detail));
         };
+    }
+
+    /** One stall can dominate the mean delay of a fork with few packets. Such a fork widens the interval, like any outlier. */
+    private static boolean isRarelyInaccurate(final Row row) {
+        return FORKS_PER_OUTLIER
+                        * row.successfulForks().stream()
+                                .filter(fork -> fork.note("link.status").equals("DELAY_INACCURATE"))
+                                .count()
+                <= row.successfulForks().size();
     }
 
     /** Without a rate limit there is no bandwidth-delay product, and Aeron keeps its default window. */

@@ -73,6 +73,20 @@ class LinkRulesTest {
         assertThat(validity().kinds()).containsExactly(FindingKind.LINK_DELAY_INACCURATE);
     }
 
+    @Test
+    void shouldInvalidateARowUnlessAtMostAQuarterOfItsForksHadAnInaccurateDelay() {
+        for (int round = 0; round < 4; round++) {
+            builder.closed(round, "tcp-nio", 8000)
+                    .note("link", "tun")
+                    .note("link.status", round == 0 ? "DELAY_INACCURATE" : "OK");
+        }
+        assertThat(validity().reasons()).isEmpty();
+        assertThat(validity().warnings()).hasSize(1);
+
+        builder.closed(4, "tcp-nio", 8000).note("link", "tun").note("link.status", "DELAY_INACCURATE");
+        assertThat(validity().reasons()).isNotEmpty();
+    }
+
     private Validity validity() {
         final Run run = RunReader.read(builder.write());
         return Validity.of(run, run.rows().get(0));
