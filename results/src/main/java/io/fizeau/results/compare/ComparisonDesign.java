@@ -1,8 +1,6 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.stats.RatioEstimate;
-
-/** How the two sides of a comparison were measured, which determines the unit of sampling and the confidence level. */
+/** How the two sides of a comparison were measured, which determines the unit of sampling. */
 public enum ComparisonDesign {
     /** Interleaved: the fork is the sample, and the forks of one round are a pair. */
     PAIRED,
@@ -14,24 +12,5 @@ public enum ComparisonDesign {
      * Baseline and candidate were measured at different times, and at least one of them has only one run: there is
      * no verdict.
      */
-    SESSION_CONFOUNDED;
-
-    /** The confidence level at each interim analysis of a sequential run. */
-    private static final double SEQUENTIAL_CONFIDENCE = 0.99;
-
-    /**
-     * Returns the confidence level of the intervals. Its complement is the significance level after Holm's correction.
-     */
-    public double confidence() {
-        return this == SEQUENTIAL ? SEQUENTIAL_CONFIDENCE : RatioEstimate.CONFIDENCE;
-    }
-
-    /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
-    public String intervalHeading() {
-        return Math.round(100 * confidence()) + "% CI";
-    }
-
-    double significance() {
-        return Math.round(100 * (1 - confidence())) / 100.0;
-    }
+    SESSION_CONFOUNDED
 }

@@ -39,10 +39,15 @@ import java.util.stream.Stream;
  * different transports has no such family: each row answers its own question. See {@code docs/decisions/0043-the-first-result.md}.
  */
 final class ComparisonEngine {
-    private final ComparisonDesign design;
+    /** The significance level of a run with a fixed number of rounds. */
+    static final double SIGNIFICANCE = 0.05;
 
-    private ComparisonEngine(final ComparisonDesign design) {
+    private final ComparisonDesign design;
+    private final double significance;
+
+    private ComparisonEngine(final ComparisonDesign design, final double significance) {
         this.design = design;
+        this.significance = significance;
     }
 
     /**
@@ -53,9 +58,10 @@ final class ComparisonEngine {
     static List<MetricComparison> compare(
             final List<RowPairing> pairings,
             final ComparisonDesign design,
+            final double significance,
             final ComparisonMetricSelector metricSelector,
             final boolean isFamily) {
-        final ComparisonEngine engine = new ComparisonEngine(design);
+        final ComparisonEngine engine = new ComparisonEngine(design, significance);
         final List<MetricComparison> comparisons = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
             metricSelector
@@ -78,15 +84,12 @@ final class ComparisonEngine {
                 .mapToDouble(i -> comparisons.get(i).ratio().pValue())
                 .toArray();
         final double[] adjustedPValues = HolmCorrection.adjust(pValues);
-        final double[] alphas = HolmCorrection.levels(design.significance(), pValues);
+        final double[] alphas = HolmCorrection.levels(significance, pValues);
         for (int i = 0; i < adjustedPValues.length; i++) {
             final MetricComparison comparison = comparisons.get(family.get(i));
             final Metric metric = comparison.metric();
             final Verdict verdict = Verdict.of(
-                    comparison.ratio(),
-                    adjustedPValues[i] < design.significance(),
-                    metric.better(),
-                    metric.threshold());
+                    comparison.ratio(), adjustedPValues[i] < significance, metric.better(), metric.threshold());
             final boolean hasUncertainFork = Stream.of(comparison.value(), comparison.baselineValue())
                     .anyMatch(value -> value.forks().uncertainCount() > 0 || value.isLowerBound());
             comparisons.set(
@@ -119,7 +122,7 @@ final class ComparisonEngine {
         final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
-        final RatioEstimate ratio = hasRatio ? samples.ratio().withConfidence(design.confidence()) : RatioEstimate.NONE;
+        final RatioEstimate ratio = hasRatio ? samples.ratio().withConfidence(1 - significance) : RatioEstimate.NONE;
         // If the baseline went on without the candidate, both values refer to the host's speed in all the baseline's
         // rounds.
         final double hostFactor = design == ComparisonDesign.SEQUENTIAL
@@ -155,7 +158,8 @@ final class ComparisonEngine {
                 ratio,
                 Double.NaN,
                 1,
-                design.significance(),
+                significance,
+                significance,
                 verdict,
                 notes(pairing, baseline, candidate));
     }

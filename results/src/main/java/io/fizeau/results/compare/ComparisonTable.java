@@ -75,10 +75,9 @@ public final class ComparisonTable {
 
     private static String intervalHeading(final List<MetricComparison> comparisons) {
         return comparisons.stream()
-                .map(MetricComparison::design)
+                .map(MetricComparison::intervalHeading)
                 .findFirst()
-                .orElse(ComparisonDesign.PAIRED)
-                .intervalHeading();
+                .orElse("CI");
     }
 
     /** Returns one sentence that explains the verdicts that occur; empty if there are none. */

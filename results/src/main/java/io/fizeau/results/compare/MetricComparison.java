@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param ratio the estimate of {@code value} divided by {@code baselineValue}.
  * @param holmPValue the p-value after Holm's correction; NaN if there was no test.
  * @param familySize the number of comparisons that were corrected together; 1 if there was no test.
+ * @param significance the significance level of the family.
  * @param alpha the significance level that this comparison had in Holm's procedure.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
@@ -39,6 +40,7 @@ public record MetricComparison(
         RatioEstimate ratio,
         double holmPValue,
         int familySize,
+        double significance,
         double alpha,
         Verdict verdict,
         List<String> notes) {
@@ -53,8 +55,8 @@ public record MetricComparison(
 
     MetricComparison withTest(
             final int testFamilySize, final double testAlpha, final double adjustedP, final Verdict testVerdict) {
-        final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
-                && samples.ranks().pValue() < design.significance() / testFamilySize;
+        final boolean ranksDiffer =
+                testVerdict == Verdict.INCONCLUSIVE && samples.ranks().pValue() < significance / testFamilySize;
         final Stream<String> rankNote = ranksDiffer
                 ? Stream.of(String.format(
                         Locale.ROOT,
@@ -73,6 +75,7 @@ public record MetricComparison(
                 ratio,
                 adjustedP,
                 testFamilySize,
+                significance,
                 testAlpha,
                 testVerdict,
                 Stream.concat(notes.stream(), rankNote).toList());
@@ -110,6 +113,15 @@ public record MetricComparison(
      */
     public RatioEstimate interval() {
         return verdict == Verdict.EQUIVALENT || familySize == 1 ? ratio : ratio.withConfidence(1 - alpha);
+    }
+
+    /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
+    public String intervalHeading() {
+        return intervalHeading(significance);
+    }
+
+    static String intervalHeading(final double significance) {
+        return Math.round(100 * (1 - significance)) + "% CI";
     }
 
     /** Returns the verdict with the change and its interval, such as {@code 7% slower (2-13%)}. */
@@ -163,7 +175,7 @@ public record MetricComparison(
     /** Returns the minimum detectable effect as a fraction, or NaN without an interval. */
     public double detectableEffect() {
         return hasInterval()
-                ? ratio.detectableEffect((int) Math.round(familySize * Verdict.SIGNIFICANCE / design.significance()))
+                ? ratio.detectableEffect((int) Math.round(familySize * Verdict.SIGNIFICANCE / significance))
                 : Double.NaN;
     }
 
@@ -215,7 +227,7 @@ public record MetricComparison(
                 .with("ratio", reportedRatio())
                 .with("ratio_low", reportedEstimate.low())
                 .with("ratio_high", reportedEstimate.high())
-                .with("confidence", hasInterval() ? design.confidence() : Double.NaN)
+                .with("confidence", hasInterval() ? 1 - significance : Double.NaN)
                 .with("pairs", ratio.pairs())
                 .with("p", verdict == Verdict.SESSION_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
                 .with("p_holm", holmPValue)

@@ -70,8 +70,8 @@ public final class RunComparisons {
         final RowMatcher matcher = new RowMatcher(base, candidate, isForced);
         errors.addAll(matcher.errors());
         final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(matcher.pairings(), options, true);
-        final List<MetricComparison> comparisons =
-                ComparisonEngine.compare(matcher.pairings(), design, metricSelector, true);
+        final List<MetricComparison> comparisons = ComparisonEngine.compare(
+                matcher.pairings(), design, ComparisonEngine.SIGNIFICANCE, metricSelector, true);
         errors.addAll(metricSelector.errors());
         if (comparisons.isEmpty()) {
             throw new ResultsException(

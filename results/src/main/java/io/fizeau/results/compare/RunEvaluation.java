@@ -50,7 +50,7 @@ public final class RunEvaluation {
         }
         final ComparisonMetricSelector metricSelector =
                 new ComparisonMetricSelector(pairings, options, looksForChanges());
-        comparisons = ComparisonEngine.compare(pairings, design(), metricSelector, looksForChanges());
+        comparisons = ComparisonEngine.compare(pairings, design(), significance(), metricSelector, looksForChanges());
         metricErrors = options.metrics().isEmpty() ? List.of() : metricSelector.errors();
         // A metric that the run itself selected is valid, but has no values if its forks failed.
         if (!metricErrors.isEmpty()
@@ -90,6 +90,19 @@ public final class RunEvaluation {
     /** Returns whether the number of rounds was fixed or sequential. */
     public ComparisonDesign design() {
         return run.manifest().stopping().isPresent() ? ComparisonDesign.SEQUENTIAL : ComparisonDesign.PAIRED;
+    }
+
+    /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
+    public String intervalHeading() {
+        return MetricComparison.intervalHeading(significance());
+    }
+
+    private double significance() {
+        return run.manifest()
+                .stopping()
+                .map(status -> SequentialStoppingRule.significance(
+                        status, run.manifest().rounds().finished()))
+                .orElse(ComparisonEngine.SIGNIFICANCE);
     }
 
     /** Returns the scenarios in the order of the tables. Every row is in exactly one scenario. */

@@ -4,6 +4,8 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
@@ -28,6 +30,19 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
     private static final List<Integer> ROUNDS_AT_LOOKS = List.of(Verdict.MIN_ROUNDS, 6, 9, 15, 30);
     private static final int MAX_ROUNDS_FOR_PRECISION = 1_000;
     private static final double PROMISING_P_VALUE = 0.2;
+
+    /**
+     * Returns the significance level of a run's last analysis. That at the time limit replaces all the looks that remain, and
+     * so has their levels too: 5% after four rounds, and 4% after five or six.
+     */
+    static double significance(final StoppingStatus status, final int finishedRounds) {
+        final long looks = status.state() == StoppingState.TIME_LIMIT && status.precision() == 0
+                ? ROUNDS_AT_LOOKS.stream()
+                        .filter(look -> look >= finishedRounds)
+                        .count()
+                : 1;
+        return Math.max(1, looks) / 100.0;
+    }
 
     /** Returns the number of rounds after which the next interim analysis takes place, or 0 if there is none. */
     public int roundsAtNextLook(final int finishedRounds) {
@@ -65,7 +80,7 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                                 : " +-"
                                         + NumberFormats.percent(
                                                 comparison.ratio().halfWidth()) + " ("
-                                        + comparison.design().intervalHeading() + ' ' + comparison.intervalText()
+                                        + comparison.intervalHeading() + ' ' + comparison.intervalText()
                                         + ')'))
                 .toList();
     }

@@ -115,8 +115,7 @@ final class RatioPlot {
                     ratiosLeft + PANEL_WIDTH / 2.0,
                     y,
                     MUTED,
-                    "ratio to the baseline"
-                            + (hasIntervals ? ", " + evaluation.design().intervalHeading() : ""));
+                    "ratio to the baseline" + (hasIntervals ? ", " + evaluation.intervalHeading() : ""));
             drawGrid(ratioAxis, members.size(), NumberFormats::significant);
             drawRule(ratioAxis.x(1), members.size(), "0.8");
         }

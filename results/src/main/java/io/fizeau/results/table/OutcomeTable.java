@@ -233,7 +233,7 @@ final class OutcomeTable {
                                 .toList());
         return (hasOneMetric || leadMetrics().size() > 1 ? "" : leadMetrics().get(0) + ' ') + "vs "
                 + (baselines.size() == 1 ? baselines.get(0) : "baseline") + " ("
-                + evaluation.design().intervalHeading() + ')';
+                + evaluation.intervalHeading() + ')';
     }
 
     private List<String> baselineNames() {

@@ -62,7 +62,7 @@ final class SuiteTable {
                 member ->
                         leadComparison(member).map(MetricComparison::ratioText).orElse(""));
         addColumn(
-                GridColumn.leftJoined(evaluation.design().intervalHeading()),
+                GridColumn.leftJoined(evaluation.intervalHeading()),
                 member -> leadComparison(member)
                         .map(MetricComparison::intervalText)
                         .orElse(""));

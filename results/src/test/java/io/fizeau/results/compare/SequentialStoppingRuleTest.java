@@ -3,12 +3,16 @@ package io.fizeau.results.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.MetricDirection;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates sequential runs. A verdict is false if it claims a difference in an A/A run, or equivalence at the threshold. */
 class SequentialStoppingRuleTest {
@@ -23,6 +27,7 @@ class SequentialStoppingRuleTest {
         0.0093, 0.0101, -0.0098, 0.0124, -0.0081, -0.0020, 0.0190, -0.0077, 0.0047, -0.0007, -0.0049
     };
 
+    private int roundsAtTimeLimit = Integer.MAX_VALUE;
     private final SplittableRandom random = new SplittableRandom(35);
     private final SequentialStoppingRule rule = new SequentialStoppingRule(0, RunChecks.DEFAULT);
 
@@ -43,6 +48,16 @@ class SequentialStoppingRuleTest {
                 .isBetween(0.02, 0.05);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6, 8, 12, 20})
+    void shouldSpendTheRemainingErrorRateAtTheTimeLimit(int rounds) {
+        roundsAtTimeLimit = rounds;
+
+        // The upper bound is 5% plus three standard errors of the simulation.
+        assertThat(fraction(() -> 0.3 * random.nextGaussian(), Verdict.WORSE, Verdict.BETTER))
+                .isBetween(0.03, 0.06);
+    }
+
     @Test
     void shouldFindAFivePercentRegression() {
         assertThat(fraction(() -> Math.log(1.05) + 0.02 * random.nextGaussian(), Verdict.WORSE))
@@ -60,17 +75,17 @@ class SequentialStoppingRuleTest {
     private Verdict simulate(DoubleSupplier logRatios) {
         double[] candidate = new double[30];
         Arrays.setAll(candidate, round -> Math.exp(logRatios.getAsDouble()));
-        for (int rounds = rule.roundsAtNextLook(0); rounds > 0; rounds = rule.roundsAtNextLook(rounds)) {
+        for (int look = rule.roundsAtNextLook(0); look > 0; look = rule.roundsAtNextLook(look)) {
+            int rounds = Math.min(look, roundsAtTimeLimit);
+            boolean isLast = rounds == roundsAtTimeLimit;
+            double significance = SequentialStoppingRule.significance(
+                    new StoppingStatus(0, 1, isLast ? StoppingState.TIME_LIMIT : StoppingState.RUNNING), rounds);
             double[] baseline = new double[rounds];
             Arrays.fill(baseline, 1);
             RatioEstimate ratio = RatioEstimate.paired(baseline, Arrays.copyOf(candidate, rounds))
-                    .withConfidence(ComparisonDesign.SEQUENTIAL.confidence());
-            Verdict verdict = Verdict.of(
-                    ratio,
-                    ratio.pValue() < ComparisonDesign.SEQUENTIAL.significance(),
-                    MetricDirection.LOWER,
-                    THRESHOLD);
-            if (rule.isResolved(ratio, verdict, THRESHOLD)) {
+                    .withConfidence(1 - significance);
+            Verdict verdict = Verdict.of(ratio, ratio.pValue() < significance, MetricDirection.LOWER, THRESHOLD);
+            if (isLast || rule.isResolved(ratio, verdict, THRESHOLD)) {
                 return verdict;
             }
         }
