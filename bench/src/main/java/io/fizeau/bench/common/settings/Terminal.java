@@ -32,4 +32,9 @@ public record Terminal(PrintStream out, boolean isInteractive, int columns) {
         }
         out.flush();
     }
+
+    /** Returns this terminal's standard error, where progress belongs. */
+    public Terminal onStandardError() {
+        return new Terminal(System.err, isInteractive(), columns());
+    }
 }

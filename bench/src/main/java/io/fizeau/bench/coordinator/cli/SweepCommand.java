@@ -151,7 +151,7 @@ final class SweepCommand extends MeasuringCommand {
             final PreparedRun run, final SweepPlan plan, final RunLink link, final GracefulShutdown shutdown) {
         final RunFolder folder;
         final RunOutcome outcome;
-        try (SweepProgress progress = new SweepProgress(settings.terminal())) {
+        try (SweepProgress progress = new SweepProgress(settings.terminal().onStandardError())) {
             final RunMetadata metadata = run.metadata("sweep", RunChecks.DEFAULT, progress, shutdown);
             if (shutdown.isRequested()) {
                 return ExitStatus.INTERRUPTED;

@@ -24,6 +24,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,12 +166,16 @@ public final class MultiHostRun {
             arguments.addAll(1, List.of("--out", outputDirectory.toString()));
             return client.host().run(client.launcherScript(arguments), line -> {});
         }
-        final String remoteDirectory = client.home() + "/runs/" + UUID.randomUUID();
+        final String subdirectory = "runs/" + UUID.randomUUID();
+        final String remoteDirectory = client.home() + '/' + subdirectory;
+        // The coordinator prints this directory as an absolute path, or relative to its working directory.
+        final Pattern remotePath = Pattern.compile(Pattern.quote(remoteDirectory) + "|\\S*" + subdirectory);
+        final String localPath = Matcher.quoteReplacement(outputDirectory.toString());
         arguments.addAll(1, List.of(HEARTBEAT_OPTION, "--out", remoteDirectory));
         final int status = client.host()
                 .run(
                         client.launcherScript(arguments),
-                        line -> console.println(line.replace(remoteDirectory, outputDirectory.toString())));
+                        line -> console.println(remotePath.matcher(line).replaceAll(localPath)));
         return fetchResults(client, remoteDirectory, experiment, outputDirectory, status, console);
     }
 

@@ -11,7 +11,7 @@ public final class ProgressListeners {
     /** Returns a display on standard error: one line that is redrawn on a terminal, and otherwise a line per fork. */
     public static ProgressListener create(final Terminal terminal, final Schedule schedule) {
         return terminal.isInteractive()
-                ? new LiveProgress(new Terminal(System.err, true, terminal.columns()), schedule)
+                ? new LiveProgress(terminal.onStandardError(), schedule)
                 : new PlainProgress(System.err, schedule, System::nanoTime);
     }
 }

@@ -123,7 +123,7 @@ class JarRunIT {
                         "Demo.removed: only in base",
                         "Demo.annotated: warm-up 2 x 3000 ms, measurement 4 x 1000 ms, in slices of 50 ms",
                         "Demo.sampled (2 threads)",
-                        "Demo.planted transport=a,b c variant=7",
+                        "Demo.planted: ",
                         "not sliced: a single shot")
                 .containsPattern("Demo.fixture: .*not sliced: .*Level.Iteration")
                 .doesNotContain("A/A");
@@ -134,8 +134,9 @@ class JarRunIT {
         String output = run("run JARS/new.jar --against JARS/old.jar --fail-on-regression -- planted" + SHORT_FORKS, 1);
 
         assertThat(output)
-                .containsPattern("Demo.planted transport=a,b c variant=7 +time .* worse")
-                .contains("in alternating time slices", "REGRESSED");
+                .containsPattern("Demo.planted +time .* slower")
+                .contains("REGRESSED")
+                .doesNotContain("not time-sliced");
         assertThat(output.toLowerCase(Locale.ROOT)).doesNotContain("server", "loopback");
         assertThat(runFolder().resolve("report.html")).isNotEmptyFile();
         assertThat(RunReader.read(runFolder().resolve("jmh.json")).rows()).hasSize(2);

@@ -93,7 +93,7 @@ class LinkRunIT {
                 "20s")) {
             fizeau.whileRunning()
                     .until(() -> fizeau.handle().descendants().count() >= 4
-                            && fizeau.out().contains("[1/"));
+                            && fizeau.err().contains("[1/"));
             final List<ProcessHandle> descendants =
                     fizeau.handle().descendants().toList();
             fizeau.signal("KILL");

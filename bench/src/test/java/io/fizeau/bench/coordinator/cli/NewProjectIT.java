@@ -74,7 +74,7 @@ class NewProjectIT {
                         + " --metric p50 -- -wi 1 -w 200ms -i 1 -r 200ms; echo exit $?");
 
         assertThat(log).contains("REGRESSED").endsWith("exit 1\n");
-        assertThat(home.resolve("step.md")).content().contains("|", "tcp-nio+my-sum", "worse", "REGRESSED");
+        assertThat(home.resolve("step.md")).content().contains("|", "tcp-nio+my-sum", "slower", "REGRESSED");
     }
 
     private void run(String... arguments) throws IOException, InterruptedException {

@@ -23,8 +23,8 @@ class PortablePlatformIT {
         assertThat(out)
                 .contains("no thread is pinned and host stalls are not detected")
                 .doesNotContain("host stalls: ", "FAILED")
-                .containsPattern("(?m)^tls-nio .* [um]s ")
-                .containsPattern("(?m)^uds .* [um]s ");
+                .containsPattern("(?m)^  tls-nio .* [um]s ")
+                .containsPattern("(?m)^  uds .* [um]s ");
     }
 
     @Test

@@ -48,7 +48,8 @@ class RunCommandIT {
             assertThat(json("jmh.json"))
                     .hasSize(2)
                     .allSatisfy(row -> assertThat(row.get("forks").asInt()).isEqualTo(2));
-            assertThat(fizeau.out()).contains("left] plugged sampled", "so far (forks)", "Run folder: ");
+            assertThat(fizeau.err()).contains("left] plugged sampled");
+            assertThat(fizeau.out()).contains("./fizeau show ").doesNotContain("left]");
         }
     }
 
@@ -119,7 +120,7 @@ class RunCommandIT {
             assertThat(count(manifest, "OK")).isEqualTo(3);
             assertThat(count(manifest, "FAILED")).isEqualTo(2);
             assertThat(manifest.get("skipped").toString()).contains("failed repeatedly", "the wire is cut");
-            assertThat(fizeau.out()).contains("FAILED: the wire is cut", "giving up plugged broken");
+            assertThat(fizeau.err()).contains("FAILED: the wire is cut", "giving up plugged broken");
         }
     }
 
@@ -140,7 +141,7 @@ class RunCommandIT {
             throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 500)) {
             fizeau.whileRunning()
-                    .until(() -> fizeau.out().contains("[3/")
+                    .until(() -> fizeau.err().contains("[3/")
                             && fizeau.handle().descendants().count() > 0);
             List<ProcessHandle> children = fizeau.handle().descendants().toList();
 

@@ -15,7 +15,7 @@ class SlicePlanIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--against self --suites roundtrip,throughput | time-sliced: roundtrip, throughput; more rounds until a verdict",
+                "--against self --suites roundtrip,throughput | Then: more rounds until a verdict",
                 "--against self --suites roundtrip --precision 1% --time-limit 3m | until a precision of 1%, for at most 3 min",
                 "--against self --no-slices                   | not time-sliced (--no-slices)",
                 "--against self --suites openloop --rates 100 | not sliced (the rate is below",

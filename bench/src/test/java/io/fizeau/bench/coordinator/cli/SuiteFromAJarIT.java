@@ -32,7 +32,7 @@ class SuiteFromAJarIT {
         }
         assertThat(out)
                 .contains("1 row,")
-                .containsPattern("summary +Reading a spec string")
+                .containsPattern("(?m)^Reading a spec string")
                 .containsPattern("inproc +[\\d.]+ (ns|us)");
 
         // The reader of the folder does not have the jar: the manifest describes the suite.
@@ -46,7 +46,7 @@ class SuiteFromAJarIT {
     @Test
     void shouldEndTheRelaunchedCoordinatorIfItsParentIsKilled() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = start(1_000)) {
-            fizeau.whileRunning().until(() -> fizeau.out().contains("round 1/"));
+            fizeau.whileRunning().until(() -> fizeau.err().contains("round 1/"));
             List<ProcessHandle> processes = fizeau.handle().descendants().toList();
             fizeau.signal("KILL");
 

@@ -41,7 +41,8 @@ class SweepCommandIT {
             assertThat(bracket.get("params").has("rate")).isFalse();
             assertThat(json("jmh.json")).hasSize(1);
             // On a busy host, the reason may be schedule lag instead of the SLO.
-            assertThat(fizeau.out()).contains("the rate or max=1ns", "32 B at 2000/s ... fail: ", "Run folder: ");
+            assertThat(fizeau.out()).contains("the rate or max=1ns");
+            assertThat(fizeau.err()).contains("32 B at 2000/s ... fail: ");
         }
     }
 
@@ -49,7 +50,7 @@ class SweepCommandIT {
     void shouldKeepResultsWhenInterrupted() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = sweep()) {
             fizeau.whileRunning()
-                    .until(() -> fizeau.out().contains("[2, ")
+                    .until(() -> fizeau.err().contains("[2, ")
                             && fizeau.handle().descendants().count() > 0);
 
             fizeau.signal("INT");

@@ -75,7 +75,7 @@ class TimeSlicesIT {
     @Tag("alone") // needs slices, which the load of other tests can disable
     void shouldLeaveNoProcessAndKeepFinishedRounds(String signal) throws Exception {
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=50")) {
-            fizeau.whileRunning().until(() -> fizeau.out().contains("round 2/50"));
+            fizeau.whileRunning().until(() -> fizeau.err().contains("round 2/50"));
             List<ProcessHandle> processes = awaitStoppedFork(fizeau);
             fizeau.signal(signal);
 
@@ -135,7 +135,7 @@ class TimeSlicesIT {
             fizeau.signal("CONT");
 
             assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
-            assertThat(fizeau.out()).contains("The run was suspended");
+            assertThat(fizeau.err()).contains("The run was suspended");
         }
 
         assertThat(RunReader.manifestJson(run().files()).path("forks").findValuesAsText("startedAt"))

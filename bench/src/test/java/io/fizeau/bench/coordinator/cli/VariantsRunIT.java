@@ -85,7 +85,9 @@ class VariantsRunIT {
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home, "run", file.toString(), "--fail-on-regression", "--", "-wi", "1", "-w", "300ms", "-r", "100ms")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
-            assertThat(fizeau.out()).containsPattern("(?is)gate.*interpreted").doesNotContain("FAILED:");
+            assertThat(fizeau.out() + fizeau.err())
+                    .containsPattern("(?is)gate.*interpreted")
+                    .doesNotContain("FAILED:");
         }
     }
 
@@ -94,7 +96,7 @@ class VariantsRunIT {
         try (FizeauProcess fizeau =
                 start("--against=self", "--transports=inproc", "--suites=TinyBenchmark.sampled", "--rounds=300")) {
             fizeau.whileRunning()
-                    .until(() -> fizeau.out().contains("[3/")
+                    .until(() -> fizeau.err().contains("[3/")
                             && fizeau.handle().descendants().count() > 0);
             fizeau.signal("INT");
 

@@ -56,7 +56,7 @@ class MultiHostIT {
 
             assertThat(run.exitStatus()).as(run.out()).isZero();
             Path folder = hosts.runFolder();
-            assertThat(run.out()).contains("Run folder: " + folder, "network   client box1");
+            assertThat(run.out()).contains("show " + folder, "Report: " + folder, "network   client box1");
             JsonNode manifest =
                     new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
             assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
