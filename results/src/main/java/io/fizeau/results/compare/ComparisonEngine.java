@@ -78,6 +78,13 @@ final class ComparisonEngine {
         return List.copyOf(comparisons);
     }
 
+    /** Returns the candidate's value of any metric, at the host's speed in the baseline's rounds of a sequential run. */
+    static MetricValue scaledValue(final RowPairing pairing, final Metric metric) {
+        return new ComparisonEngine(ComparisonDesign.SEQUENTIAL, SIGNIFICANCE)
+                .estimate(pairing, metric, RunChecks.DEFAULT)
+                .value();
+    }
+
     /** Replaces the comparisons at the given indexes with their tested versions. */
     private void applyTests(final List<MetricComparison> comparisons, final List<Integer> family) {
         final double[] pValues = family.stream()
@@ -230,11 +237,14 @@ final class ComparisonEngine {
         return switch (design) {
             case PAIRED, SEQUENTIAL -> {
                 final Set<String> rounds = new LinkedHashSet<>(baseline.valuesByRound.keySet());
-                if (design == ComparisonDesign.SEQUENTIAL && !candidate.valuesByRound.isEmpty()) {
-                    // A row that has its verdict leaves the run, and the later forks of its baseline have no partner.
-                    rounds.removeIf(round -> baseline.roundIndexes.getOrDefault(round, 0) > candidate.lastRound);
-                }
                 rounds.addAll(candidate.valuesByRound.keySet());
+                if (design == ComparisonDesign.SEQUENTIAL
+                        && !baseline.valuesByRound.isEmpty()
+                        && !candidate.valuesByRound.isEmpty()) {
+                    // A row that has its verdict leaves the run, and the later forks of the other side have no partner.
+                    rounds.removeIf(round -> baseline.roundIndexes.getOrDefault(round, 0) > candidate.lastRound
+                            || candidate.roundIndexes.getOrDefault(round, 0) > baseline.lastRound);
+                }
                 yield new ComparisonSamples(true, baseline.inRounds(rounds), candidate.inRounds(rounds));
             }
             case SESSIONS -> new ComparisonSamples(false, baseline.valuesBySession, candidate.valuesBySession);

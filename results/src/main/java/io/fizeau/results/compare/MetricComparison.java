@@ -112,7 +112,11 @@ public record MetricComparison(
      * by Holm's correction. Equivalence needs no correction, and {@link #ratio()} has its interval.
      */
     public RatioEstimate interval() {
-        return verdict == Verdict.EQUIVALENT || familySize == 1 ? ratio : ratio.withConfidence(1 - alpha);
+        return verdict == Verdict.EQUIVALENT || familySize == 1 ? ratio : ratio.withConfidence(confidence());
+    }
+
+    private double confidence() {
+        return 1 - (verdict == Verdict.EQUIVALENT ? significance : alpha);
     }
 
     /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
@@ -227,7 +231,7 @@ public record MetricComparison(
                 .with("ratio", reportedRatio())
                 .with("ratio_low", reportedEstimate.low())
                 .with("ratio_high", reportedEstimate.high())
-                .with("confidence", hasInterval() ? 1 - significance : Double.NaN)
+                .with("confidence", hasInterval() ? confidence() : Double.NaN)
                 .with("pairs", ratio.pairs())
                 .with("p", verdict == Verdict.SESSION_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
                 .with("p_holm", holmPValue)

@@ -25,7 +25,13 @@ final class OutcomeText {
         final RatioEstimate interval = comparison.interval();
         return switch (comparison.verdict()) {
             case BETTER, WORSE -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
-            case EQUIVALENT -> "same (within " + percent(metric.threshold()) + "%)";
+            case EQUIVALENT ->
+                "same (within "
+                        + BigDecimal.valueOf(100 * metric.threshold())
+                                .round(new MathContext(4))
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + "%)";
             case INCONCLUSIVE -> {
                 if (interval.low() > 1 || interval.high() < 1 || interval.isWithin(metric.threshold())) {
                     yield "unclear (a value is uncertain)";

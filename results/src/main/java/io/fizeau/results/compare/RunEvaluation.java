@@ -151,7 +151,19 @@ public final class RunEvaluation {
                         .filter(comparison -> comparison.metric().id().equals(metric.id()))
                         .map(MetricComparison::baselineValue)
                         .findFirst())
+                .or(() -> scaledValue(member, metric))
                 .orElseGet(() -> RowMetrics.value(member.row(), metric));
+    }
+
+    /** Scales a time that is not compared like those that are, if the row and its baseline ran for different rounds. */
+    private Optional<MetricValue> scaledValue(final ScenarioMember member, final Metric metric) {
+        return member.baseline()
+                .map(this::sessionRow)
+                .filter(baseline -> design() == ComparisonDesign.SEQUENTIAL
+                        && metric.unit().startsWith("ns")
+                        && baseline.row().forks().size() != member.row().forks().size())
+                .map(baseline -> ComparisonEngine.scaledValue(
+                        new RowPairing(List.of(baseline), List.of(sessionRow(member.key())), ""), metric));
     }
 
     /** Returns the findings about a row. */

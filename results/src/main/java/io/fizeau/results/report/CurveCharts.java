@@ -1,6 +1,8 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.ComparisonDesign;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
@@ -8,9 +10,11 @@ import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -41,15 +45,31 @@ final class CurveCharts {
                         scenario.members().stream()
                                 .filter(member -> rows.contains(member.row()))
                                 .flatMap(member -> series(
-                                        evaluation.run(), member.row(), member.name(), palette.colour(member.name())))
+                                        evaluation.run(),
+                                        member.row(),
+                                        hostFactor(evaluation, member),
+                                        member.name(),
+                                        palette.colour(member.name())))
                                 .toList()))
                 .toList();
     }
 
+    /** Returns the factor by which the table scales a row that left a sequential run before its baseline; otherwise 1. */
+    static double hostFactor(final RunEvaluation evaluation, final ScenarioMember member) {
+        final double factor = evaluation.value(member, Metrics.P50).value()
+                / RowMetrics.value(member.row(), Metrics.P50).value();
+        return evaluation.design() == ComparisonDesign.SEQUENTIAL && Double.isFinite(factor) ? factor : 1;
+    }
+
     /** Returns the series of a row; empty if it has no curve. */
     Stream<ChartSeries> series(final Run run, final Row row, final String name, final String colour) {
+        return series(run, row, 1, name, colour);
+    }
+
+    private Stream<ChartSeries> series(
+            final Run run, final Row row, final double factor, final String name, final String colour) {
         final boolean isValid = Validity.of(run, row).isValid();
-        final List<ChartPoint> points = points(run, row, primaryLatencyName(row), isValid);
+        final List<ChartPoint> points = points(run, row, primaryLatencyName(row), factor, isValid);
         return points.isEmpty()
                 ? Stream.empty()
                 : Stream.of(new ChartSeries(name + (isValid ? "" : " (INVALID)"), colour, SeriesKind.MEASURED, points));
@@ -69,7 +89,8 @@ final class CurveCharts {
      * Returns the percentiles that are certain in the tables, and for which half of the forks have enough samples. Each point aggregates all
      * forks, so the band is monotonic.
      */
-    List<ChartPoint> points(final Run run, final Row row, final String latencyName, final boolean isValid) {
+    List<ChartPoint> points(
+            final Run run, final Row row, final String latencyName, final double factor, final boolean isValid) {
         final RowCurves rowCurves = PercentileCurves.read(
                 run, row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
         problems.addAll(rowCurves.problems());
@@ -89,7 +110,7 @@ final class CurveCharts {
                         MetricValue.of(
                                 LATENCY,
                                 curvePoints.stream()
-                                        .mapToDouble(CurvePoint::valueNs)
+                                        .mapToDouble(point -> factor * point.valueNs())
                                         .toArray()),
                         isValid,
                         percentile < MIN_TAIL_PERCENTILE ? "" : describeTailSamples(curvePoints, certainCount)));

@@ -12,6 +12,7 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.List;
@@ -257,6 +258,31 @@ class RunEvaluationTest {
                 .filteredOn(comparison -> comparison.row().transport().equals("baseline"))
                 .extracting(MetricComparison::verdict)
                 .containsOnly(Verdict.BETTER);
+    }
+
+    @Test
+    void shouldCompareOnlyTheSharedRoundsIfTheHostSlowedAfterARowLeft() {
+        RunFolderBuilder folder = run.folder().transport("long", "spinning").transport("short", "spinning");
+        folder.manifest().putObject("stopping").put("state", "RESOLVED");
+        for (int round = 0; round < 8; round++) {
+            folder.closed(round, "long", round < 4 ? 1_000 + round : 4_000);
+            if (round < 4) {
+                folder.closed(round, "short", 2_000 + round);
+            }
+        }
+
+        assertThat(evaluate("long").comparisons().get(0).reportedRatio()).isBetween(1.98, 2.02);
+        assertThat(evaluate("short").comparisons().get(0).reportedRatio()).isBetween(0.495, 0.505);
+        RunEvaluation evaluation = evaluate("long");
+        ScenarioMember member = evaluation
+                .scenarios()
+                .get(0)
+                .member(evaluation.comparisons().get(0).row());
+        RunEvaluation ofTailOnly =
+                RunEvaluation.of(evaluation.run(), "long", new RunChecks(List.of("p99"), 0, false, false));
+        assertThat(ofTailOnly.value(member, Metrics.P50).value())
+                .isEqualTo(evaluation.value(member, Metrics.P50).value())
+                .isGreaterThan(3_900);
     }
 
     private static SuiteDescriptor suite(String benchmark) {

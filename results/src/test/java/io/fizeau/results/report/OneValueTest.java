@@ -68,7 +68,13 @@ class OneValueTest {
         Row row = member.row();
         MetricValue table = evaluation.value(member, Metrics.P50);
         List<ChartPoint> medians = new CurveCharts()
-                .points(evaluation.run(), row, OpenLoopMetrics.isOpenLoop(row) ? "response" : "service", true).stream()
+                        .points(
+                                evaluation.run(),
+                                row,
+                                OpenLoopMetrics.isOpenLoop(row) ? "response" : "service",
+                                CurveCharts.hostFactor(evaluation, member),
+                                true)
+                        .stream()
                         .filter(point -> point.x() == 50 && table.isPresent())
                         .toList();
         medians.forEach(point -> assertThat(point.y())

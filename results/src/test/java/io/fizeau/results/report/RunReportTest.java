@@ -38,7 +38,7 @@ class RunReportTest {
                 .closed(1, "tcp-nio", "32", "[[9000, 120], [90000000, 30]]")
                 .write());
 
-        final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", true);
+        final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", 1, true);
 
         assertThat(marks).extracting(ChartPoint::x).endsWith(90.0);
 

@@ -51,7 +51,9 @@ class SuiteTableTest {
 
         String abridged = RunResults.read(builder.write()).summaryText().replaceAll("\\s+", " ");
 
-        assertThat(abridged).contains("time RTTs delayed", "23.0 ms 1.15 23").doesNotContain("20.0 ms");
+        assertThat(abridged)
+                .contains("added latency messages delayed", "23.0 ms 23")
+                .doesNotContain("20.0 ms");
     }
 
     @Test

@@ -417,7 +417,7 @@ final class RunCommand extends MeasuringCommand {
                 ? "Then: more rounds until " + (precision.isEmpty() ? "a verdict" : "a precision of " + precision)
                         + (limit.compareTo(plan.estimatedDuration()) < 0
                                 ? ", but the first " + plan.rounds() + " rounds already exceed --time-limit"
-                                : ", for at most " + PreparedRun.formatRounded(limit))
+                                : ", for at most " + PreparedRun.formatRounded(limit) + " in total")
                 : "";
         final String methodLine = "Method: " + plan.slices().description()
                 + (isUnsliced ? " (--no-slices)" : needsUnslicedTail ? " (for the tail percentile of --metric)" : "");
