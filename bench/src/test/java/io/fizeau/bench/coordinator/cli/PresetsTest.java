@@ -46,17 +46,17 @@ class PresetsTest {
         assertThat(plan.rows())
                 .map(row -> row + ": " + row.rounds() + " x " + plan.jmh(row).measurementTime())
                 .containsExactly(
-                        "tcp-nio closed 32 B: 5 x 600 ms",
+                        "tcp-nio closed 32 B: 4 x 600 ms",
                         "tcp-nio oneWay 32 B sends=batched: 4 x 600 ms",
-                        "tcp-nio recover 256 B 1k/s pattern=gap cubic delay=10ms: 4 x 1 s",
-                        "tcp-nio recover 256 B 1k/s pattern=tail cubic delay=10ms: 4 x 1 s",
-                        "tcp-blocking closed 32 B: 5 x 600 ms",
+                        "tcp-nio recover 256 B 1k/s pattern=gap cubic delay=10ms: 4 x 600 ms",
+                        "tcp-nio recover 256 B 1k/s pattern=tail cubic delay=10ms: 4 x 600 ms",
+                        "tcp-blocking closed 32 B: 4 x 600 ms",
                         "tcp-blocking oneWay 32 B sends=batched: 4 x 600 ms",
-                        "aeron-udp closed 32 B: 5 x 600 ms",
+                        "aeron-udp closed 32 B: 4 x 600 ms",
                         "aeron-udp oneWay 32 B sends=batched: 4 x 600 ms",
-                        "aeron-udp recover 256 B 1k/s pattern=gap delay=10ms: 4 x 1 s",
-                        "aeron-udp recover 256 B 1k/s pattern=tail delay=10ms: 4 x 1 s",
-                        "aeron-ipc closed 32 B: 5 x 600 ms",
+                        "aeron-udp recover 256 B 1k/s pattern=gap delay=10ms: 4 x 600 ms",
+                        "aeron-udp recover 256 B 1k/s pattern=tail delay=10ms: 4 x 600 ms",
+                        "aeron-ipc closed 32 B: 4 x 600 ms",
                         "aeron-ipc oneWay 32 B sends=batched: 4 x 600 ms");
     }
 
@@ -73,11 +73,11 @@ class PresetsTest {
     }
 
     @Test
-    void shouldPlanTheDefaultRunFromItsFileAsAnOrdinaryExperiment() {
+    void shouldPlanTheDefaultRunFromACopyOfItsFile() {
         String file = DIRECTORY.resolve("overview.yaml").toString();
 
-        assertThat(DryRun.of(home, "run", file, "--seed=1").plan())
-                .isEqualTo(DryRun.of(home, "run", "--seed=1").plan().replace("Preset overview", "Preset quick"));
+        assertThat(DryRun.of(home, "run", "--preset", file, "--seed=1").plan())
+                .isEqualTo(DryRun.of(home, "run", "--seed=1").plan().replace("Preset overview", "Preset custom"));
     }
 
     static Stream<String> suites() {

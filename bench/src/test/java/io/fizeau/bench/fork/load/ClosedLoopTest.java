@@ -122,14 +122,14 @@ class ClosedLoopTest {
     }
 
     @Test
-    void shouldCountAndDiscardDuplicateResponse() {
+    void shouldFailAReliableTransportThatDuplicatesAResponse() {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.DUPLICATE);
                 ClosedLoop loop = rig.closedLoop()) {
             loop.begin(MessageCheck.SEQUENCE);
             for (int i = 0; i < ROUND_TRIPS; i++) {
                 assertThat(loop.roundTrip()).isEqualTo(i);
             }
-            assertThat(loop.endPhase().outOfOrder()).isPositive();
+            assertThatThrownBy(loop::endPhase).hasMessageContaining("were duplicates");
         }
     }
 
@@ -145,7 +145,7 @@ class ClosedLoopTest {
                 // accepted.
                 assertThat(stale.lastSequence).isEqualTo(i);
             }
-            assertThat(loop.endPhase().outOfOrder()).isEqualTo(ROUND_TRIPS);
+            assertThatThrownBy(loop::endPhase).hasMessageContaining("but " + ROUND_TRIPS + " responses");
         }
     }
 

@@ -28,8 +28,7 @@ class OpenLoopSettingsTest {
         assertThat(settings(delivery).idleMode(perNode, POLLED_PER_NODE)).isEqualTo(IdleMode.SPIN);
         assertThat(settings(delivery).idleMode(perNode - 1, POLLED_PER_NODE)).isEqualTo(IdleMode.YIELD);
         assertThat(settings(delivery).idleMode(perConnection, POLLED_PER_CONNECTION))
-                .isEqualTo(IdleMode.SPIN);
-        assertThat(settings(delivery).idleMode(perConnection - 1, POLLED_PER_CONNECTION))
+                .as("its receivers block")
                 .isEqualTo(IdleMode.YIELD);
     }
 
