@@ -44,7 +44,8 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
     private static final Pattern PER_PROCESS_OPTIONS =
             Pattern.compile("-Dfizeau\\.(notes|warmUpLimitMs|heartbeat|plugins|home|terminal|columns)=.*|-Djmh\\..*"
                     + "|-DcompilerBlackholesEnabled=.*|-XX:(CompileCommandFile|ArchiveClassesAtExit|LogFile)=.*"
-                    + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*");
+                    + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*"
+                    + "|-(agentpath:|XX:StartFlightRecording).*file(name)?=(?!.*%p).*");
 
     /**
      * Options that the runner adds for the processes of one host: network emulation, time slices, workload files, the

@@ -12,6 +12,8 @@ class JvmCommandTest {
                 "-XX:+UseZGC",
                 "-Xlog:gc",
                 "-agentlib:jdwp=transport=dt_socket,address=5005",
+                "-agentpath:/tmp/libasyncProfiler.so=start,jfr,file=/tmp/samples.jfr",
+                "-XX:StartFlightRecording=settings=none,filename=/tmp/samples.jfr",
                 "-Dfizeau.notes=/tmp/notes.json",
                 "-Dfizeau.warmUpLimitMs=100",
                 "-XX:SharedArchiveFile=/tmp/classes.jsa",
