@@ -114,6 +114,11 @@ public record Percentile(String latencyName, String percentileName) implements F
             }
         }
         final Samples samples = distributionName.equals(SERVICE) ? fork.samples() : Samples.NONE;
-        return samples.count() > 0 ? samples.percentile(percent) * ForkMetrics.nsPerUnit(fork) : maxNs;
+        if (samples.count() == 0) {
+            return maxNs;
+        }
+        // JMH's samples include the benchmark's own clock reads, so they can exceed the recorded maximum.
+        final double sampledNs = samples.percentile(percent) * ForkMetrics.nsPerUnit(fork);
+        return sampledNs > maxNs ? maxNs : sampledNs;
     }
 }

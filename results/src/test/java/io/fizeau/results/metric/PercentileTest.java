@@ -8,6 +8,7 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -59,6 +60,23 @@ class PercentileTest {
         final ForkResult fork = only(run);
         assertThat(p99.applyAsDouble(fork)).isCloseTo(198_000, within(200.0));
         assertThat(p99.isUncertain(fork)).isTrue();
+    }
+
+    @Test
+    void shouldNotExceedTheRecordedMax() throws IOException {
+        final Path run = new RunFolderBuilder(temp)
+                .closed(0, "tcp-nio", "32", "[[100, 98], [900, 1]]")
+                .write();
+        final Path file = run.resolve("jmh/000.json");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replaceFirst(
+                                "\"secondaryMetrics\": *\\{",
+                                "$0\"service:max\": {\"score\": 850, \"scoreUnit\": \"ns\", \"rawData\": [[850]]}, "));
+
+        assertThat(P99.applyAsDouble(RunReader.read(run).rows().get(0).forks().get(0)))
+                .isEqualTo(850);
     }
 
     @Test
