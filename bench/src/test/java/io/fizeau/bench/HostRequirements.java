@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 
 /** Skips a test if the host lacks what it needs. The checks do not ask the code under test, which may be wrong. */
 public final class HostRequirements {
-    private static final String CREATE_TUN = "ip tuntap add dev probe mode tun";
+    private static final String CREATE_TUN = "ip tuntap add dev check mode tun";
     private static final boolean HAS_TUN = HostPlatform.isLinux()
             && succeeds("PATH=$PATH:/usr/sbin:/sbin; unshare -n " + CREATE_TUN + " || unshare -rn " + CREATE_TUN);
 

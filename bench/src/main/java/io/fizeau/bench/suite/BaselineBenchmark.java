@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.common.host.ClockProbe;
+import io.fizeau.bench.common.host.ClockPrecision;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.baseline.BaselineTrial;
@@ -59,7 +59,7 @@ public class BaselineBenchmark extends BaseBenchmark {
 
         /** Returns the number of clock ticks in this iteration. JMH divides the iteration time by it. */
         public long tick() {
-            return Math.round((lastNs - startNs) / Math.max(1, ClockProbe.estimateTickNs(deltaCounts)));
+            return Math.round((lastNs - startNs) / Math.max(1, ClockPrecision.estimateTickNs(deltaCounts)));
         }
 
         private long read() {

@@ -56,7 +56,7 @@ public final class RunningProcess implements AutoCloseable {
 
     private static final int COMMAND_NOT_FOUND = 127;
     private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final int PROBE_TIMEOUT_MS = 200;
+    private static final int CONNECT_TIMEOUT_MS = 200;
     private static final long STOP_TIMEOUT_MS = 4_000;
 
     private final ManagedProcess declaration;
@@ -207,12 +207,12 @@ public final class RunningProcess implements AutoCloseable {
 
     private void awaitReady() {
         final long deadlineNs = System.nanoTime() + declaration.startTimeout().toNanos();
-        final boolean probesPort = declaration.readyPattern().isEmpty();
-        while (exitReason.isEmpty() && !(probesPort ? acceptsConnection() : hasPrintedReadyLine)) {
+        final boolean awaitsPort = declaration.readyPattern().isEmpty();
+        while (exitReason.isEmpty() && !(awaitsPort ? acceptsConnection() : hasPrintedReadyLine)) {
             if (System.nanoTime() - deadlineNs > 0 || Thread.currentThread().isInterrupted()) {
                 throw failure("was not ready within startTimeout="
                         + declaration.startTimeout().toMillis() + "ms: "
-                        + (probesPort
+                        + (awaitsPort
                                 ? "its port accepted no TCP connection"
                                 : "no line matched ready=" + declaration.readyPattern()));
             }
@@ -227,7 +227,7 @@ public final class RunningProcess implements AutoCloseable {
 
     private boolean acceptsConnection() {
         try (Socket socket = new Socket()) {
-            socket.connect(address.resolve(), PROBE_TIMEOUT_MS);
+            socket.connect(address.resolve(), CONNECT_TIMEOUT_MS);
             return socket.getLocalPort() != address.port(); // TCP's simultaneous open can connect a socket to itself
         } catch (final IOException e) {
             return false;

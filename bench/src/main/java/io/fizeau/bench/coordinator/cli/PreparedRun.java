@@ -346,7 +346,7 @@ final class PreparedRun {
     }
 
     /**
-     * Collects the metadata for the manifest. Runs the TCK where needed, and probes the host.
+     * Collects the metadata for the manifest. Runs the TCK where needed, and measures the host.
      *
      * @param preset the manifest's name for the kind of run.
      */

@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.bench.common.host.ClockProbe;
+import io.fizeau.bench.common.host.ClockPrecision;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
@@ -22,16 +22,16 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The checks of the doctor command. They evaluate the host manifest and run short busy-spin probes.
+ * The checks of the doctor command. They evaluate the host manifest and run short busy-spin measurements.
  *
  * @param host the host manifest.
  * @param files the system files of the host.
  */
 public record Diagnostics(Map<String, String> host, HostFiles files) {
-    private static final Duration STALL_PROBE_DURATION = Duration.ofMillis(1_500);
+    private static final Duration STALL_SPIN_DURATION = Duration.ofMillis(1_500);
     private static final String STALLS = "host stalls";
     private static final double NS_PER_MS = 1e6;
-    private static final Duration LOAD_PROBE_DURATION = Duration.ofMillis(250);
+    private static final Duration LOAD_SPIN_DURATION = Duration.ofMillis(250);
     /**
      * The fraction of CPU time that other processes may take on an idle host. It allows for the 10 ms granularity of
      * CPU time accounting.
@@ -52,7 +52,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         // Includes the CPU time of the JIT compiler threads.
         final long startCpuNs = osBean.getProcessCpuTime();
         IntStream.range(0, threadCount)
-                .mapToObj(thread -> CompletableFuture.runAsync(() -> spin(LOAD_PROBE_DURATION, StallDetector.DISABLED)))
+                .mapToObj(thread -> CompletableFuture.runAsync(() -> spin(LOAD_SPIN_DURATION, StallDetector.DISABLED)))
                 .toList()
                 .forEach(CompletableFuture::join);
         final long processCpuNs = osBean.getProcessCpuTime() - startCpuNs;
@@ -79,7 +79,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     }
 
     /**
-     * Runs all checks. One thread spins for under two seconds, and then two threads probe the core-to-core latency
+     * Runs all checks. One thread spins for under two seconds, and then two threads measure the core-to-core latency
      * and the network emulators for about two seconds.
      *
      * @return the findings, grouped by subject.
@@ -88,7 +88,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         final HostDiagnostics hostDiagnostics = new HostDiagnostics(host);
         final List<DiagnosticFinding> findings = new ArrayList<>(hostDiagnostics.cpus());
         findings.addAll(hostDiagnostics.load());
-        findings.addAll(probeFindings());
+        findings.addAll(measuredFindings());
         findings.addAll(hostDiagnostics.memory());
         findings.addAll(hostDiagnostics.network());
         findings.addAll(hostDiagnostics.tools());
@@ -97,15 +97,15 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         return findings;
     }
 
-    private List<DiagnosticFinding> probeFindings() {
-        final ClockProbe clock = ClockProbe.run();
+    private List<DiagnosticFinding> measuredFindings() {
+        final ClockPrecision clock = ClockPrecision.run();
         final CpuTime previous = CpuTime.parse(files.readText("/proc/stat"));
-        final DiagnosticFinding stalls = probeStalls();
+        final DiagnosticFinding stalls = measureStalls();
         final double steal = CpuTime.parse(files.readText("/proc/stat")).stealFractionSince(previous);
-        return List.of(clockFinding(clock), stalls, stealFinding(steal), probeCoreToCore());
+        return List.of(clockFinding(clock), stalls, stealFinding(steal), measureCoreToCore());
     }
 
-    private DiagnosticFinding clockFinding(final ClockProbe clock) {
+    private DiagnosticFinding clockFinding(final ClockPrecision clock) {
         final String source = host.getOrDefault("clockSource", HostFiles.UNAVAILABLE + "not read");
         final String text = String.format(
                 Locale.ROOT, "%s, %.0f ns per read, resolution %.0f ns", source, clock.costNs(), clock.tickNs());
@@ -130,10 +130,10 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         } while (nowNs - endNs < 0);
     }
 
-    private static DiagnosticFinding probeStalls() {
+    private static DiagnosticFinding measureStalls() {
         try (StallDetector detector = StallDetector.open()) {
             final long startNs = System.nanoTime();
-            spin(STALL_PROBE_DURATION, detector);
+            spin(STALL_SPIN_DURATION, detector);
             final long durationNs = System.nanoTime() - startNs;
             return detector.drain()
                     .map(log -> stallFinding(log.intervalsNs(), durationNs))
@@ -165,8 +165,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                         "host stalls dominate p99 and higher percentiles: stop other processes");
     }
 
-    private static DiagnosticFinding probeCoreToCore() {
-        final long roundTripNs = CoreToCoreProbe.medianRoundTripNs(
+    private static DiagnosticFinding measureCoreToCore() {
+        final long roundTripNs = CoreToCoreLatency.medianRoundTripNs(
                 CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed()));
         return DiagnosticFinding.ok(
                 "core-to-core latency",
@@ -225,14 +225,14 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         private LinkDiagnostics() {}
 
         static List<DiagnosticFinding> findings() {
-            return findings(Links.all(), LinkProbe::run);
+            return findings(Links.all(), LinkSpeedMeter::run);
         }
 
-        static List<DiagnosticFinding> findings(final List<LinkKind> kinds, final Function<LinkKind, LinkSpeed> probe) {
-            return kinds.stream().map(kind -> check(kind, probe)).toList();
+        static List<DiagnosticFinding> findings(final List<LinkKind> kinds, final Function<LinkKind, LinkSpeed> meter) {
+            return kinds.stream().map(kind -> check(kind, meter)).toList();
         }
 
-        private static DiagnosticFinding check(final LinkKind kind, final Function<LinkKind, LinkSpeed> probe) {
+        private static DiagnosticFinding check(final LinkKind kind, final Function<LinkKind, LinkSpeed> meter) {
             final Availability availability = kind.availability();
             if (!availability.isAvailable()) {
                 return DiagnosticFinding.ok(subject(kind), "unavailable: " + availability.reason());
@@ -241,7 +241,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                 return DiagnosticFinding.ok(subject(kind), "available: " + kind.description());
             }
             try {
-                return evaluate(kind, probe.apply(kind));
+                return evaluate(kind, meter.apply(kind));
             } catch (final TransportException e) {
                 return DiagnosticFinding.warn(
                         subject(kind), "available, but its speed test failed", String.valueOf(e.getMessage()));

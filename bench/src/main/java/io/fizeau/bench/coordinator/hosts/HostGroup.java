@@ -200,7 +200,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         final String defaultJava = RemoteManifest.valueAt(target.manifest(), "/jvm/executable");
         return new HostRuntime(
                 request.jvms().stream()
-                        .map(jvm -> RemoteJdk.probe(host, jvm, defaultJava))
+                        .map(jvm -> RemoteJdk.inspect(host, jvm, defaultJava))
                         .toList(),
                 files);
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 record RemoteJdk(boolean isNamed, String home, String version) {
     /** Prints the system properties, or the first two lines of the error as one line. */
-    private static final String PROBE_SCRIPT = """
+    private static final String INSPECT_SCRIPT = """
                 java=$1; shift
                 [ ! -d "$java" ] || java=$java/bin/java
                 command -v "$java" >/dev/null || { echo "$java not found: install the JDK at this path" >&2; exit 1; }
@@ -25,10 +25,10 @@ record RemoteJdk(boolean isNamed, String home, String version) {
                 """;
 
     /** Starts a JVM on a host, or throws a one-line {@link TransportException}. */
-    static RemoteJdk probe(final HostShell host, final RequestedJvm jvm, final String defaultJava) {
+    static RemoteJdk inspect(final HostShell host, final RequestedJvm jvm, final String defaultJava) {
         final String java = jvm.java().isEmpty() ? defaultJava : jvm.java();
         final String output = host.query(
-                "set -- " + HostShell.quoted(java) + ' ' + HostShell.quoted(jvm.options()) + '\n' + PROBE_SCRIPT);
+                "set -- " + HostShell.quoted(java) + ' ' + HostShell.quoted(jvm.options()) + '\n' + INSPECT_SCRIPT);
         return new RemoteJdk(
                 !jvm.java().isEmpty(), property(host, output, "java.home"), property(host, output, "java.version"));
     }

@@ -134,7 +134,7 @@ public final class EmulatedRunLink implements RunLink {
 
     /** A check that no row's offered rate exceeds the packet rate of a user-space link. Stateless. */
     static final class LinkCapacity {
-        private static final Duration PROBE_DURATION = Duration.ofMillis(900);
+        private static final Duration CALIBRATION_DURATION = Duration.ofMillis(900);
         private static final String RATE = "rate";
         private static final String MESSAGE_BYTES = "messageBytes";
         /** The payload of a 1500-byte packet, leaving room for the headers of any transport. */
@@ -145,7 +145,7 @@ public final class EmulatedRunLink implements RunLink {
         /**
          * Measures the capacity of the link if any row has an offered rate.
          *
-         * @return packets per second; empty if the probe yields no result.
+         * @return packets per second; empty if the measurement yields no result.
          * @throws TransportException if a row exceeds the capacity.
          */
         static OptionalLong check(final LinkKind kind, final Link link, final List<PlannedRow> rows) {
@@ -154,7 +154,7 @@ public final class EmulatedRunLink implements RunLink {
                 return OptionalLong.empty();
             }
             final long packetsPerSecond =
-                    LinkSpeed.measure(link, PROBE_DURATION).packetsPerSecond();
+                    LinkSpeed.measure(link, CALIBRATION_DURATION).packetsPerSecond();
             rows.forEach(row -> check(kind.name(), packetsPerSecond, row));
             return OptionalLong.of(packetsPerSecond);
         }

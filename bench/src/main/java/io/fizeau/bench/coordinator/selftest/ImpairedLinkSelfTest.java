@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.bench.coordinator.doctor.LinkProbeLauncher;
+import io.fizeau.bench.coordinator.doctor.LinkMeterLauncher;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.Links;
@@ -26,17 +26,17 @@ final class ImpairedLinkSelfTest extends SelfTest {
     private static final String MBIT = "Mbit/s";
 
     private final List<String> linkNames;
-    private final String probeName;
+    private final String measurementName;
     private final List<LinkExpectation> expectations;
 
     /**
      * An expected result.
      *
-     * @param extractor derives the measured value from the probe's values.
+     * @param extractor derives the measured value from the reported values.
      */
     private record LinkExpectation(
             String metric, Expectation expected, ToDoubleFunction<Map<String, Double>> extractor) {
-        /** Uses the probe's value with the given name. */
+        /** Uses the reported value with the given name. */
         LinkExpectation(final String metric, final Expectation expected, final String name) {
             this(metric, expected, values -> values.getOrDefault(name, Double.NaN));
         }
@@ -47,11 +47,11 @@ final class ImpairedLinkSelfTest extends SelfTest {
             final String description,
             final int plannedSeconds,
             final List<String> linkNames,
-            final String probeName,
+            final String measurementName,
             final LinkExpectation... expectations) {
         super(name, description, Duration.ofSeconds(plannedSeconds));
         this.linkNames = linkNames;
-        this.probeName = probeName;
+        this.measurementName = measurementName;
         this.expectations = List.of(expectations);
     }
 
@@ -63,7 +63,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         "20 000 datagrams at 1 % and seed 42",
                         12,
                         List.of("tun", "nft", "udp-proxy"),
-                        LinkSelfTestProbe.DROPS,
+                        LinkSelfTestMeter.DROPS,
                         new LinkExpectation("missing", Expectation.within(EXPECTED_DROPS, 0, "of 20000"), "missing"),
                         new LinkExpectation("first missing", Expectation.within(FIRST_DROP_INDEX, 0, ""), "first")),
                 // A one-way delay in each direction is added to a round trip twice.
@@ -72,7 +72,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         "10 ms each way, TCP ping-pong",
                         4,
                         List.of("tun"),
-                        LinkSelfTestProbe.DELAY,
+                        LinkSelfTestMeter.DELAY,
                         new LinkExpectation(
                                 "increase of the median RTT",
                                 Expectation.withinPercent(20, 5, MS).withSensitivity(StallSensitivity.ROBUST),
@@ -84,7 +84,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         "one dropped segment of a TCP ping-pong, minimum RTO 200 ms",
                         4,
                         List.of("tun"),
-                        LinkSelfTestProbe.RTO,
+                        LinkSelfTestMeter.RTO,
                         new LinkExpectation("slow responses", Expectation.within(1, 0, ""), "slow"),
                         new LinkExpectation(
                                 "slowest response",
@@ -97,7 +97,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         "a token bucket of 50 Mbit/s at MTU 1500",
                         14,
                         List.of("nft"),
-                        LinkSelfTestProbe.RATE,
+                        LinkSelfTestMeter.RATE,
                         new LinkExpectation(
                                 "TCP goodput",
                                 Expectation.withinPercent(47.8, 1, MBIT).withSensitivity(StallSensitivity.PROPORTIONAL),
@@ -112,7 +112,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
                         "reno over RTT 20 ms at 0.05 to 1 % loss",
                         90,
                         List.of("tun"),
-                        LinkSelfTestProbe.RENO,
+                        LinkSelfTestMeter.RENO,
                         new LinkExpectation(
                                 "slope of goodput over loss, log-log",
                                 Expectation.within(-0.50, 0.06, "").withSensitivity(StallSensitivity.ROBUST),
@@ -126,7 +126,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
             final LinkKind kind = Links.named(link);
             final Availability availability = runner.runInProcess(kind::availability);
             if (availability.isAvailable()) {
-                final Map<String, Double> values = runner.runInProcess(() -> runProbe(kind));
+                final Map<String, Double> values = runner.runInProcess(() -> runMeasurement(kind));
                 final String note = formatLossPoints(values);
                 expectations.forEach(expectation -> outcomes.add(expectation.expected.evaluate(
                         name(), link + ": " + expectation.metric, expectation.extractor.applyAsDouble(values), note)));
@@ -146,7 +146,7 @@ final class ImpairedLinkSelfTest extends SelfTest {
         double sumXy = 0;
         for (final Map.Entry<String, Double> point : values.entrySet()) {
             final double x =
-                    Math.log(Double.parseDouble(point.getKey().substring(LinkSelfTestProbe.LOSS_PREFIX.length())));
+                    Math.log(Double.parseDouble(point.getKey().substring(LinkSelfTestMeter.LOSS_PREFIX.length())));
             final double y = Math.log(point.getValue());
             n++;
             sumX += x;
@@ -157,23 +157,23 @@ final class ImpairedLinkSelfTest extends SelfTest {
         return (n * sumXy - sumX * sumY) / (n * sumXx - sumX * sumX);
     }
 
-    /** Formats the goodput at each loss rate; empty for other probes. */
+    /** Formats the goodput at each loss rate; empty for other measurements. */
     private static String formatLossPoints(final Map<String, Double> values) {
         return values.entrySet().stream()
-                .filter(point -> point.getKey().startsWith(LinkSelfTestProbe.LOSS_PREFIX))
-                .map(point -> point.getKey().substring(LinkSelfTestProbe.LOSS_PREFIX.length()) + " %: "
+                .filter(point -> point.getKey().startsWith(LinkSelfTestMeter.LOSS_PREFIX))
+                .map(point -> point.getKey().substring(LinkSelfTestMeter.LOSS_PREFIX.length()) + " %: "
                         + Expectation.format(point.getValue(), MBIT))
                 .collect(Collectors.joining(", "));
     }
 
     /**
-     * Runs the probe in a separate JVM, and returns its values by name in output order.
+     * Runs the measurement in a separate JVM, and returns its values by name in output order.
      *
      * @throws io.fizeau.core.error.TransportException with the error of that JVM.
      */
-    private Map<String, Double> runProbe(final LinkKind kind) {
+    private Map<String, Double> runMeasurement(final LinkKind kind) {
         final Map<String, Double> values = new LinkedHashMap<>();
-        for (final String line : LinkProbeLauncher.run(kind, LinkSelfTestProbe.class, probeName, TIMEOUT)) {
+        for (final String line : LinkMeterLauncher.run(kind, LinkSelfTestMeter.class, measurementName, TIMEOUT)) {
             final String[] fields = line.split(" ", -1);
             if (fields.length == 2 && fields[1].matches("-?\\d+\\.\\d+")) {
                 values.put(fields[0], Double.valueOf(fields[1]));

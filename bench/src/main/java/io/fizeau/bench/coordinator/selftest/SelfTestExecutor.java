@@ -34,9 +34,9 @@ public final class SelfTestExecutor {
         for (int i = 0; i < selfTests.size() && !runner.isInterrupted(); i++) {
             final SelfTest selfTest = selfTests.get(i);
             progress.onSelfTestStart(i, selfTest.name(), selfTest.description());
-            final DoubleSupplier hostProbe = HostProbe.fromNowOn();
+            final DoubleSupplier hostNoise = HostNoiseMeter.fromNowOn();
             try {
-                outcomes.addAll(decide(() -> selfTest.run(runner), () -> runner.runInProcess(hostProbe::getAsDouble)));
+                outcomes.addAll(decide(() -> selfTest.run(runner), () -> runner.runInProcess(hostNoise::getAsDouble)));
             } catch (final TransportException e) {
                 if (!runner.isInterrupted()) {
                     outcomes.add(SelfTestOutcome.failed(selfTest.name(), String.valueOf(e.getMessage())));
@@ -47,20 +47,20 @@ public final class SelfTestExecutor {
     }
 
     /**
-     * Runs an experiment, and probes the host if stalls could explain a miss. The noise may have ended before the
-     * probe, so such a miss on a quiet host fails only if the experiment also misses when it is repeated.
+     * Runs an experiment, and measures the host if stalls could explain a miss. The noise may have ended before the
+     * measurement, so such a miss on a quiet host fails only if the experiment also misses when it is repeated.
      *
-     * @param hostProbe measures the host's stalled fraction.
+     * @param hostNoise measures the host's stalled fraction.
      */
     static List<SelfTestOutcome> decide(
-            final Supplier<List<SelfTestOutcome>> experiment, final DoubleSupplier hostProbe) {
-        final List<SelfTestOutcome> first = attempt(experiment, hostProbe);
+            final Supplier<List<SelfTestOutcome>> experiment, final DoubleSupplier hostNoise) {
+        final List<SelfTestOutcome> first = attempt(experiment, hostNoise);
         final List<SelfTestOutcome> failures =
                 first.stream().filter(SelfTestOutcome::isFailed).toList();
         if (failures.isEmpty() || !failures.stream().allMatch(SelfTestOutcome::canBeHostNoise)) {
             return first;
         }
-        final List<SelfTestOutcome> second = new ArrayList<>(attempt(experiment, hostProbe));
+        final List<SelfTestOutcome> second = new ArrayList<>(attempt(experiment, hostNoise));
         for (final SelfTestOutcome failure : failures) {
             second.replaceAll(outcome -> outcome.metric().equals(failure.metric()) ? outcome.after(failure) : outcome);
         }
@@ -68,12 +68,12 @@ public final class SelfTestExecutor {
     }
 
     private static List<SelfTestOutcome> attempt(
-            final Supplier<List<SelfTestOutcome>> experiment, final DoubleSupplier hostProbe) {
+            final Supplier<List<SelfTestOutcome>> experiment, final DoubleSupplier hostNoise) {
         final List<SelfTestOutcome> outcomes = experiment.get();
         if (outcomes.stream().noneMatch(SelfTestOutcome::canBeHostNoise)) {
             return outcomes;
         }
-        final double stalledFraction = hostProbe.getAsDouble();
+        final double stalledFraction = hostNoise.getAsDouble();
         return outcomes.stream()
                 .map(outcome -> outcome.givenHostStalls(stalledFraction))
                 .toList();

@@ -47,7 +47,7 @@ public record SelfTestOutcome(
         return isFailed() && explainingStalledFraction < StallSensitivity.NEVER;
     }
 
-    /** Returns this outcome in the light of the stalled fraction that a {@link HostProbe} measured. */
+    /** Returns this outcome in the light of the stalled fraction that a {@link HostNoiseMeter} measured. */
     SelfTestOutcome givenHostStalls(final double stalledFraction) {
         if (!canBeHostNoise()) {
             return this;

@@ -6,7 +6,7 @@ public enum SelfTestVerdict {
     OK,
     /** The measurement is outside the tolerance, or failed. */
     FAILED,
-    /** The measurement is outside the tolerance, and a {@link HostProbe} found enough stalls to explain that. */
+    /** The measurement is outside the tolerance, and a {@link HostNoiseMeter} found enough stalls to explain that. */
     HOST_TOO_NOISY,
     /** The host lacks a requirement of the self-test, which the note names. */
     SKIPPED;

@@ -37,7 +37,7 @@ class LinkDiagnosticsTest {
     }
 
     @Test
-    void shouldNotProbeKernelLinks() {
+    void shouldNotMeasureKernelLinks() {
         assertThat(Diagnostics.LinkDiagnostics.findings(List.of(kind("nft", Availability.available())), kind -> {
                     throw new AssertionError("measured");
                 }))
@@ -45,7 +45,7 @@ class LinkDiagnosticsTest {
     }
 
     @Test
-    void shouldWarnWhenProbeFails() {
+    void shouldWarnWhenMeasurementFails() {
         assertThat(Diagnostics.LinkDiagnostics.findings(List.of(kind("tun", Availability.available())), kind -> {
                     throw TransportException.badRequest("injected failure");
                 }))

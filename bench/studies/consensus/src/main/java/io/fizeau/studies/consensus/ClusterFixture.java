@@ -44,7 +44,7 @@ public final class ClusterFixture implements AutoCloseable {
     /** The poller, and the conductor, sender and receiver of a media driver. */
     private static final int THREADS_WITH_DRIVER = 4;
 
-    private static final long PROBE_CLIENT_ID = KeyValueStore.LOAD_CLIENT_ID + 1;
+    private static final long STALE_READ_CLIENT_ID = KeyValueStore.LOAD_CLIENT_ID + 1;
 
     private final ClusterSetup setup;
     private final ConfiguredCluster cluster;
@@ -131,7 +131,7 @@ public final class ClusterFixture implements AutoCloseable {
     /** Opens a second client that sends to a given node, if the protocol has one. It is closed with this fixture. */
     Optional<LeaderChannel> connectPinned(final IntSupplier nodeId, final ResponseHandler handler) {
         final Optional<LeaderChannel> channel = cluster.protocol()
-                .connectPinned(cluster.settings(), clientContext("probe"), PROBE_CLIENT_ID, nodeId, handler);
+                .connectPinned(cluster.settings(), clientContext("stale-reads"), STALE_READ_CLIENT_ID, nodeId, handler);
         channel.ifPresent(clients::add);
         return channel;
     }

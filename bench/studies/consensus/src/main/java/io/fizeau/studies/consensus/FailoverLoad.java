@@ -35,7 +35,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
     private final FaultPlan plan;
     private final FaultInjector injector;
     private final ClusterClient client;
-    private final StaleReadProbe probe;
+    private final StaleReadClient staleReads;
     private final IdleStrategy idleStrategy;
     private final CommandEncoder commands;
     private final long electionTimeoutNs;
@@ -63,7 +63,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
             this.plan = plan;
             this.injector = new FaultInjector(fixture, plan);
             this.client = fixture.connect(this);
-            this.probe = new StaleReadProbe(fixture);
+            this.staleReads = new StaleReadClient(fixture);
             this.idleStrategy = setup.idleMode().newStrategy();
             this.commands = new CommandEncoder(commandBytes);
             this.electionTimeoutNs = setup.config().electionTimeoutNs();
@@ -104,7 +104,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
                         + " commands/s without a fault (lower --rates)");
         fixture.requireNoExits();
         final int leaderId = client.leaderId();
-        probe.start(leaderId);
+        staleReads.start(leaderId);
         final long injectedNs = System.nanoTime();
         final FutureTask<Blackout> injection = new FutureTask<>(() -> injector.inject(leaderId));
         final Thread injectorThread = new Thread(injection, "fizeau-fault");
@@ -116,7 +116,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
         final Blackout fault = resultOf(injection);
         Disturbances.add(DisturbanceKind.FAULT, fault.startNs(), fault.endNs());
         final long caughtUpNs = awaitCatchUp();
-        probe.stop();
+        staleReads.stop();
         final long readyNs = fixture.nodes().stream()
                 .mapToLong(NodeSupervisor::readyNs)
                 .max()
@@ -182,7 +182,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
 
     private Optional<String> findViolation() {
         final List<ClientOperation> operations = new ArrayList<>(history);
-        operations.addAll(probe.reads());
+        operations.addAll(staleReads.reads());
         return HistoryChecker.findViolation(operations);
     }
 
@@ -230,7 +230,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
             submit(random.nextInt(KeyValueStore.KEY_COUNT), random.nextInt(10) >= READS_PER_TEN, nextIntendedNs);
             nextIntendedNs += plan.intervalNs();
         }
-        idleStrategy.idle(client.poll(nowNs) + probe.poll(System.nanoTime(), lastWrittenKey));
+        idleStrategy.idle(client.poll(nowNs) + staleReads.poll(System.nanoTime(), lastWrittenKey));
     }
 
     private void submit(final int key, final boolean isWrite, final long intendedNs) {

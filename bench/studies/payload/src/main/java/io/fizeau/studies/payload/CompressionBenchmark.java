@@ -73,7 +73,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     private static final double SEARCH_STEP_FACTOR = 1.3;
     private static final int MAX_SEARCH_STEPS = 12;
     private static final double IN_FLIGHT_SECONDS = 0.02;
-    private static final double PROBE_SECONDS = 0.15;
+    private static final double CALIBRATION_SECONDS = 0.15;
     private static final long MIN_QUEUE_BYTES = 64 << 10;
     private static final int MIN_IN_FLIGHT = 4;
     private static final int MIN_MESSAGES = 60;
@@ -248,7 +248,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
 
     private static double measureThroughput(final CreditBasedStream stream, final double messagesPerSecond) {
         final int inFlight = Math.max(MIN_IN_FLIGHT, (int) (messagesPerSecond * IN_FLIGHT_SECONDS));
-        final int messages = Math.max(MIN_MESSAGES, (int) (messagesPerSecond * PROBE_SECONDS));
+        final int messages = Math.max(MIN_MESSAGES, (int) (messagesPerSecond * CALIBRATION_SECONDS));
         stream.limitWindow(inFlight);
         stream.begin(MessageCheck.SEQUENCE);
         stream.advance(inFlight);

@@ -7,14 +7,14 @@ package io.fizeau.bench.common.host;
  * @param costNs the time per call.
  * @param tickNs the granularity.
  */
-public record ClockProbe(double costNs, double tickNs) {
+public record ClockPrecision(double costNs, double tickNs) {
     private static final int BATCHES = 21;
     private static final int READS_PER_BATCH = 20_000;
     /** Longer steps are caused by preemption and are ignored. */
     private static final int MAX_STEP_NS = 100_000;
 
-    /** Runs the probe, which spins for about ten milliseconds. */
-    public static ClockProbe run() {
+    /** Measures the clock, which spins for about ten milliseconds. */
+    public static ClockPrecision run() {
         double costNs = Double.MAX_VALUE;
         final int[] stepCounts = new int[MAX_STEP_NS];
         for (int batch = 0; batch < BATCHES; batch++) {
@@ -31,7 +31,7 @@ public record ClockProbe(double costNs, double tickNs) {
             // Take the minimum: the first batches run interpreted, and preemption only adds time.
             costNs = Math.min(costNs, (double) (previousNs - startNs) / READS_PER_BATCH);
         }
-        return new ClockProbe(costNs, estimateTickNs(stepCounts));
+        return new ClockPrecision(costNs, estimateTickNs(stepCounts));
     }
 
     /**

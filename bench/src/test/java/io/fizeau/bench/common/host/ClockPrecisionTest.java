@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class ClockProbeTest {
+class ClockPrecisionTest {
     @Test
     void shouldEstimateTickOfSlewedClock() {
         int[] steps = new int[100];
@@ -12,7 +12,7 @@ class ClockProbeTest {
         steps[21] = 7_134;
         steps[30] = 90_536;
 
-        assertThat(ClockProbe.estimateTickNs(steps)).isEqualTo(10);
+        assertThat(ClockPrecision.estimateTickNs(steps)).isEqualTo(10);
     }
 
     @Test
@@ -21,7 +21,7 @@ class ClockProbeTest {
         steps[22] = 900;
         steps[23] = 800;
 
-        assertThat(ClockProbe.estimateTickNs(steps)).isEqualTo(1);
+        assertThat(ClockPrecision.estimateTickNs(steps)).isEqualTo(1);
     }
 
     @Test
@@ -30,14 +30,14 @@ class ClockProbeTest {
         steps[1_000] = 5_000;
         steps[1_900] = 1;
 
-        assertThat(ClockProbe.estimateTickNs(steps)).isEqualTo(1_000);
+        assertThat(ClockPrecision.estimateTickNs(steps)).isEqualTo(1_000);
     }
 
     @Test
     void shouldFindACostAndATickOnThisMachine() {
-        ClockProbe probe = ClockProbe.run();
+        ClockPrecision clock = ClockPrecision.run();
 
-        assertThat(probe.costNs()).isPositive();
-        assertThat(probe.tickNs()).isPositive();
+        assertThat(clock.costNs()).isPositive();
+        assertThat(clock.tickNs()).isPositive();
     }
 }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * whose stall detector is wrong, therefore cannot blame the host. Noise comes in bursts that these threads can
  * miss, so the kernel's steal time during the experiment also counts. Stateless.
  */
-public final class HostProbe {
+public final class HostNoiseMeter {
     private static final long MIN_GAP_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
     /** Covers the start of the threads and the compilation of their loop. */
@@ -28,7 +28,7 @@ public final class HostProbe {
     private static final Pattern STEAL_TICKS = Pattern.compile("cpu +(?:\\d+ ){7}(\\d+)");
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private HostProbe() {}
+    private HostNoiseMeter() {}
 
     /** Blocks for about two seconds, and returns the sum of both threads' gaps as a fraction of that time, up to 1. */
     public static double stalledFraction() {
@@ -60,7 +60,7 @@ public final class HostProbe {
                     cpu.ifPresent(id -> CpuAffinity.set(CpuSet.of(id)));
                     return sumOfGapsNs();
                 },
-                task -> new Thread(task, "host-probe").start());
+                task -> new Thread(task, "host-noise").start());
     }
 
     private static long sumOfGapsNs() {

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A probe of core-to-core latency: the round trip of a cache line between the client's and the server's CPU. It changes
+ * A measurement of core-to-core latency: the round trip of a cache line between the client's and the server's CPU. It changes
  * severalfold when a hypervisor moves a virtual CPU to another cache domain. Stateless.
  */
-final class CoreToCoreProbe {
+final class CoreToCoreLatency {
     // Indexes 128 bytes apart, because adjacent cache lines are prefetched together.
     private static final int REQUEST_INDEX = 16;
     private static final int RESPONSE_INDEX = 32;
@@ -27,13 +27,13 @@ final class CoreToCoreProbe {
     private static final int ROUND_TRIPS_PER_BATCH = 20;
     private static final int BATCHES = 12;
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(4);
-    private static final int WARM_UP_PROBES = 60;
-    private static final int PROBES = 60;
+    private static final int WARM_UP_SAMPLES = 60;
+    private static final int SAMPLES = 60;
 
-    private CoreToCoreProbe() {}
+    private CoreToCoreLatency() {}
 
     /**
-     * Returns the median over many short probes, which take less than a second in total.
+     * Returns the median over many short samples, which take less than a second in total.
      *
      * @return nanoseconds; 0 if client and server are not pinned to two CPUs, or the threads never ran concurrently.
      */
@@ -45,12 +45,12 @@ final class CoreToCoreProbe {
         final ExecutorService server = pinnedExecutor(placement.server().getAsInt());
         try {
             final List<Long> roundTripsNs = new ArrayList<>();
-            for (int i = 0; i < WARM_UP_PROBES + PROBES; i++) {
+            for (int i = 0; i < WARM_UP_SAMPLES + SAMPLES; i++) {
                 final AtomicLongArray mailbox = new AtomicLongArray(ARRAY_LENGTH);
                 server.execute(() -> echo(mailbox));
                 final long roundTripNs = CompletableFuture.supplyAsync(() -> measure(mailbox), client)
                         .join();
-                if (i >= WARM_UP_PROBES && roundTripNs > 0) {
+                if (i >= WARM_UP_SAMPLES && roundTripNs > 0) {
                     roundTripsNs.add(roundTripNs);
                 }
             }

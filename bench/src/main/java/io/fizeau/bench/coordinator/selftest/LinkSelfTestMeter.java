@@ -22,23 +22,23 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /**
- * A program that runs one self-test probe on a link, in the network namespace in which it was started. It prints one
+ * A program that runs one self-test measurement on a link, in the network namespace in which it was started. It prints one
  * name and value per line. On failure it prints one line to standard error and exits with status 1.
  */
-public final class LinkSelfTestProbe {
-    /** The probe that counts the drops among 20,000 datagrams at 1% loss and seed 42. */
+public final class LinkSelfTestMeter {
+    /** The measurement that counts the drops among 20,000 datagrams at 1% loss and seed 42. */
     public static final String DROPS = "drops";
 
-    /** The probe for the increase of the median round-trip time with a 10 ms delay in each direction. */
+    /** The measurement for the increase of the median round-trip time with a 10 ms delay in each direction. */
     public static final String DELAY = "delay";
 
-    /** The probe for the cost of one lost segment in a ping-pong, with a minimum RTO of 200 ms. */
+    /** The measurement for the cost of one lost segment in a ping-pong, with a minimum RTO of 200 ms. */
     public static final String RTO = "rto";
 
-    /** The probe for TCP and UDP goodput at a rate limit of 50 Mbit/s. */
+    /** The measurement for TCP and UDP goodput at a rate limit of 50 Mbit/s. */
     public static final String RATE = "rate";
 
-    /** The probe for Reno's goodput at several loss rates and an RTT of 20 ms. */
+    /** The measurement for Reno's goodput at several loss rates and an RTT of 20 ms. */
     public static final String RENO = "reno";
 
     /** The name prefix of Reno's goodput values, followed by the loss in percent. */
@@ -64,38 +64,38 @@ public final class LinkSelfTestProbe {
 
     private final Link link;
 
-    private LinkSelfTestProbe(final Link link) {
+    private LinkSelfTestMeter(final Link link) {
         this.link = link;
     }
 
     private record RenoPoint(double lossPercent, int seconds) {}
 
     /**
-     * Runs a probe.
+     * Runs a measurement.
      *
-     * @param args the link name and the probe name.
+     * @param args the link name and the measurement name.
      */
     public static void main(final String[] args) {
         try (Link link = Links.named(args[0]).open()) {
-            new LinkSelfTestProbe(link).run(args[1]);
+            new LinkSelfTestMeter(link).run(args[1]);
         } catch (final TransportException e) {
             System.err.println(e.getMessage());
             System.exit(1);
         }
     }
 
-    private void run(final String probeName) {
-        switch (probeName) {
-            case DROPS -> probeDrops();
-            case DELAY -> probeDelay();
-            case RTO -> probeRto();
-            case RATE -> probeRate();
-            case RENO -> probeReno();
-            default -> throw TransportException.badRequest("unknown probe: " + probeName);
+    private void run(final String measurementName) {
+        switch (measurementName) {
+            case DROPS -> measureDrops();
+            case DELAY -> measureDelay();
+            case RTO -> measureRto();
+            case RATE -> measureRate();
+            case RENO -> measureReno();
+            default -> throw TransportException.badRequest("unknown measurement: " + measurementName);
         }
     }
 
-    private void probeDrops() {
+    private void measureDrops() {
         link.apply(Impairment.parse("up.loss=1%:seed=42"));
         final DatagramStream stream = DatagramStream.send(
                 bindAddress(), this::connectAddress, DATAGRAMS, SMALL_PAYLOAD_BYTES, DATAGRAMS_PER_SECOND);
@@ -104,7 +104,7 @@ public final class LinkSelfTestProbe {
         print("duplicates", stream.duplicateCount);
     }
 
-    private void probeDelay() {
+    private void measureDelay() {
         link.apply(Impairment.NONE);
         final double baselineNs = median(TcpTraffic.roundTripsNs(bindAddress(), this::connectAddress, ROUND_TRIPS));
         link.apply(Impairment.parse("delay=10ms"));
@@ -112,7 +112,7 @@ public final class LinkSelfTestProbe {
         print("added.ms", (delayedNs - baselineNs) / NS_PER_MS);
     }
 
-    private void probeRto() {
+    private void measureRto() {
         // Disables delayed ACKs, so that no piggybacked ACK is lost with the segment. Otherwise the server would
         // retransmit its last response too.
         link.configureTcp(TcpRoute.of("cubic", Duration.ofMillis(200), true));
@@ -127,7 +127,7 @@ public final class LinkSelfTestProbe {
         print("retransmitted", (double) (retransmittedSegments() - initialRetransmissions));
     }
 
-    private void probeRate() {
+    private void measureRate() {
         link.configureTcp(route("cubic"));
         link.apply(Impairment.parse("rate=50mbit:queue=256k"));
         print("tcp.mbit", TcpTraffic.goodputMbit(bindAddress(), this::connectAddress, secondsToNs(2), secondsToNs(4)));
@@ -143,7 +143,7 @@ public final class LinkSelfTestProbe {
                         .goodputMbit());
     }
 
-    private void probeReno() {
+    private void measureReno() {
         link.configureTcp(route("reno"));
         for (final RenoPoint point : RENO_POINTS) {
             link.apply(Impairment.parse("delay=10ms:up.loss=" + point.lossPercent() + "%:seed=7"));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * notice an old leader that answers reads without a quorum. A correct protocol leaves these reads unanswered. They count for
  * the linearizability check, but for no metric. Confined to the benchmark thread.
  */
-final class StaleReadProbe {
+final class StaleReadClient {
     private static final int READS_PER_ELECTION_TIMEOUT = 20;
 
     private final @Nullable LeaderChannel channel;
@@ -23,8 +23,8 @@ final class StaleReadProbe {
     private int nodeId = LeaderChannel.NO_LEADER;
     private long nextReadNs;
 
-    /** Connects to the cluster. The probe does nothing if the protocol's client cannot select a node. */
-    StaleReadProbe(final ClusterFixture fixture) {
+    /** Connects to the cluster. The client does nothing if the protocol's client cannot select a node. */
+    StaleReadClient(final ClusterFixture fixture) {
         this.intervalNs = fixture.setup().config().electionTimeoutNs() / READS_PER_ELECTION_TIMEOUT;
         this.channel = fixture.connectPinned(() -> nodeId, this::onResponse).orElse(null);
         if (channel == null) {

@@ -17,31 +17,31 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A launcher that runs a link emulator probe in a child JVM, in its own network namespace if the link needs one.
+ * A launcher that runs a link emulator measurement in a child JVM, in its own network namespace if the link needs one.
  * Stateless.
  */
-public final class LinkProbeLauncher {
-    private LinkProbeLauncher() {}
+public final class LinkMeterLauncher {
+    private LinkMeterLauncher() {}
 
     /**
      * Runs a main class with the link name as its first argument, and waits for it to exit.
      *
      * @param mainClass the main class. On failure it must exit with a non-zero status and print the reason as its last
      *     unindented line.
-     * @param probeName the probe to run; passed as the second argument.
+     * @param measurementName the measurement to run; passed as the second argument.
      * @param timeout the time after which the process is killed.
      * @return the output lines.
      * @throws TransportException if the process fails or times out.
      */
     public static List<String> run(
-            final LinkKind kind, final Class<?> mainClass, final String probeName, final Duration timeout) {
+            final LinkKind kind, final Class<?> mainClass, final String measurementName, final Duration timeout) {
         final BenchProperties properties = BenchProperties.read();
         final List<String> command = new ArrayList<>();
         command.add(properties.javaHome().resolve("bin").resolve("java").toString());
         command.addAll(BenchmarkJvm.flags());
-        command.addAll(List.of("-cp", properties.classPath(), mainClass.getName(), kind.name(), probeName));
+        command.addAll(List.of("-cp", properties.classPath(), mainClass.getName(), kind.name(), measurementName));
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        final String errorPrefix = "link=" + kind.name() + ' ' + probeName;
+        final String errorPrefix = "link=" + kind.name() + ' ' + measurementName;
         try {
             final Process process = kind.needsNamespace() ? NetworkNamespace.start(builder) : builder.start();
             try {

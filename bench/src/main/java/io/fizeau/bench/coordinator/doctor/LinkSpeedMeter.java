@@ -9,15 +9,15 @@ import io.fizeau.transports.link.Links;
 import java.time.Duration;
 
 /**
- * A probe of the packet rate and latency overhead of a link. A link that needs a network namespace is measured in a
+ * A measurement of the packet rate and latency overhead of a link. A link that needs a network namespace is measured in a
  * child JVM, which takes another half second.
  */
-public final class LinkProbe {
+public final class LinkSpeedMeter {
     private static final Duration DURATION = Duration.ofMillis(900);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String RESULT_PREFIX = "link-speed ";
 
-    private LinkProbe() {}
+    private LinkSpeedMeter() {}
 
     /**
      * Measures a link for about a second.
@@ -30,7 +30,7 @@ public final class LinkProbe {
     }
 
     /**
-     * Runs the probe in the child JVM.
+     * Runs the measurement in the child JVM.
      *
      * @param args the name of the link kind.
      */
@@ -56,9 +56,9 @@ public final class LinkProbe {
     }
 
     private static LinkSpeed inNamespace(final LinkKind kind) {
-        return LinkProbeLauncher.run(kind, LinkProbe.class, "speed", TIMEOUT).stream()
+        return LinkMeterLauncher.run(kind, LinkSpeedMeter.class, "speed", TIMEOUT).stream()
                 .filter(line -> line.startsWith(RESULT_PREFIX))
-                .map(LinkProbe::parse)
+                .map(LinkSpeedMeter::parse)
                 .findFirst()
                 .orElseThrow(() -> new TransportException(
                         RecoveryAction.FAIL_BENCHMARK, "link=" + kind.name() + " reported no speed"));
