@@ -42,7 +42,7 @@ public final class RunFolderBuilder {
                 .put("incompleteReason", "")
                 .put("startedAt", "2026-01-02T03:04:05Z")
                 .put("endedAt", "2026-01-02T03:06:05Z")
-                .put("profile", "quick")
+                .put("preset", "quick")
                 .put("topology", "LOOPBACK");
         manifest.putObject("build")
                 .put("version", "1.0")

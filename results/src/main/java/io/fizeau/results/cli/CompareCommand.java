@@ -97,7 +97,7 @@ public final class CompareCommand implements Callable<Integer> {
         final ComparisonSide candidateSide = readSide(candidate, additionalCandidateRuns, readErrors);
         if (checks.failOnRegression()
                 && Stream.of(baseSide, candidateSide)
-                        .flatMap(side -> side.sessions().stream())
+                        .flatMap(side -> side.runs().stream())
                         .anyMatch(run -> run.manifest().sweep().isPresent())) {
             throw new ResultsException(
                     "--fail-on-regression does not apply to a sweep, whose sustainable rate has no confidence interval: gate on 'fizeau run --suites openloop,throughput'");
@@ -122,21 +122,21 @@ public final class CompareCommand implements Callable<Integer> {
     /** Reads the runs of one side. Unreadable runs are reported and skipped; at least one must be readable. */
     private ComparisonSide readSide(
             final String firstRun, final List<String> additionalRuns, final List<String> readErrors) {
-        final List<Run> sessions = new ArrayList<>();
+        final List<Run> sideRuns = new ArrayList<>();
         final List<String> sideErrors = new ArrayList<>();
         Stream.concat(Stream.of(firstRun), additionalRuns.stream()).forEach(name -> {
             try {
-                sessions.add(runs.read(name));
+                sideRuns.add(runs.read(name));
             } catch (final ResultsException e) {
                 sideErrors.add(String.valueOf(e.getMessage()));
             }
         });
-        if (sessions.isEmpty()) {
+        if (sideRuns.isEmpty()) {
             ConsoleMessages.printErrors(spec.commandLine().getErr(), readErrors);
             ConsoleMessages.printErrors(spec.commandLine().getErr(), sideErrors.subList(1, sideErrors.size()));
             throw new ResultsException(sideErrors.get(0));
         }
         readErrors.addAll(sideErrors);
-        return new ComparisonSide(sessions.get(0).name(), sessions);
+        return new ComparisonSide(sideRuns.get(0).name(), sideRuns);
     }
 }

@@ -59,7 +59,7 @@ final class ReportOptions {
                 report.html(),
                 "comparison.html",
                 Stream.of(comparison.base(), comparison.candidate())
-                        .flatMap(side -> side.sessions().stream())
+                        .flatMap(side -> side.runs().stream())
                         .map(Run::location)
                         .toList());
         return report.problems();

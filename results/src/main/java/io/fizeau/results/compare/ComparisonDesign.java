@@ -7,10 +7,10 @@ public enum ComparisonDesign {
     /** Like {@link #PAIRED}, but with a data-dependent stopping rule; see {@link SequentialStoppingRule}. */
     SEQUENTIAL,
     /** Baseline and candidate each have several runs: the run is the sample. */
-    SESSIONS,
+    RUNS,
     /**
      * Baseline and candidate were measured at different times, and at least one of them has only one run: there is
      * no verdict.
      */
-    SESSION_CONFOUNDED
+    RUN_CONFOUNDED
 }

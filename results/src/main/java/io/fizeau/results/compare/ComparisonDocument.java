@@ -119,14 +119,13 @@ final class ComparisonDocument {
     }
 
     private static String describe(final ComparisonSide side) {
-        return side.label()
-                + (side.sessions().size() > 1 ? " and " + (side.sessions().size() - 1) + " more" : "");
+        return side.label() + (side.runs().size() > 1 ? " and " + (side.runs().size() - 1) + " more" : "");
     }
 
     private String design() {
-        return comparison.design() == ComparisonDesign.SESSIONS
-                ? comparison.base().sessions().size() + " and "
-                        + comparison.candidate().sessions().size() + " runs, the run is the sample"
+        return comparison.design() == ComparisonDesign.RUNS
+                ? comparison.base().runs().size() + " and "
+                        + comparison.candidate().runs().size() + " runs, the run is the sample"
                 : "measured at different times";
     }
 
@@ -135,7 +134,7 @@ final class ComparisonDocument {
         final List<String> lines = new ArrayList<>();
         lines.add(NumberFormats.pluralize(comparison.comparisons().size(), "comparison") + ": "
                 + formatVerdictCounts(comparison.comparisons()) + '.');
-        if (comparison.design() == ComparisonDesign.SESSION_CONFOUNDED) {
+        if (comparison.design() == ComparisonDesign.RUN_CONFOUNDED) {
             lines.add("One run per side allows no verdict, because runs of the same program differ too. Interleave"
                     + " both sides (fizeau run --against), or add runs (--more-base, --more-candidate).");
         }
@@ -152,7 +151,7 @@ final class ComparisonDocument {
     }
 
     private List<String> legend() {
-        final String testDescription = comparison.design() == ComparisonDesign.SESSIONS
+        final String testDescription = comparison.design() == ComparisonDesign.RUNS
                 ? "Welch's t test on the log means of the runs"
                 : "Welch's t test on the logarithms of the forks, within these runs only";
         return List.of(
@@ -178,8 +177,8 @@ final class ComparisonDocument {
     }
 
     private boolean isWithoutManifest() {
-        return comparison.base().sessions().stream().noneMatch(run -> run.hasManifest())
-                || comparison.candidate().sessions().stream().noneMatch(run -> run.hasManifest());
+        return comparison.base().runs().stream().noneMatch(run -> run.hasManifest())
+                || comparison.candidate().runs().stream().noneMatch(run -> run.hasManifest());
     }
 
     /** Abbreviates a long value to the part where the baseline's and the candidate's values first differ. */

@@ -124,8 +124,8 @@ final class ComparisonEngine {
      * for the test.
      */
     private MetricComparison estimate(final RowPairing pairing, final Metric metric, final RunChecks checks) {
-        final SideValues baseline = new SideValues(usableSessions(pairing.baseline()), metric);
-        final SideValues candidate = new SideValues(usableSessions(pairing.candidate()), metric);
+        final SideValues baseline = new SideValues(usableRuns(pairing.baseline()), metric);
+        final SideValues candidate = new SideValues(usableRuns(pairing.candidate()), metric);
         final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
@@ -182,10 +182,10 @@ final class ComparisonEngine {
     }
 
     private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
-        if (design == ComparisonDesign.SESSION_CONFOUNDED
-                || (design == ComparisonDesign.SESSIONS
-                        && Math.min(ratio.baseCount(), ratio.candidateCount()) < Verdict.MIN_SESSIONS)) {
-            return Verdict.SESSION_CONFOUNDED;
+        if (design == ComparisonDesign.RUN_CONFOUNDED
+                || (design == ComparisonDesign.RUNS
+                        && Math.min(ratio.baseCount(), ratio.candidateCount()) < Verdict.MIN_RUNS)) {
+            return Verdict.RUN_CONFOUNDED;
         }
         final int rounds = isPaired()
                 ? ratio.pairs()
@@ -212,25 +212,25 @@ final class ComparisonEngine {
      * Returns whether a side has too few valid runs. If enough remain, the side is valid and its invalid runs
      * are excluded.
      */
-    private boolean isInvalid(final List<SessionRow> sessions) {
+    private boolean isInvalid(final List<RunRow> runs) {
         final int requiredCount = switch (design) {
             case PAIRED, SEQUENTIAL -> 1;
-            case SESSIONS -> Verdict.MIN_SESSIONS;
-            case SESSION_CONFOUNDED -> sessions.size();
+            case RUNS -> Verdict.MIN_RUNS;
+            case RUN_CONFOUNDED -> runs.size();
         };
-        return validSessions(sessions).size() < Math.min(requiredCount, sessions.size());
+        return validRuns(runs).size() < Math.min(requiredCount, runs.size());
     }
 
     /**
      * Returns the runs whose forks are used. An invalid side keeps all of its runs, so that its value can be
      * shown.
      */
-    private List<SessionRow> usableSessions(final List<SessionRow> sessions) {
-        return isInvalid(sessions) ? sessions : validSessions(sessions);
+    private List<RunRow> usableRuns(final List<RunRow> runs) {
+        return isInvalid(runs) ? runs : validRuns(runs);
     }
 
-    private static List<SessionRow> validSessions(final List<SessionRow> sessions) {
-        return sessions.stream().filter(session -> session.validity().isValid()).toList();
+    private static List<RunRow> validRuns(final List<RunRow> runs) {
+        return runs.stream().filter(runRow -> runRow.validity().isValid()).toList();
     }
 
     private ComparisonSamples samples(final SideValues baseline, final SideValues candidate) {
@@ -247,8 +247,8 @@ final class ComparisonEngine {
                 }
                 yield new ComparisonSamples(true, baseline.inRounds(rounds), candidate.inRounds(rounds));
             }
-            case SESSIONS -> new ComparisonSamples(false, baseline.valuesBySession, candidate.valuesBySession);
-            case SESSION_CONFOUNDED ->
+            case RUNS -> new ComparisonSamples(false, baseline.valuesByRun, candidate.valuesByRun);
+            case RUN_CONFOUNDED ->
                 new ComparisonSamples(
                         false,
                         List.copyOf(baseline.valuesByRound.values()),
@@ -280,14 +280,14 @@ final class ComparisonEngine {
                 .toList();
     }
 
-    private static Stream<String> invalidReasons(final String side, final List<SessionRow> sessions) {
+    private static Stream<String> invalidReasons(final String side, final List<RunRow> runs) {
         final Map<Path, String> names = ShortNames.ofFiles(
-                sessions.stream().map(session -> session.run().location()).toList());
-        return sessions.stream().flatMap(session -> {
-            final String prefix = sessions.size() == 1
+                runs.stream().map(runRow -> runRow.run().location()).toList());
+        return runs.stream().flatMap(runRow -> {
+            final String prefix = runs.size() == 1
                     ? side
-                    : side + ", excluded: " + names.get(session.run().location());
-            return session.validity().reasons().stream().map(reason -> prefix + ": " + reason);
+                    : side + ", excluded: " + names.get(runRow.run().location());
+            return runRow.validity().reasons().stream().map(reason -> prefix + ": " + reason);
         });
     }
 
@@ -297,32 +297,32 @@ final class ComparisonEngine {
         private final Map<String, Double> valuesByRound = new LinkedHashMap<>();
         private final Map<String, Integer> roundIndexes = new LinkedHashMap<>();
         private final int lastRound;
-        private final List<Double> valuesBySession = new ArrayList<>();
+        private final List<Double> valuesByRun = new ArrayList<>();
         private final RowMetric rowMetric;
         private final MetricValue value;
 
-        SideValues(final List<SessionRow> sessions, final Metric metric) {
-            rowMetric = sessions.isEmpty()
+        SideValues(final List<RunRow> runs, final Metric metric) {
+            rowMetric = runs.isEmpty()
                     ? new RowMetric(metric, fork -> Double.NaN)
-                    : RowMetrics.read(sessions.get(0).row(), metric);
-            for (final SessionRow session : sessions) {
-                final List<ForkResult> sessionForks = session.row().successfulForks();
-                final double[] values = sessionForks.stream()
+                    : RowMetrics.read(runs.get(0).row(), metric);
+            for (final RunRow run : runs) {
+                final List<ForkResult> runForks = run.row().successfulForks();
+                final double[] values = runForks.stream()
                         .mapToDouble(fork -> rowMetric.clampForRatio(rowMetric.valueIn(fork)))
                         .toArray();
                 for (int i = 0; i < values.length; i++) {
                     final String round =
-                            Integer.toString(sessionForks.get(i).entry().round());
-                    roundIndexes.put(round, sessionForks.get(i).entry().round());
+                            Integer.toString(runForks.get(i).entry().round());
+                    roundIndexes.put(round, runForks.get(i).entry().round());
                     // Plain JMH files and separate runs repeat round numbers.
                     valuesByRound.put(
                             valuesByRound.containsKey(round) ? round + '#' + valuesByRound.size() : round, values[i]);
                 }
-                forks.addAll(sessionForks);
-                valuesBySession.add(RatioEstimate.geometricMean(values));
+                forks.addAll(runForks);
+                valuesByRun.add(RatioEstimate.geometricMean(values));
             }
             value = MetricValue.of(rowMetric, forks);
-            lastRound = sessions.stream()
+            lastRound = runs.stream()
                     .flatMap(each -> each.row().forks().stream())
                     .mapToInt(fork -> fork.entry().round())
                     .max()

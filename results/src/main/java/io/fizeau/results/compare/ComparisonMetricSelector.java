@@ -50,9 +50,8 @@ final class ComparisonMetricSelector {
         final List<Metric> selected = new ArrayList<>();
         for (final String id :
                 new LinkedHashSet<>(options.metrics().isEmpty() ? defaultMetricIds(pairing) : options.metrics())) {
-            final List<Metric> foundMetrics = pairing.sessions()
-                    .flatMap(session -> find(session, id).stream())
-                    .toList();
+            final List<Metric> foundMetrics =
+                    pairing.runs().flatMap(run -> find(run, id).stream()).toList();
             final Set<String> units =
                     foundMetrics.stream().map(Metric::unit).collect(Collectors.toCollection(LinkedHashSet::new));
             if (units.size() > 1) {
@@ -67,12 +66,9 @@ final class ComparisonMetricSelector {
                                         : foundMetrics.get(0).threshold()));
             }
         }
-        if (pairing.sessions()
-                        .allMatch(session ->
-                                RowMetrics.firstPrimary(session.row()).isEmpty())
-                && selected.isEmpty()) {
+        if (pairing.runs().allMatch(run -> RowMetrics.firstPrimary(run.row()).isEmpty()) && selected.isEmpty()) {
             selected.add(RowMetrics.primaryMetrics(
-                            pairing.sessions().findFirst().orElseThrow().row())
+                            pairing.runs().findFirst().orElseThrow().row())
                     .get(0));
         }
         checkMode(pairing);
@@ -81,25 +77,24 @@ final class ComparisonMetricSelector {
 
     private List<String> defaultMetricIds(final RowPairing pairing) {
         final List<String> ids = new ArrayList<>();
-        pairing.sessions()
-                .forEach(session -> RowMetrics.primaryMetrics(session.row()).forEach(metric -> ids.add(metric.id())));
+        pairing.runs().forEach(run -> RowMetrics.primaryMetrics(run.row()).forEach(metric -> ids.add(metric.id())));
         if (shouldIncludeCosts) {
-            costsOfAllSessions(pairing, CPU_METRIC_IDS).forEach(ids::add);
-            costsOfAllSessions(pairing, ALLOCATION_METRIC_IDS).limit(1).forEach(ids::add);
+            costsOfAllRuns(pairing, CPU_METRIC_IDS).forEach(ids::add);
+            costsOfAllRuns(pairing, ALLOCATION_METRIC_IDS).limit(1).forEach(ids::add);
         }
         return ids;
     }
 
-    private static Stream<String> costsOfAllSessions(final RowPairing pairing, final List<String> ids) {
+    private static Stream<String> costsOfAllRuns(final RowPairing pairing, final List<String> ids) {
         return ids.stream()
-                .filter(id -> pairing.sessions()
-                        .allMatch(session -> find(session, id)
+                .filter(id -> pairing.runs()
+                        .allMatch(run -> find(run, id)
                                 .filter(metric -> metric.kind() == MetricKind.COST)
                                 .isPresent()));
     }
 
-    private static Optional<Metric> find(final SessionRow session, final String id) {
-        return RowMetrics.find(session.row(), id).map(RowMetric::metric);
+    private static Optional<Metric> find(final RunRow run, final String id) {
+        return RowMetrics.find(run.row(), id).map(RowMetric::metric);
     }
 
     /** Reports a benchmark that ran in different JMH modes, such as average time and throughput. */
@@ -108,7 +103,7 @@ final class ComparisonMetricSelector {
         final Optional<RowMetric> candidate = headline(pairing.candidate());
         if (baseline.isPresent()
                 && candidate.isPresent()
-                && pairing.sessions().allMatch(session -> session.row().suite().isEmpty())
+                && pairing.runs().allMatch(runRow -> runRow.row().suite().isEmpty())
                 && find(pairing.baseline().get(0), candidate.get().id()).isEmpty()
                 && find(pairing.candidate().get(0), baseline.get().id()).isEmpty()) {
             errors.add(pairing.key() + ": the baseline has " + baseline.get().id() + " in "
@@ -118,9 +113,9 @@ final class ComparisonMetricSelector {
         }
     }
 
-    private static Optional<RowMetric> headline(final List<SessionRow> sessions) {
-        return sessions.stream()
-                .flatMap(session -> RowMetrics.firstPrimary(session.row()).stream())
+    private static Optional<RowMetric> headline(final List<RunRow> runs) {
+        return runs.stream()
+                .flatMap(run -> RowMetrics.firstPrimary(run.row()).stream())
                 .findFirst();
     }
 
@@ -130,10 +125,9 @@ final class ComparisonMetricSelector {
     List<String> errors() {
         final List<String> allErrors = new ArrayList<>(errors);
         for (final String id : options.metrics()) {
-            if (sessions().allMatch(session -> find(session, id).isEmpty())) {
+            if (runs().allMatch(run -> find(run, id).isEmpty())) {
                 allErrors.add("metric " + id + ": no compared row has it; known metrics: "
-                        + sessions()
-                                .flatMap(session -> RowMetrics.of(session.row()).stream())
+                        + runs().flatMap(run -> RowMetrics.of(run.row()).stream())
                                 .map(RowMetric::id)
                                 .distinct()
                                 .collect(Collectors.joining(", ")));
@@ -142,7 +136,7 @@ final class ComparisonMetricSelector {
         return allErrors;
     }
 
-    private Stream<SessionRow> sessions() {
-        return pairings.stream().flatMap(RowPairing::sessions);
+    private Stream<RunRow> runs() {
+        return pairings.stream().flatMap(RowPairing::runs);
     }
 }

@@ -7,13 +7,13 @@ import java.util.List;
  * One side of a comparison: the baseline or the candidate.
  *
  * @param label the name in tables.
- * @param sessions one or more runs of this side, made at different times.
+ * @param runs one or more runs of this side, made at different times.
  */
-public record ComparisonSide(String label, List<Run> sessions) {
+public record ComparisonSide(String label, List<Run> runs) {
     /** Copies the list. */
     public ComparisonSide {
-        sessions = List.copyOf(sessions);
-        if (sessions.isEmpty()) {
+        runs = List.copyOf(runs);
+        if (runs.isEmpty()) {
             throw new IllegalArgumentException("side '" + label + "' has no run: at least one is needed");
         }
     }

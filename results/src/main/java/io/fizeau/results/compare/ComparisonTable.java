@@ -37,7 +37,8 @@ public final class ComparisonTable {
                 GridColumn.right("candidate"),
                 GridColumn.right("ratio"),
                 GridColumn.leftJoined(intervalHeading(comparisons)),
-                GridColumn.right("p Holm"),
+                GridColumn.right(
+                        comparisons.stream().anyMatch(comparison -> comparison.familySize() > 1) ? "p Holm" : "p"),
                 GridColumn.right("rank p"),
                 GridColumn.right("delta"),
                 GridColumn.right("MDE"),

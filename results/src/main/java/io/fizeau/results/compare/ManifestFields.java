@@ -38,7 +38,7 @@ final class ManifestFields {
         final Map<String, String> fields = new TreeMap<>();
         put(fields, "topology", manifest.topology());
         put(fields, "impairment", manifest.impairment());
-        put(fields, "preset", manifest.profile());
+        put(fields, "preset", manifest.preset());
         put(
                 fields,
                 "rounds",

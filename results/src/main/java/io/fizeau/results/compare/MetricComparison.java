@@ -44,9 +44,6 @@ public record MetricComparison(
         double alpha,
         Verdict verdict,
         List<String> notes) {
-    /** The ratio from which a change is printed as a multiple, which is easier to read than a percentage. */
-    private static final double MIN_FACTOR = 2;
-
     /** More than slices raised any percentile in {@code docs/methodology/time-slices.md}. */
     private static final double MAX_SLICE_BIAS = 2;
 
@@ -160,20 +157,10 @@ public record MetricComparison(
                 : "";
     }
 
-    /** Returns the ratio in words, such as {@code 23.1 times lower} or {@code 12 % higher}. */
-    public String changeText() {
-        final double valueRatio = reportedRatio();
-        final double factor = Math.max(valueRatio, 1 / valueRatio);
-        return (factor >= MIN_FACTOR
-                        ? NumberFormats.significant(factor) + " times"
-                        : NumberFormats.percent(Math.abs(valueRatio - 1)))
-                + (valueRatio < 1 ? " lower" : " higher");
-    }
-
-    /** Returns the metric, both values and the change, such as {@code p50 2.00 us vs. 1.00 us, 2.00 times higher}. */
+    /** Returns the metric, both values and the change, such as {@code p50 2.00 us vs. 1.00 us, 2.0x slower}. */
     public String valuesText() {
         return metric.label() + ' ' + value.text() + " vs. " + baselineValue.text()
-                + (reportedRatio() > 0 ? ", " + changeText() : "");
+                + (reportedRatio() > 0 ? ", " + changeInWords() : "");
     }
 
     /** Returns the minimum detectable effect as a fraction, or NaN without an interval. */
@@ -233,7 +220,7 @@ public record MetricComparison(
                 .with("ratio_high", reportedEstimate.high())
                 .with("confidence", hasInterval() ? confidence() : Double.NaN)
                 .with("pairs", ratio.pairs())
-                .with("p", verdict == Verdict.SESSION_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
+                .with("p", verdict == Verdict.RUN_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
                 .with("p_holm", holmPValue)
                 .with("threshold", metric.threshold())
                 .with("detectable", detectableEffect())

@@ -6,6 +6,7 @@ import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Set;
 
@@ -67,8 +68,18 @@ final class OutcomeText {
         final double near = interval.ratio() < 1 ? interval.high() : interval.low();
         final double far = interval.ratio() < 1 ? interval.low() : interval.high();
         return factor(interval.ratio()) >= MIN_FACTOR
-                ? multiple(factor(near)) + '-' + multiple(factor(far))
-                : percent(near - 1) + '-' + percent(far - 1) + '%';
+                ? bounds(multiple(factor(near)), multiple(factor(far)), factor(near), factor(far))
+                : bounds(percent(near - 1), percent(far - 1), 100 * Math.abs(near - 1), 100 * Math.abs(far - 1)) + '%';
+    }
+
+    /** Joins the texts of two bounds. If they are equal, rounds the bounds outwards to one more digit. */
+    private static String bounds(final String lowText, final String highText, final double low, final double high) {
+        if (!lowText.equals(highText) || high >= MAX_FACTOR || low < 0.1) {
+            return lowText + '-' + highText;
+        }
+        final int scale = new BigDecimal(lowText).scale() + 1;
+        return BigDecimal.valueOf(low).setScale(scale, RoundingMode.FLOOR) + "-"
+                + BigDecimal.valueOf(high).setScale(scale, RoundingMode.CEILING);
     }
 
     private static double factor(final double ratio) {

@@ -33,7 +33,7 @@ final class RowMatcher {
     RowMatcher(final ComparisonSide base, final ComparisonSide candidate, final boolean isForced) {
         this.isForced = isForced;
         final Map<String, Set<String>> conditions = new HashMap<>();
-        Stream.concat(base.sessions().stream(), candidate.sessions().stream())
+        Stream.concat(base.runs().stream(), candidate.runs().stream())
                 .flatMap(run -> run.rows().stream())
                 .map(Row::key)
                 .forEach(key -> key.params().keySet().stream()
@@ -58,21 +58,21 @@ final class RowMatcher {
      *
      * @param conditions the condition names that occur in any file, by benchmark.
      */
-    private static Map<RowKey, List<SessionRow>> byKey(
+    private static Map<RowKey, List<RunRow>> byKey(
             final ComparisonSide side, final Map<String, Set<String>> conditions) {
-        final Map<RowKey, List<SessionRow>> byKey = new LinkedHashMap<>();
-        for (final Run run : side.sessions()) {
+        final Map<RowKey, List<RunRow>> byKey = new LinkedHashMap<>();
+        for (final Run run : side.runs()) {
             for (final Row row : run.rows()) {
                 final RowKey qualifiedKey =
                         row.keyWithConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
                 byKey.computeIfAbsent(qualifiedKey, key -> new ArrayList<>())
-                        .add(new SessionRow(qualifiedKey, run, row, Validity.of(run, row)));
+                        .add(new RunRow(qualifiedKey, run, row, Validity.of(run, row)));
             }
         }
         return byKey;
     }
 
-    private void match(final Map<RowKey, List<SessionRow>> base, final Map<RowKey, List<SessionRow>> candidate) {
+    private void match(final Map<RowKey, List<RunRow>> base, final Map<RowKey, List<RunRow>> candidate) {
         final Map<String, List<RowKey>> baseKeys = byBenchmark(base);
         final Map<String, List<RowKey>> candidateKeys = byBenchmark(candidate);
         final Set<String> benchmarks = new LinkedHashSet<>(baseKeys.keySet());
@@ -103,16 +103,16 @@ final class RowMatcher {
         }
     }
 
-    private static Map<String, List<RowKey>> byBenchmark(final Map<RowKey, List<SessionRow>> side) {
+    private static Map<String, List<RowKey>> byBenchmark(final Map<RowKey, List<RunRow>> side) {
         return side.keySet().stream()
                 .collect(Collectors.groupingBy(RowKey::benchmark, LinkedHashMap::new, Collectors.toList()));
     }
 
     private void matchBy(
             final Function<RowKey, RowKey> matchKey,
-            final Map<RowKey, List<SessionRow>> base,
+            final Map<RowKey, List<RunRow>> base,
             final List<RowKey> baseRowKeys,
-            final Map<RowKey, List<SessionRow>> candidate,
+            final Map<RowKey, List<RunRow>> candidate,
             final List<RowKey> candidateRowKeys,
             final String note) {
         final Map<RowKey, RowKey> unmatched = new LinkedHashMap<>();

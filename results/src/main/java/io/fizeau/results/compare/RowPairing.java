@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param candidate the compared row of each run that has it; may be empty.
  * @param warning a warning about how the rows were matched; usually empty.
  */
-record RowPairing(List<SessionRow> baseline, List<SessionRow> candidate, String warning) {
+record RowPairing(List<RunRow> baseline, List<RunRow> candidate, String warning) {
     /** Returns the key of the compared row, or the baseline's key if the row is absent. */
     RowKey key() {
         return (candidate.isEmpty() ? baseline : candidate).get(0).key();
@@ -21,7 +21,7 @@ record RowPairing(List<SessionRow> baseline, List<SessionRow> candidate, String 
         return (baseline.isEmpty() ? candidate : baseline).get(0).key();
     }
 
-    Stream<SessionRow> sessions() {
+    Stream<RunRow> runs() {
         return Stream.concat(candidate.stream(), baseline.stream());
     }
 }

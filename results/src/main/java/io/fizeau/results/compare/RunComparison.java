@@ -46,7 +46,7 @@ public record RunComparison(
     }
 
     private static void addFailures(final RegressionGate gate, final ComparisonSide side, final boolean isCandidate) {
-        for (final Run run : side.sessions()) {
+        for (final Run run : side.runs()) {
             run.rows()
                     .forEach(row ->
                             gate.addFailures(row.key() + " in " + run.name(), row, isCandidate && run.isIntact()));
@@ -59,12 +59,12 @@ public record RunComparison(
     }
 
     /** Returns the names of a side's run folders or files, separated by spaces. */
-    public String sessionNames(final ComparisonSide side) {
+    public String runNames(final ComparisonSide side) {
         final Map<Path, String> names = ShortNames.ofFiles(Stream.of(base, candidate)
-                .flatMap(each -> each.sessions().stream())
+                .flatMap(each -> each.runs().stream())
                 .map(Run::location)
                 .toList());
-        return side.sessions().stream()
+        return side.runs().stream()
                 .map(run -> names.getOrDefault(run.location(), ""))
                 .collect(Collectors.joining(" "));
     }
@@ -78,10 +78,8 @@ public record RunComparison(
     public Fields data() {
         return new Fields()
                 .with("schema", "fizeau.comparison/2")
-                .with("base", base.sessions().stream().map(Run::location).toList())
-                .with(
-                        "candidate",
-                        candidate.sessions().stream().map(Run::location).toList())
+                .with("base", base.runs().stream().map(Run::location).toList())
+                .with("candidate", candidate.runs().stream().map(Run::location).toList())
                 .with("design", design.name())
                 .with("gate", gate().outcome())
                 .with("records", records().records())
@@ -104,17 +102,17 @@ public record RunComparison(
     private Fields record(final MetricComparison comparison) {
         final Metric metric = comparison.metric();
         return new Fields()
-                .with("run_base", sessionNames(base))
-                .with("run_candidate", sessionNames(candidate))
+                .with("run_base", runNames(base))
+                .with("run_candidate", runNames(candidate))
                 .with(comparison.row().columns())
                 .with("variant", comparison.row().variant())
                 .with("metric", metric.id())
                 .with("unit", metric.unit())
                 .with("better", metric.better().label())
-                .with("value", comparison.value().value())
+                .with("value", comparison.value().measuredValue())
                 .with("min", comparison.value().forks().min())
                 .with("max", comparison.value().forks().max())
-                .with("baseline_value", comparison.baselineValue().value())
+                .with("baseline_value", comparison.baselineValue().measuredValue())
                 .with("baseline_min", comparison.baselineValue().forks().min())
                 .with("baseline_max", comparison.baselineValue().forks().max())
                 .with(comparison.columns())

@@ -40,12 +40,12 @@ public final class RunComparisons {
             final RunChecks options,
             final boolean isForced) {
         if (base.label().equals(candidate.label())) {
-            final Path basePath = base.sessions().get(0).location();
-            final Path candidatePath = candidate.sessions().get(0).location();
+            final Path basePath = base.runs().get(0).location();
+            final Path candidatePath = candidate.runs().get(0).location();
             final Map<Path, String> names = ShortNames.ofFiles(List.of(basePath, candidatePath));
             return compare(
-                    new ComparisonSide(names.getOrDefault(basePath, base.label()), base.sessions()),
-                    new ComparisonSide(names.getOrDefault(candidatePath, candidate.label()), candidate.sessions()),
+                    new ComparisonSide(names.getOrDefault(basePath, base.label()), base.runs()),
+                    new ComparisonSide(names.getOrDefault(candidatePath, candidate.label()), candidate.runs()),
                     options,
                     isForced);
         }
@@ -57,14 +57,14 @@ public final class RunComparisons {
             final ComparisonSide candidate,
             final RunChecks options,
             final boolean isForced) {
-        final List<Run> runs = Stream.concat(base.sessions().stream(), candidate.sessions().stream())
-                .toList();
+        final List<Run> runs =
+                Stream.concat(base.runs().stream(), candidate.runs().stream()).toList();
         DuplicateRunDetector.check(runs);
         checkTopology(base, candidate, isForced);
         final List<String> errors = new ArrayList<>();
         runs.forEach(run -> run.problems().forEach(error -> errors.add(run.location() + ": " + error)));
         final ComparisonDesign design = design(base, candidate);
-        if (design == ComparisonDesign.SESSIONS && !isForced) {
+        if (design == ComparisonDesign.RUNS && !isForced) {
             checkMachine(base, candidate);
         }
         final RowMatcher matcher = new RowMatcher(base, candidate, isForced);
@@ -83,9 +83,9 @@ public final class RunComparisons {
     }
 
     private static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {
-        return Math.min(base.sessions().size(), candidate.sessions().size()) >= Verdict.MIN_SESSIONS
-                ? ComparisonDesign.SESSIONS
-                : ComparisonDesign.SESSION_CONFOUNDED;
+        return Math.min(base.runs().size(), candidate.runs().size()) >= Verdict.MIN_RUNS
+                ? ComparisonDesign.RUNS
+                : ComparisonDesign.RUN_CONFOUNDED;
     }
 
     private static void checkTopology(
@@ -114,7 +114,7 @@ public final class RunComparisons {
     }
 
     private static Set<String> machines(final ComparisonSide side) {
-        return side.sessions().stream()
+        return side.runs().stream()
                 .map(run -> run.manifest().host())
                 .filter(host -> host.containsKey("cpuModel") && host.containsKey("availableProcessors"))
                 .map(host -> host.get("cpuModel") + ", " + host.get("availableProcessors") + " CPUs")
@@ -122,7 +122,7 @@ public final class RunComparisons {
     }
 
     private static Set<String> topologies(final ComparisonSide side) {
-        return side.sessions().stream()
+        return side.runs().stream()
                 .map(run -> run.manifest().topology())
                 .filter(topology -> !topology.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -152,12 +152,12 @@ public final class RunComparisons {
 
     private static Map<String, Set<String>> fields(final ComparisonSide side) {
         final Map<String, Set<String>> fields = new TreeMap<>();
-        side.sessions().stream()
+        side.runs().stream()
                 .filter(Run::hasManifest)
                 .forEach(run -> ManifestFields.of(run.manifest())
                         .forEach((name, value) -> fields.computeIfAbsent(name, key -> new LinkedHashSet<>())
                                 .add(value)));
-        side.sessions().stream()
+        side.runs().stream()
                 .filter(Run::hasManifest)
                 .flatMap(run -> run.rows().stream())
                 .forEach(row -> addIterationSettings(fields, row));

@@ -28,7 +28,7 @@ public final class RunEvaluation {
     private final RunChecks checks;
     private final List<String> metricErrors;
     private final List<Scenario> scenarios;
-    private final Map<RowKey, SessionRow> rows = new HashMap<>();
+    private final Map<RowKey, RunRow> rows = new HashMap<>();
     private final Map<RowKey, Scenario> scenarioByRow = new HashMap<>();
     private final List<MetricComparison> comparisons;
     private final Map<RowKey, List<MetricComparison>> byRow;
@@ -38,14 +38,14 @@ public final class RunEvaluation {
         this.run = run;
         this.checks = options;
         scenarios = ScenarioGrouper.group(run, baseline);
-        run.rows().forEach(row -> rows.put(row.key(), new SessionRow(row.key(), run, row, Validity.of(run, row))));
+        run.rows().forEach(row -> rows.put(row.key(), new RunRow(row.key(), run, row, Validity.of(run, row))));
         final List<RowPairing> pairings = new ArrayList<>();
         for (final Scenario scenario : scenarios) {
             for (final ScenarioMember member : scenario.members()) {
                 scenarioByRow.put(member.key(), scenario);
                 member.baseline()
-                        .ifPresent(key -> pairings.add(
-                                new RowPairing(List.of(sessionRow(key)), List.of(sessionRow(member.key())), "")));
+                        .ifPresent(key ->
+                                pairings.add(new RowPairing(List.of(runRow(key)), List.of(runRow(member.key())), "")));
             }
         }
         final ComparisonMetricSelector metricSelector =
@@ -158,17 +158,17 @@ public final class RunEvaluation {
     /** Scales a time that is not compared like those that are, if the row and its baseline ran for different rounds. */
     private Optional<MetricValue> scaledValue(final ScenarioMember member, final Metric metric) {
         return member.baseline()
-                .map(this::sessionRow)
+                .map(this::runRow)
                 .filter(baseline -> design() == ComparisonDesign.SEQUENTIAL
                         && metric.unit().startsWith("ns")
                         && baseline.row().forks().size() != member.row().forks().size())
                 .map(baseline -> ComparisonEngine.scaledValue(
-                        new RowPairing(List.of(baseline), List.of(sessionRow(member.key())), ""), metric));
+                        new RowPairing(List.of(baseline), List.of(runRow(member.key())), ""), metric));
     }
 
     /** Returns the findings about a row. */
     public Validity validity(final ScenarioMember member) {
-        return sessionRow(member.key()).validity();
+        return runRow(member.key()).validity();
     }
 
     /** Returns the name of a row together with its suite and scenario. */
@@ -216,7 +216,7 @@ public final class RunEvaluation {
         return !run.manifest().comparison().variants().isEmpty();
     }
 
-    private SessionRow sessionRow(final RowKey key) {
+    private RunRow runRow(final RowKey key) {
         return Objects.requireNonNull(rows.get(key));
     }
 }

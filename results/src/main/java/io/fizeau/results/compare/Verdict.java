@@ -30,7 +30,7 @@ public enum Verdict {
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
     SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
     /** The sides were not interleaved, and a side has only one run. */
-    SESSION_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
+    RUN_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
     /** There is no ratio, because a value is zero or neither side has one. */
     NO_RATIO("no ratio", "a value is zero or absent"),
     /** Neither higher nor lower values of the metric are better, or it is a maximum or a total. */
@@ -40,7 +40,7 @@ public enum Verdict {
     public static final int MIN_ROUNDS = 4;
 
     /** The minimum number of runs per side if the sides were not interleaved. */
-    public static final int MIN_SESSIONS = 2;
+    public static final int MIN_RUNS = 2;
 
     /** The significance level of a test or a family of tests, unless the run was sequential. */
     public static final double SIGNIFICANCE = 0.05;

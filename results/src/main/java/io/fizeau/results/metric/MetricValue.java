@@ -56,6 +56,16 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         return new MetricValue(metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, isLowerBound);
     }
 
+    /** Returns whether a comparison has raised this value to the metric's floor. */
+    private boolean isRaised() {
+        return value == metric.floor() && forks.max() < value;
+    }
+
+    /** Returns the value to export: the median of the forks if the value is only the floor of a ratio. */
+    public double measuredValue() {
+        return isRaised() ? forks.median() : value;
+    }
+
     /** Returns whether any fork has a value. */
     public boolean isPresent() {
         return forks.isPresent();
@@ -77,8 +87,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         if ((value == 0 || forks.max() == 0) && !metric.zeroText().isEmpty()) {
             return metric.zeroText();
         }
-        // A comparison raises smaller values to the metric's floor.
-        final boolean isRaised = value == metric.floor() && forks.max() < value;
+        final boolean isRaised = isRaised();
         final String prefix = isRaised ? "<" : isLowerBound ? ">=" : isUncertain() ? "~" : "";
         return prefix
                 + switch (metric.unit()) {
@@ -105,7 +114,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
     /** Returns the value, the range and the number of forks, for JSON. */
     public Fields fields() {
         return new Fields()
-                .with("value", value)
+                .with("value", measuredValue())
                 .with("min", forks.min())
                 .with("max", forks.max())
                 .with("forks", forks.count())

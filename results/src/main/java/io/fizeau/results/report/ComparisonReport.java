@@ -34,7 +34,7 @@ public final class ComparisonReport {
         page.summary(document);
         page.document(document);
         final List<RunEvaluation> evaluations =
-                sessions(comparison).stream().map(RunEvaluation::of).toList();
+                runs(comparison).stream().map(RunEvaluation::of).toList();
         final Palette palette = new Palette(evaluations);
         final CurveCharts curves = new CurveCharts();
         final List<Chart> charts = overlayCharts(comparison, evaluations, curves, palette).stream()
@@ -46,7 +46,7 @@ public final class ComparisonReport {
         }
         page.section("manifests", "Manifests");
         writeDifferences(page, comparison);
-        sessions(comparison).forEach(run -> ManifestSection.write(page, run));
+        runs(comparison).forEach(run -> ManifestSection.write(page, run));
         page.section("order", "Round order");
         evaluations.forEach(evaluation -> {
             page.subtitle(evaluation.run().name());
@@ -61,9 +61,9 @@ public final class ComparisonReport {
         return new HtmlReport(PageTemplate.page(document.title(), generator, page), problems);
     }
 
-    private static List<Run> sessions(final RunComparison comparison) {
-        final List<Run> runs = new ArrayList<>(comparison.base().sessions());
-        runs.addAll(comparison.candidate().sessions());
+    private static List<Run> runs(final RunComparison comparison) {
+        final List<Run> runs = new ArrayList<>(comparison.base().runs());
+        runs.addAll(comparison.candidate().runs());
         return runs;
     }
 
@@ -117,9 +117,9 @@ public final class ComparisonReport {
             final String name,
             final String colour,
             final CurveCharts curves) {
-        return side.sessions().stream()
+        return side.runs().stream()
                 .flatMap(run -> run.row(row).stream()
                         .flatMap(sideRow -> curves.series(
-                                run, sideRow, name + (side.sessions().size() > 1 ? " " + run.name() : ""), colour)));
+                                run, sideRow, name + (side.runs().size() > 1 ? " " + run.name() : ""), colour)));
     }
 }

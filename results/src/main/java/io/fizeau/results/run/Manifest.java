@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param incompleteReason the reason why the run is incomplete; empty for a complete run.
  * @param startedAt the start time in ISO 8601, UTC.
  * @param endedAt the end time in ISO 8601, UTC.
- * @param profile the name of the preset, for example {@code quick}.
+ * @param preset the name of the preset, for example {@code quick}.
  * @param topology {@code LOOPBACK} if client and server ran on one host.
  * @param commandLine the arguments of the command.
  * @param build the version, commit, dirty flag and jar hash; an unreadable value is {@code unavailable: REASON}.
@@ -38,7 +38,7 @@ public record Manifest(
         String incompleteReason,
         String startedAt,
         String endedAt,
-        String profile,
+        String preset,
         String topology,
         List<String> commandLine,
         Map<String, String> build,

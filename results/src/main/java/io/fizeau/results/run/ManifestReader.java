@@ -52,7 +52,7 @@ final class ManifestReader {
                 incompleteReason,
                 text(root, "startedAt"),
                 text(root, "endedAt"),
-                text(root, "profile"),
+                text(root, "preset"),
                 text(root, "topology"),
                 texts(root.path("commandLine")),
                 textMap(root.path("build")),

@@ -82,7 +82,7 @@ final class RunRecords {
                 instantOrNull(manifest.endedAt()),
                 manifest.complete(),
                 textOrNull(manifest.incompleteReason()),
-                textOrNull(manifest.profile()),
+                textOrNull(manifest.preset()),
                 textOrNull(manifest.topology()),
                 textOrNull(build.getOrDefault("version", "")),
                 textOrNull(Manifest.commit(build)),

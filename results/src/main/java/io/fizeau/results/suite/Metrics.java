@@ -57,7 +57,8 @@ public final class Metrics {
     public static final Metric MISSING = total("missing");
 
     /** The 99th percentile of the schedule lag of an open loop. */
-    public static final Metric SCHEDULE_LAG = descriptive("scheduleLag:p99", NS);
+    public static final Metric SCHEDULE_LAG =
+            descriptive("scheduleLag:p99", NS).withAggregation(Aggregation.GEOMETRIC_MEAN);
 
     /** Derived: the retransmissions that the protocol, TCP or the media drivers report. */
     public static final Metric RETRANSMISSIONS = descriptive("retransmissions", "#");

@@ -4,6 +4,7 @@ import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
@@ -263,7 +264,7 @@ final class OutcomeTable {
                         ? " vs " + name(scenario.member(lead.get().baseline()))
                         : "")
                 + evaluation.comparisons(member).stream()
-                        .filter(other -> other.verdict().isDifference() && !RunSummary.isRedundant(other, lead.get()))
+                        .filter(other -> other.verdict().isDifference() && !isRedundant(other, lead.get()))
                         .map(other -> SEPARATOR + other.metric().label() + ' ' + other.changeInWords())
                         .collect(Collectors.joining());
     }
@@ -276,5 +277,12 @@ final class OutcomeTable {
 
     private Optional<MetricComparison> leadComparison(final ScenarioMember member) {
         return evaluation.comparison(member, evaluation.leadMetric(evaluation.scenario(member.key())));
+    }
+
+    /** Returns whether a difference only repeats that of the lead metric: it is not a regression that is twice as large. */
+    private static boolean isRedundant(final MetricComparison comparison, final MetricComparison lead) {
+        return comparison.verdict() == lead.verdict()
+                && (lead.verdict() == Verdict.BETTER
+                        || comparison.logRegression() - lead.logRegression() < Math.log(2));
     }
 }

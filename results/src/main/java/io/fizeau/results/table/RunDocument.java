@@ -100,11 +100,9 @@ final class RunDocument {
         return new Document(Document.NARROW_WIDTH, header.headline(), headerLines, tables, List.of(), notes);
     }
 
-    Document full(final List<String> summary) {
+    Document full() {
         final RunHeader header = new RunHeader(run);
-        final List<LabeledText> headerLines = new ArrayList<>();
-        LabeledText.of(Document.SUMMARY_LABEL, summary).forEach(headerLines::add);
-        headerLines.addAll(variants());
+        final List<LabeledText> headerLines = new ArrayList<>(variants());
         headerLines.addAll(JvmSummary.of(run));
         headerLines.addAll(header.lines());
         final List<DocumentTable> tables = new ArrayList<>();

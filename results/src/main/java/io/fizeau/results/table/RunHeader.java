@@ -76,7 +76,7 @@ final class RunHeader {
                 + Document.joinNonEmpty(
                         ", ",
                         manifest.topology().isEmpty() ? "topology unknown" : manifest.topology(),
-                        manifest.profile().isEmpty() ? "" : "preset " + manifest.profile(),
+                        manifest.preset().isEmpty() ? "" : "preset " + manifest.preset(),
                         manifest.complete() ? "complete, " + measuredRounds() : "");
     }
 

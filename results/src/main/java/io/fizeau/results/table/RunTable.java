@@ -40,11 +40,6 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         return new RunTable(RunEvaluation.of(run));
     }
 
-    /** Returns the conclusions as sentences, at least one for each suite. */
-    public List<String> summary() {
-        return new RunSummary(evaluation).sentences();
-    }
-
     /** Returns the verdict of a row as the table shows it. */
     public String verdict(final ScenarioMember member) {
         return SuiteTable.verdict(evaluation, member);
@@ -71,7 +66,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
             return new JarDocument(evaluation).document();
         }
         final RunDocument document = new RunDocument(evaluation, skipped());
-        return isAbridged && evaluation.run().hasManifest() ? document.abridged() : document.full(summary());
+        return isAbridged && evaluation.run().hasManifest() ? document.abridged() : document.full();
     }
 
     @Override
@@ -89,7 +84,6 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with("complete", run.manifest().complete())
                 .with("incompleteReason", run.manifest().incompleteReason())
                 .with("title", header.title())
-                .with("summary", summary())
                 .with("headlines", headlines)
                 .with("gate", gate.outcome())
                 .with("records", records().records())
@@ -175,7 +169,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                         "baseline_value",
                         comparison
                                 .map(metricComparison ->
-                                        metricComparison.baselineValue().value())
+                                        metricComparison.baselineValue().measuredValue())
                                 .orElse(Double.NaN))
                 .with(comparison.map(MetricComparison::columns).orElseGet(() -> withoutComparison(isBaseline)))
                 .with(evaluation.validity(member).columns());

@@ -51,21 +51,21 @@ class CompareCommandTest {
         assertThat(err.toString()).contains("does not apply to a sweep");
     }
 
-    private List<Path> sessions(final double ratio) {
-        return sessions(12, ratio);
+    private List<Path> runs(final double ratio) {
+        return runs(12, ratio);
     }
 
-    private List<Path> sessions(final int rows, final double ratio) {
+    private List<Path> runs(final int rows, final double ratio) {
         return new RunGenerator(7)
                 .rows(rows)
                 .forks(4)
                 .spread(0.005)
                 .buckets(20)
                 .ratio(ratio)
-                .writeSessions(temp.resolve(rows + "-" + ratio), 3);
+                .writeRuns(temp.resolve(rows + "-" + ratio), 3);
     }
 
-    private Path session(final String name, final long seed, final double ratio) {
+    private Path run(final String name, final long seed, final double ratio) {
         return new RunGenerator(seed)
                 .rows(1)
                 .buckets(20)
@@ -76,7 +76,7 @@ class CompareCommandTest {
 
     @Test
     void shouldNotExitAsARegressionAfterAJvmError() {
-        final List<Path> runs = sessions(1);
+        final List<Path> runs = runs(1);
         final PrintWriter failing = new PrintWriter(out) {
             @Override
             public void write(final String text, final int offset, final int length) {
@@ -93,7 +93,7 @@ class CompareCommandTest {
 
     @Test
     void shouldListWorstFirstAndFitOneScreen() {
-        assertThat(execute("compare", sessions(2))).isZero();
+        assertThat(execute("compare", runs(2))).isZero();
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
         assertThat(lines)
@@ -103,7 +103,7 @@ class CompareCommandTest {
                 .contains("3 and 3 runs")
                 .contains("differs   build.gitCommit: 0123456789abcdef -> 89abcdef01234567")
                 .contains("--all shows them");
-        assertThat(execute("compare", sessions(2), "--all")).isZero();
+        assertThat(execute("compare", runs(2), "--all")).isZero();
         assertThat(out.toString()).doesNotContain("--all shows them");
         assertThat(verdicts(out.toString()))
                 .hasSize(3 * 12)
@@ -120,10 +120,10 @@ class CompareCommandTest {
 
     @Test
     void shouldResolveLabelToNewestRun() {
-        session("20260101T000000Z-before", 1, 1);
-        session("20260102T000000Z-before", 2, 1);
-        session("20260103T000000Z-before-that", 3, 1);
-        session("20260101T000000Z-after", 4, 1);
+        run("20260101T000000Z-before", 1, 1);
+        run("20260102T000000Z-before", 2, 1);
+        run("20260103T000000Z-before-that", 3, 1);
+        run("20260101T000000Z-after", 4, 1);
         assertThat(execute("compare", List.of(Path.of("before"), Path.of("after")), "--runs", temp.toString()))
                 .isZero();
         assertThat(out.toString().replaceAll("\\s+", " "))
@@ -132,7 +132,7 @@ class CompareCommandTest {
 
     @Test
     void shouldFailOnARegressionOnlyWhenAsked() {
-        final List<Path> worse = sessions(1.3);
+        final List<Path> worse = runs(1.3);
         assertThat(execute("compare", worse)).isZero();
         assertThat(execute("compare", worse, "--fail-on-regression")).isEqualTo(1);
         final List<Path> swapped = List.of(worse.get(1), worse.get(0), worse.get(3), worse.get(2));
@@ -144,17 +144,17 @@ class CompareCommandTest {
 
     @Test
     void shouldNotPassGateWithoutAnyVerdict() {
-        final List<Path> sessions = List.of(session("a", 1, 1), session("b", 2, 1));
-        assertThat(execute("compare", sessions)).isZero();
+        final List<Path> runs = List.of(run("a", 1, 1), run("b", 2, 1));
+        assertThat(execute("compare", runs)).isZero();
         assertThat(out.toString()).contains("run-confounded", "allows no verdict");
-        assertThat(execute("compare", sessions, "--fail-on-regression")).isEqualTo(3);
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
         assertThat(err.toString()).startsWith("Regression gate: UNDECIDED. 0 worse, 1 undecided, 0 passed");
     }
 
     @Test
     void shouldNotPassGateWithMissingRow() {
-        final List<Path> few = sessions(1, 1);
-        final List<Path> many = sessions(2, 1);
+        final List<Path> few = runs(1, 1);
+        final List<Path> many = runs(2, 1);
         final List<Path> lost = List.of(many.get(0), few.get(1), many.get(2), few.get(3));
         assertThat(execute("compare", lost)).isZero();
         assertThat(out.toString()).contains("one side  only in the baseline: aeron-udp");
@@ -165,7 +165,7 @@ class CompareCommandTest {
 
     @Test
     void shouldNotPassGateIfOneComparisonHasNoVerdict() throws IOException {
-        final List<Path> runs = sessions(2, 1);
+        final List<Path> runs = runs(2, 1);
         // In the candidate, the second row has the allocation metric in only one fork per run.
         for (final Path candidate : List.of(runs.get(1), runs.get(3), runs.get(5))) {
             for (int fork = 3; fork < 8; fork += 2) {
@@ -182,7 +182,7 @@ class CompareCommandTest {
     }
 
     /** Writes two runs per side, each with six rounds of one row. The candidate's forks cycle through histograms. */
-    private List<Path> sessions(final String baseHistogram, final String... candidateHistograms) {
+    private List<Path> runs(final String baseHistogram, final String... candidateHistograms) {
         final List<Path> runs = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             final RunFolderBuilder run =
@@ -200,7 +200,7 @@ class CompareCommandTest {
     @Test
     void shouldFailAGateWhereHalfOfTheForksAreSlowAndHaveFewMessages() {
         final String fast = "[[20000, 1950], [59000, 50]]";
-        final List<Path> runs = sessions(fast, fast, "[[20000, 120], [1e8, 3]]");
+        final List<Path> runs = runs(fast, fast, "[[20000, 120], [1e8, 3]]");
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
         assertThat(out.toString())
                 .containsPattern("p50 .*same")
@@ -210,7 +210,7 @@ class CompareCommandTest {
 
     @Test
     void shouldFailAGateWhereTheCandidateHasTooFewMessagesForAPercentileOfTheBase() {
-        final List<Path> runs = sessions("[[20000, 1950], [59000, 50]]", "[[20000, 120], [59000, 3]]");
+        final List<Path> runs = runs("[[20000, 1950], [59000, 50]]", "[[20000, 120], [59000, 3]]");
         assertThat(execute("compare", runs, "--fail-on-regression", "--metric=p50,p99"))
                 .isEqualTo(3);
         assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us .*uncertain");
@@ -258,6 +258,24 @@ class CompareCommandTest {
     }
 
     @Test
+    void shouldExportAnAllocationBelowTheFloorAsMeasured() throws IOException {
+        final String bytes = "\"gc.alloc.rate.norm\": {\"score\": 0.25, \"scoreUnit\": \"B/op\", \"rawData\":"
+                + " [[0.25], [0.25], [0.25], [0.25], [0.25], [0.25]]}";
+        execute(
+                "compare",
+                List.of(
+                        olderJmhFile("a", "avgt", 100, bytes),
+                        olderJmhFile("b", "avgt", 100.1, bytes),
+                        olderJmhFile("c", "avgt", 100.2, bytes),
+                        olderJmhFile("d", "avgt", 100.3, bytes)),
+                "--metric",
+                "gc.alloc.rate.norm",
+                "--format",
+                "csv");
+        assertThat(out.toString()).contains("B/op,lower,0.25,0.25,0.25,0.25,0.25,0.25,");
+    }
+
+    @Test
     void shouldFailAGateOnSamplesWithoutAHistogramByTheirMean() throws IOException {
         assertThat(gate(
                         olderJmhFile("a", "sample", 100, ""),
@@ -270,7 +288,7 @@ class CompareCommandTest {
 
     @Test
     void shouldReportRowWithoutValuesAndFailGate() throws IOException {
-        final List<Path> runs = sessions(2, 1);
+        final List<Path> runs = runs(2, 1);
         for (final Path side : runs) {
             for (int fork = 1; fork < 20; fork += 2) {
                 final Path file = side.resolve(String.format("jmh/%03d.json", fork));
@@ -289,12 +307,12 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldCompareSeveralSessionsAndReportUnreadableOne() throws IOException {
-        final List<Path> first = List.of(session("a", 1, 1), session("b", 2, 2));
+    void shouldCompareSeveralRunsAndReportUnreadableOne() throws IOException {
+        final List<Path> first = List.of(run("a", 1, 1), run("b", 2, 2));
         final Path truncated = Files.writeString(temp.resolve("half.json"), "[{\"benchmark\": ");
         final String[] more = {
-            "--more-base", session("c", 3, 1.01).toString(),
-            "--more-candidate", session("d", 4, 2.02).toString(),
+            "--more-base", run("c", 3, 1.01).toString(),
+            "--more-candidate", run("d", 4, 2.02).toString(),
             "--metric", "p50"
         };
         assertThat(execute("compare", first, more)).isZero();
@@ -310,19 +328,19 @@ class CompareCommandTest {
     @Test
     void shouldNameEachSideThatCannotBeRead() throws IOException {
         final Path empty = Files.createDirectory(temp.resolve("empty"));
-        assertThat(execute("compare", List.of(empty, session("a", 1, 1)))).isEqualTo(2);
+        assertThat(execute("compare", List.of(empty, run("a", 1, 1)))).isEqualTo(2);
         assertThat(err.toString())
                 .isEqualTo("fizeau: " + empty
                         + ": is not a run folder: it contains neither manifest.json nor jmh/*.json\n");
-        final Path newer = session("newer", 2, 1);
+        final Path newer = run("newer", 2, 1);
         Files.writeString(newer.resolve("manifest.json"), "{\"schema\": \"fizeau.manifest/4\"}");
-        assertThat(execute("compare", List.of(session("b", 3, 1), newer))).isEqualTo(2);
+        assertThat(execute("compare", List.of(run("b", 3, 1), newer))).isEqualTo(2);
         assertThat(err.toString()).contains("has schema \"fizeau.manifest/4\"").hasLineCount(1);
     }
 
     @Test
     void shouldReportTruncatedForkFileAndCompareTheRest() throws IOException {
-        final List<Path> runs = sessions(1);
+        final List<Path> runs = runs(1);
         final Path fork = runs.get(1).resolve("jmh/000.json");
         Files.writeString(fork, Files.readString(fork).substring(0, 500));
         assertThat(execute("compare", runs, "--format", "csv")).isEqualTo(2);
@@ -332,7 +350,7 @@ class CompareCommandTest {
 
     @Test
     void shouldWriteTheColumnsThatNotebooksRead() {
-        execute("compare", sessions(2), "--format", "csv");
+        execute("compare", runs(2), "--format", "csv");
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines.get(0))
                 .contains(
@@ -345,16 +363,16 @@ class CompareCommandTest {
                         + "RoundTripBenchmark.closed,,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
                 .contains(",p50,ns,lower,")
                 .contains(",WORSE,")
-                .endsWith(",3,3,SESSIONS,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
+                .endsWith(",3,3,RUNS,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
     }
 
     @Test
     void shouldWriteNullForMissingValuesInJson() throws IOException {
-        execute("compare", List.of(session("a", 1, 1), session("b", 2, 1)), "--format", "json");
+        execute("compare", List.of(run("a", 1, 1), run("b", 2, 1)), "--format", "json");
         final JsonNode root = new ObjectMapper().readTree(out.toString());
         assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/2");
         final JsonNode line = root.path("records").path(0);
-        assertThat(line.path("verdict").asText()).isEqualTo("SESSION_CONFOUNDED");
+        assertThat(line.path("verdict").asText()).isEqualTo("RUN_CONFOUNDED");
         assertThat(line.path("ratio").isNumber()).isTrue();
         assertThat(line.get("p").isNull()).isTrue();
         assertThat(line.get("p_holm").isNull()).isTrue();
@@ -362,14 +380,14 @@ class CompareCommandTest {
 
     @Test
     void shouldWriteMarkdownWithAllLines() {
-        execute("compare", sessions(2), "--format", "markdown");
+        execute("compare", runs(2), "--format", "markdown");
         assertThat(out.toString().lines().filter(line -> line.startsWith("|   ")))
                 .hasSize(3 * 12);
     }
 
     @Test
     void shouldAcceptOnlyPositiveFractionAsThreshold() {
-        final List<Path> runs = sessions(1);
+        final List<Path> runs = runs(1);
         assertThat(execute("compare", runs, "--threshold", "0.5")).isZero();
         assertThat(execute("compare", runs, "--threshold", "much")).isEqualTo(2);
         assertThat(err.toString())

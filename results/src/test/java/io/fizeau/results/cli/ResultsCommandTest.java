@@ -34,7 +34,7 @@ class ResultsCommandTest {
     void shouldShowTheNewestRunWhenNoneIsNamed() {
         assertThat(execute("show", "--full", "--runs", runs.toString())).isZero();
         assertThat(out.toString()).startsWith("fixture: LOOPBACK, preset quick, complete, 2 rounds (throughput: 1)\n");
-        assertThat(out.toString()).contains("aeron-ipc: no time for it in the 200 s of the profile");
+        assertThat(out.toString()).contains("aeron-ipc: no time for it in the 200 s of the preset");
         assertThat(out.toString()).endsWith("run       " + runs.resolve("20260102T030405Z-fixture") + "\n");
     }
 

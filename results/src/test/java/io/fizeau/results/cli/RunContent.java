@@ -43,7 +43,7 @@ record RunContent(Map<String, byte[]> files) {
      * Loads up to three forks of each of two random rows of a stored run. Samples with different run numbers have
      * different end times, so they do not count as copies of one run.
      */
-    static RunContent sample(Path run, long seed, int session) throws IOException {
+    static RunContent sample(Path run, long seed, int runIndex) throws IOException {
         RunFiles source = RunFiles.open(run);
         ObjectNode manifest = (ObjectNode) RunReader.manifestJson(source);
         List<List<JsonNode>> rows = new ArrayList<>(manifest.path("forks")
@@ -58,7 +58,7 @@ record RunContent(Map<String, byte[]> files) {
                 rows.stream().limit(2).flatMap(row -> row.stream().limit(3)).toList();
         manifest.putArray("forks").addAll(forks);
         Instant endedAt = Instant.parse(manifest.path("endedAt").asText());
-        manifest.put("endedAt", endedAt.plusSeconds(session).toString());
+        manifest.put("endedAt", endedAt.plusSeconds(runIndex).toString());
         RunContent content = new RunContent(new TreeMap<>()).with(MANIFEST, manifest);
         for (JsonNode fork : forks) {
             String name = fork.path("file").asText();

@@ -59,13 +59,13 @@ class RunComparisonsTest {
     }
 
     /** Compares runs that alternate between the baseline and the candidate. */
-    private static RunComparison compare(final List<Path> sessions, final CompareOptions options) {
-        return compare(side(sessions.get(0), sessions.get(2)), side(sessions.get(1), sessions.get(3)), options);
+    private static RunComparison compare(final List<Path> runs, final CompareOptions options) {
+        return compare(side(runs.get(0), runs.get(2)), side(runs.get(1), runs.get(3)), options);
     }
 
     @Test
     void shouldReportARegressionAndTheBuildsThatDiffer() {
-        final RunComparison comparison = compare(small(7).ratio(1.2).writeSessions(temp, 2), DEFAULT_OPTIONS);
+        final RunComparison comparison = compare(small(7).ratio(1.2).writeRuns(temp, 2), DEFAULT_OPTIONS);
         final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
         assertThat(p50.ratio().ratio()).isCloseTo(1.2, within(0.06));
@@ -77,28 +77,28 @@ class RunComparisonsTest {
 
     @Test
     void shouldReportBetterWhenSidesAreSwapped() {
-        final List<Path> runs = small(7).ratio(1.2).writeSessions(temp, 2);
+        final List<Path> runs = small(7).ratio(1.2).writeRuns(temp, 2);
         final RunComparison comparison =
                 compare(side(runs.get(1), runs.get(3)), side(runs.get(0), runs.get(2)), DEFAULT_OPTIONS);
         assertThat(findComparison(comparison, "p50").verdict()).isEqualTo(Verdict.BETTER);
     }
 
     @Test
-    void shouldGiveNoVerdictWithOneSessionPerSide() {
+    void shouldGiveNoVerdictWithOneRunPerSide() {
         final RunComparison comparison = compare(
                 side(small(1).write(temp.resolve("a"))),
                 side(small(2).ratio(2).write(temp.resolve("b"))),
                 DEFAULT_OPTIONS);
-        assertThat(comparison.design()).isEqualTo(ComparisonDesign.SESSION_CONFOUNDED);
+        assertThat(comparison.design()).isEqualTo(ComparisonDesign.RUN_CONFOUNDED);
         final MetricComparison p50 = findComparison(comparison, "p50");
-        assertThat(p50.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
+        assertThat(p50.verdict()).isEqualTo(Verdict.RUN_CONFOUNDED);
         assertThat(p50.ratio().ratio()).isCloseTo(2, within(0.1));
         assertThat(p50.ratio().low()).isLessThan(2);
         assertThat(p50.holmPValue()).isNaN();
     }
 
     @Test
-    void shouldUseSessionsAsSamples() {
+    void shouldUseRunsAsSamples() {
         final RunComparison comparison = compare(
                 side(
                         small(1).write(temp.resolve("a")),
@@ -108,7 +108,7 @@ class RunComparisonsTest {
                         small(4).ratio(1.5).write(temp.resolve("d")),
                         small(5).ratio(1.53).write(temp.resolve("e"))),
                 DEFAULT_OPTIONS);
-        assertThat(comparison.design()).isEqualTo(ComparisonDesign.SESSIONS);
+        assertThat(comparison.design()).isEqualTo(ComparisonDesign.RUNS);
         final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.ratio().baseCount()).isEqualTo(3);
         assertThat(p50.ratio().candidateCount()).isEqualTo(2);
@@ -117,14 +117,14 @@ class RunComparisonsTest {
 
     @Test
     void shouldGiveNoVerdictBelowFourForks() {
-        final List<Path> runs = small(7).forks(1).ratio(2).writeSessions(temp, 2);
+        final List<Path> runs = small(7).forks(1).ratio(2).writeRuns(temp, 2);
         final MetricComparison p50 = findComparison(compare(runs, DEFAULT_OPTIONS), "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.TOO_FEW_ROUNDS);
     }
 
     @Test
     void shouldNotTreatInsignificantAsEquivalent() {
-        final List<Path> runs = small(8).forks(6).spread(0.2).writeSessions(temp, 2);
+        final List<Path> runs = small(8).forks(6).spread(0.2).writeRuns(temp, 2);
         assertThat(findComparison(compare(runs, DEFAULT_OPTIONS), "p50").verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
     }
@@ -155,7 +155,7 @@ class RunComparisonsTest {
                 DEFAULT_OPTIONS);
         final MetricComparison time = findComparison(comparison, "time");
         assertThat(time.ratio().ratio()).isCloseTo(1.5, within(0.01));
-        assertThat(time.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
+        assertThat(time.verdict()).isEqualTo(Verdict.RUN_CONFOUNDED);
         assertThat(comparison.errors()).isEmpty();
     }
 
@@ -232,7 +232,7 @@ class RunComparisonsTest {
         }
         final Path other = small(2).write(temp.resolve("other")).resolve("jmh/000.json");
         assertThat(compare(side(first), side(other), DEFAULT_OPTIONS).design())
-                .isEqualTo(ComparisonDesign.SESSION_CONFOUNDED);
+                .isEqualTo(ComparisonDesign.RUN_CONFOUNDED);
     }
 
     @Test
@@ -315,11 +315,11 @@ class RunComparisonsTest {
                 .isTrue();
         assertThat(compare(side(base.get(0)), side(candidate.get(0)), DEFAULT_OPTIONS)
                         .design())
-                .isEqualTo(ComparisonDesign.SESSION_CONFOUNDED);
+                .isEqualTo(ComparisonDesign.RUN_CONFOUNDED);
     }
 
     @Test
-    void shouldCompareTheUnitsOfAllSessions() throws IOException {
+    void shouldCompareTheUnitsOfAllRuns() throws IOException {
         final ComparisonSide base = side(
                 plainJmhFile("a.json", "parse", "thrpt", "a/op", 2000),
                 plainJmhFile("b.json", "parse", "thrpt", "b/op", 2000));
@@ -334,7 +334,7 @@ class RunComparisonsTest {
 
     @Test
     void shouldReportUnknownMetric() {
-        final List<Path> runs = small(7).writeSessions(temp, 2);
+        final List<Path> runs = small(7).writeRuns(temp, 2);
         final RunComparison comparison = compare(runs, options(false, "p50", "p77"));
         assertThat(comparison.errors()).hasSize(1);
         assertThat(comparison.errors().get(0)).startsWith("metric p77: no compared row has it; known metrics: p50, ");
@@ -360,7 +360,7 @@ class RunComparisonsTest {
     }
 
     /** Writes two runs per side, each with six rounds. */
-    private List<Path> sessions(final ForkWriter fork) {
+    private List<Path> runs(final ForkWriter fork) {
         final List<Path> runs = new ArrayList<>();
         for (final RunFolderBuilder builder : builders()) {
             for (int round = 0; round < 6; round++) {
@@ -371,8 +371,8 @@ class RunComparisonsTest {
         return runs;
     }
 
-    private List<Path> sessions(final String primaryOfBase, final String primaryOfCandidate, final String mode) {
-        return sessions((builder, isBase, round) -> builder.fork(
+    private List<Path> runs(final String primaryOfBase, final String primaryOfCandidate, final String mode) {
+        return runs((builder, isBase, round) -> builder.fork(
                 round,
                 RunFolderBuilder.ONE_WAY,
                 Map.of("transport", "tcp-nio"),
@@ -382,7 +382,7 @@ class RunComparisonsTest {
 
     @Test
     void shouldTreatHigherRateAsBetter() {
-        final List<Path> runs = sessions(
+        final List<Path> runs = runs(
                 "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[%f]]}",
                 "{\"score\": 1, \"scoreUnit\": \"ops/ms\", \"rawData\": [[%f]]}", "thrpt");
         final MetricComparison rate = findComparison(compare(runs, DEFAULT_OPTIONS), "throughput");
@@ -416,7 +416,7 @@ class RunComparisonsTest {
 
     @Test
     void shouldIgnoreBackgroundAllocationButDetectPerMessageAllocation() {
-        final List<Path> runs = sessions((builder, isBase, round) -> builder.overLink(
+        final List<Path> runs = runs((builder, isBase, round) -> builder.overLink(
                 round,
                 "RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio"),
@@ -448,7 +448,7 @@ class RunComparisonsTest {
 
     @Test
     void shouldReportNoRatioIfBaselineIsZero() {
-        final List<Path> runs = sessions((builder, isBase, round) -> builder.overLink(
+        final List<Path> runs = runs((builder, isBase, round) -> builder.overLink(
                 round,
                 "RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio"),

@@ -31,7 +31,7 @@ public final class CommandLatencyBenchmark {
                     .rows(Integer.parseInt(args[0]))
                     .forks(Integer.parseInt(args[1]))
                     .ratio(1.05)
-                    .writeSessions(directory, 1);
+                    .writeRuns(directory, 1);
             final List<String> sides;
             try (Stream<Path> entries = Files.list(directory)) {
                 sides = entries.map(Path::toString).sorted().toList();

@@ -94,9 +94,9 @@ public final class RunGenerator {
      *
      * @return the run folders, alternating between the baseline and the candidate.
      */
-    public List<Path> writeSessions(final Path parent, final int sessionsPerSide) {
+    public List<Path> writeRuns(final Path parent, final int runsPerSide) {
         final List<Path> folders = new ArrayList<>();
-        for (int i = 0; i < 2 * sessionsPerSide; i++) {
+        for (int i = 0; i < 2 * runsPerSide; i++) {
             final boolean isBase = i % 2 == 0;
             folders.add(write(
                     parent.resolve((isBase ? "base-" : "candidate-") + i / 2),
@@ -113,8 +113,8 @@ public final class RunGenerator {
             final String commit,
             final Instant startedAt,
             final double slowdown,
-            final long sessionSeed) {
-        final Random forkRandom = new Random(sessionSeed);
+            final long runSeed) {
+        final Random forkRandom = new Random(runSeed);
         try {
             Files.createDirectories(folder.resolve("jmh"));
             final ObjectNode manifest = manifest(commit, startedAt);
@@ -164,7 +164,7 @@ public final class RunGenerator {
                 .put("incompleteReason", "")
                 .put("startedAt", startedAt.toString())
                 .put("endedAt", startedAt.plusSeconds(4L * forks * rows).toString())
-                .put("profile", "standard")
+                .put("preset", "standard")
                 .put("topology", "LOOPBACK");
         manifest.putArray("commandLine").add("run").add("--label").add(LABEL);
         manifest.putObject("build")
@@ -260,6 +260,6 @@ public final class RunGenerator {
                 .rows(Integer.parseInt(args[1]))
                 .forks(Integer.parseInt(args[2]))
                 .ratio(Double.parseDouble(args[3]))
-                .writeSessions(Path.of(args[0]), 1);
+                .writeRuns(Path.of(args[0]), 1);
     }
 }

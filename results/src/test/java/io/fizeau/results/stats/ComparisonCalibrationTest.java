@@ -27,23 +27,23 @@ class ComparisonCalibrationTest {
     private record Sides(List<double[]> base, List<double[]> candidate) {}
 
     /** The true ratio and the log-scale standard deviations of the fork, round and run effects. */
-    private record NoiseModel(double trueRatio, double forkSd, double roundSd, double sessionSd, int sessions) {
+    private record NoiseModel(double trueRatio, double forkSd, double roundSd, double runSd, int runs) {
         private static NoiseModel of(final double trueRatio, final double forkSd) {
             return new NoiseModel(trueRatio, forkSd, 0, 0, 1);
         }
 
         private Sides draw(final Random random) {
             final Sides sides = new Sides(new ArrayList<>(), new ArrayList<>());
-            for (int session = 0; session < sessions; session++) {
-                final double baseSessionEffect = Math.exp(sessionSd * random.nextGaussian());
-                final double candidateSessionEffect = Math.exp(sessionSd * random.nextGaussian());
+            for (int run = 0; run < runs; run++) {
+                final double baseRunEffect = Math.exp(runSd * random.nextGaussian());
+                final double candidateRunEffect = Math.exp(runSd * random.nextGaussian());
                 final double[] base = new double[FORKS];
                 final double[] candidate = new double[FORKS];
                 for (int fork = 0; fork < FORKS; fork++) {
                     final double shared = 8000 * Math.exp(roundSd * random.nextGaussian());
-                    base[fork] = shared * baseSessionEffect * Math.exp(forkSd * random.nextGaussian());
+                    base[fork] = shared * baseRunEffect * Math.exp(forkSd * random.nextGaussian());
                     candidate[fork] =
-                            shared * candidateSessionEffect * trueRatio * Math.exp(forkSd * random.nextGaussian());
+                            shared * candidateRunEffect * trueRatio * Math.exp(forkSd * random.nextGaussian());
                 }
                 sides.base().add(base);
                 sides.candidate().add(candidate);
@@ -60,12 +60,12 @@ class ComparisonCalibrationTest {
         return RatioEstimate.unpaired(sides.base().get(0), sides.candidate().get(0));
     }
 
-    private static RatioEstimate bySession(final Sides sides) {
+    private static RatioEstimate byRun(final Sides sides) {
         return RatioEstimate.unpaired(means(sides.base()), means(sides.candidate()));
     }
 
-    private static double[] means(final List<double[]> sessions) {
-        return sessions.stream().mapToDouble(RatioEstimate::geometricMean).toArray();
+    private static double[] means(final List<double[]> runs) {
+        return runs.stream().mapToDouble(RatioEstimate::geometricMean).toArray();
     }
 
     /** Estimates the ratio of two sides. */
@@ -123,20 +123,20 @@ class ComparisonCalibrationTest {
      * Shows why one run per side gets no verdict: a test over forks confounds the run effect with the change.
      */
     @Test
-    void shouldInflateFalsePositivesIfForksOfOneSessionAreTheSamples() {
+    void shouldInflateFalsePositivesIfForksOfOneRunAreTheSamples() {
         assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, 1), ComparisonCalibrationTest::unpaired))
                 .isBetween(0.50, 0.55);
     }
 
     @Test
-    void shouldControlFalsePositivesIfSessionsAreTheSamples() {
-        for (final int sessions : new int[] {3, 5, 10}) {
-            assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, sessions), ComparisonCalibrationTest::bySession))
-                    .as("%d runs a side", sessions)
-                    .isBetween(sessions == 3 ? 0.03 : MIN_FALSE_POSITIVE_RATE, MAX_FALSE_POSITIVE_RATE);
+    void shouldControlFalsePositivesIfRunsAreTheSamples() {
+        for (final int runs : new int[] {3, 5, 10}) {
+            assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, runs), ComparisonCalibrationTest::byRun))
+                    .as("%d runs a side", runs)
+                    .isBetween(runs == 3 ? 0.03 : MIN_FALSE_POSITIVE_RATE, MAX_FALSE_POSITIVE_RATE);
         }
         // With two runs per side, Welch's test is conservative.
-        assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, 2), ComparisonCalibrationTest::bySession))
+        assertThat(rejectionRate(new NoiseModel(1, 0.05, 0, 0.05, 2), ComparisonCalibrationTest::byRun))
                 .isLessThan(MAX_FALSE_POSITIVE_RATE);
     }
 

@@ -42,7 +42,7 @@ class CsvExportTest {
 
         assertThat(header(out, "runs"))
                 .isEqualTo(
-                        "run,label,started_at,ended_at,complete,incomplete_reason,profile,topology,version,commit,host_name,cpu,"
+                        "run,label,started_at,ended_at,complete,incomplete_reason,preset,topology,version,commit,host_name,cpu,"
                                 + "cpus,kernel,jdk,command,hosts");
         assertThat(header(out, "rows"))
                 .isEqualTo(

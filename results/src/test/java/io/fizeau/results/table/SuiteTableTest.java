@@ -57,17 +57,6 @@ class SuiteTableTest {
     }
 
     @Test
-    void shouldSummariseTheSameLinkWithoutLoss() {
-        builder.overLink(0, "LossRecoveryBenchmark.offered", link("delay=2ms", "cubic"), Map.of("response:p99", 4.5e6));
-        builder.overLink(
-                0, "LossRecoveryBenchmark.offered", link("loss=1%:delay=2ms", "cubic"), Map.of("response:p99", 1e7));
-
-        assertThat(text())
-                .contains(
-                        "link loss=1%:delay=2ms: p99 is 10.0 ms for tcp-nio cubic. Without loss, p99 is 4.50 ms for tcp-nio cubic.");
-    }
-
-    @Test
     void shouldPrintMillisecondsAsADuration() {
         builder.overLink(
                 0,

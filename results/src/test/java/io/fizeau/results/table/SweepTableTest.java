@@ -31,7 +31,7 @@ class SweepTableTest {
     @BeforeEach
     void setUp() {
         builder = new RunFolderBuilder(directory).transport("tcp-nio", "spinning", "reliable");
-        builder.manifest().put("profile", "sweep");
+        builder.manifest().put("preset", "sweep");
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class Redaction {
      */
     private static final Set<String> IDENTIFIER_FIELDS = Set.of(
             "schema",
-            "profile",
+            "preset",
             "topology",
             "spec",
             "name",

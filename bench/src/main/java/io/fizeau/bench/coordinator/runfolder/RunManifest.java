@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param incompleteReason the reason, or empty.
  * @param startedAt the start time, as ISO 8601 in UTC.
  * @param endedAt the end time, or the time of this snapshot.
- * @param profile the name of the preset.
+ * @param preset the name of the preset.
  * @param topology {@code LOOPBACK}, or {@code NETWORK} if the server is on another host.
  * @param commandLine the command-line arguments.
  * @param build the build that ran.
@@ -46,7 +46,7 @@ public record RunManifest(
         String incompleteReason,
         String startedAt,
         String endedAt,
-        String profile,
+        String preset,
         String topology,
         List<String> commandLine,
         BuildInfo build,

@@ -27,7 +27,7 @@ class SweepCommandIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
 
             JsonNode manifest = json("manifest.json");
-            assertThat(manifest.get("profile").asText()).isEqualTo("sweep");
+            assertThat(manifest.get("preset").asText()).isEqualTo("sweep");
             assertThat(manifest.get("complete").asBoolean()).isTrue();
             assertThat(manifest.get("host").get("hostName").asText()).isEqualTo("<host>");
             assertThat(manifest.get("forks")).hasSize(1);

@@ -10,4 +10,4 @@ import io.fizeau.results.validity.Validity;
  *
  * @param key the row's key, with the JMH conditions that distinguish it in any run.
  */
-record SessionRow(RowKey key, Run run, Row row, Validity validity) {}
+record RunRow(RowKey key, Run run, Row row, Validity validity) {}
