@@ -124,7 +124,9 @@ final class OutcomeTable {
         final List<String> parts = new ArrayList<>(List.of(suite.title()));
         scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
         sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
-        return Document.joinNonEmpty(" ", Document.joinNonEmpty(", ", parts.toArray(String[]::new)), batching());
+        final String title = Document.joinNonEmpty(", ", parts.toArray(String[]::new));
+        final boolean endsWithSize = title.endsWith("B");
+        return Document.joinNonEmpty(endsWithSize ? " " : ", ", title, batching());
     }
 
     private boolean isShared(final String label) {
