@@ -47,7 +47,6 @@ final class NioConnection extends BaseConnection implements Selectable {
     private boolean isConnected;
     private boolean isHandshakeComplete;
     private boolean isReadSuspended;
-    private boolean isReadDirectly;
     private boolean isQueued;
     private boolean isSelected;
     private boolean needsFlush;
@@ -318,17 +317,11 @@ final class NioConnection extends BaseConnection implements Selectable {
     private void requeue() {
         if (receiver.isReadSuspended() != isReadSuspended) {
             isReadSuspended = receiver.isReadSuspended();
-            setInterest(SelectionKey.OP_READ, !isReadSuspended && !isReadDirectly);
+            setInterest(SelectionKey.OP_READ, !isReadSuspended);
         }
         if (hasBufferedWork() && lifecycle.isOpen()) {
             node.readyQueue.add(this, receiver.isRedeliveryPending());
         }
-    }
-
-    /** Sets whether each poll reads this open connection, so that the selector need not report its input. */
-    void setReadDirectly(final boolean isDirect) {
-        isReadDirectly = isDirect;
-        setInterest(SelectionKey.OP_READ, !isReadSuspended && !isReadDirectly);
     }
 
     private void onStalled(final boolean isStalled) {

@@ -61,7 +61,6 @@ final class NioNode implements Node {
     private @Nullable Thread pollingThread; // only meaningful to the polling thread
     private boolean isPolling; // polling thread only
     private boolean hasCancelledKeys; // polling thread only
-    private NioConnection[] deselectedConnections = {}; // polling thread only
     private int lastWorkCount;
     private int pollCount;
     private long lastSelectNs;
@@ -179,9 +178,6 @@ final class NioNode implements Node {
 
     private int serve(final int limit) {
         final NioConnection[] directReadConnections = registry.directReadConnections();
-        if (directReadConnections != deselectedConnections) {
-            deselect(directReadConnections);
-        }
         int workCount = 0;
         if (directReadConnections.length == 0 || isSelectDue()) {
             select();
@@ -195,20 +191,6 @@ final class NioNode implements Node {
                             .doWork(limit - workCount);
         }
         return workCount;
-    }
-
-    /**
-     * Takes the connections that are read directly out of the selector, and puts the previous ones back. The kernel would
-     * otherwise notify epoll of each packet, which adds to the round trip.
-     */
-    private void deselect(final NioConnection[] connections) {
-        for (final NioConnection connection : deselectedConnections) {
-            connection.setReadDirectly(false);
-        }
-        for (final NioConnection connection : connections) {
-            connection.setReadDirectly(true);
-        }
-        deselectedConnections = connections;
     }
 
     /** Returns whether this poll should select. Under load, the clock is read only every few polls. */
