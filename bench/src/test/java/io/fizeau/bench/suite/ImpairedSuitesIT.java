@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.util.DoubleSummaryStatistics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,19 +25,14 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Tag("alone")
     @Test
     void shouldShareABottleneckAboutEquallyBetweenTwoCubicFlows() throws Exception {
-        // The share of one fork has a standard deviation of about 0.05, so a miss is decided by the mean of more forks.
-        final DoubleSummaryStatistics shares = new DoubleSummaryStatistics();
-        do {
-            run(
-                    "CompetingBenchmark",
-                    12_000,
-                    "transport=tcp-nio",
-                    "impair=delay=5ms:rate=20mbit:queue=50k",
-                    "congestion=cubic");
-            shares.accept(rows.get("competing:share"));
-        } while (Math.abs(shares.getAverage() - 0.5) > 0.1 && shares.getCount() < 4);
+        run(
+                "CompetingBenchmark",
+                12_000,
+                "transport=tcp-nio",
+                "impair=delay=5ms:rate=20mbit:queue=50k",
+                "congestion=cubic");
 
-        assertThat(shares.getAverage()).isBetween(0.4, 0.6);
+        assertThat(rows.get("competing:share")).isBetween(0.4, 0.6);
         assertThat(rows.get("goodput") + rows.get("competing:goodput")).isBetween(17.0, 20.0);
         // CUBIC keeps the queue, which holds 20.5 ms, more than half full.
         assertThat(rows.get("competing:queueingDelay")).isBetween(10e6, 20.5e6);
