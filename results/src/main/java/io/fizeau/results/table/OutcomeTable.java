@@ -12,6 +12,7 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -125,7 +126,13 @@ final class OutcomeTable {
         scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
         sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
         final String title = Document.joinNonEmpty(", ", parts.toArray(String[]::new));
-        final boolean endsWithSize = title.endsWith("B");
+        final boolean endsWithSize = sharedQualifiers.isEmpty()
+                && scenarios.get(0).labels().entrySet().stream()
+                        .filter(label ->
+                                isShared(label.getKey()) && !label.getValue().isEmpty())
+                        .reduce((first, second) -> second)
+                        .filter(label -> label.getKey().equals(WorkloadLabel.MESSAGE_BYTES))
+                        .isPresent();
         return Document.joinNonEmpty(endsWithSize ? " " : ", ", title, batching());
     }
 
