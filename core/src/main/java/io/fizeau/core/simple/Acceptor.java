@@ -17,8 +17,8 @@ public abstract class Acceptor {
     protected abstract int port();
 
     /**
-     * Checks for new clients without blocking, and passes each to {@link #accept}. The default does nothing, for a library
-     * with callbacks.
+     * Checks for new clients without blocking, and passes each to {@link #accept}. Called in a busy loop, so it should not
+     * allocate while no client is waiting. The default does nothing, for a library with callbacks.
      */
     protected void poll() throws Exception {}
 

@@ -90,7 +90,7 @@ interface ResourceContract extends ContractContext {
         assertTrue(
                 minBytesPerEcho < limitBytes,
                 () -> "an echo allocates " + measuredBytes + " bytes per message on both sides together; the limit is "
-                        + limitBytes + " bytes");
+                        + limitBytes + " bytes. Polls that find nothing count too, also those of the listener");
     }
 
     private ResourceSnapshot useAndClose(final TckConfig config) {

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import org.agrona.DirectBuffer;
@@ -30,7 +32,8 @@ public final class PlainTcp implements SimpleTransport {
     @Override
     public Acceptor listen(Endpoint endpoint) throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open().bind(endpoint.address());
-        server.configureBlocking(false);
+        Selector selector = Selector.open(); // accept() allocates even if no client is waiting
+        server.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
         return new Acceptor() {
             @Override
             protected int port() {
@@ -39,7 +42,7 @@ public final class PlainTcp implements SimpleTransport {
 
             @Override
             protected void poll() throws IOException {
-                SocketChannel socket = server.accept();
+                SocketChannel socket = selector.selectNow(key -> {}) > 0 ? server.accept() : null;
                 if (socket != null) {
                     accept(new TcpChannel(socket));
                 }
@@ -47,6 +50,7 @@ public final class PlainTcp implements SimpleTransport {
 
             @Override
             protected void close() throws IOException {
+                selector.close();
                 server.close();
             }
         };
