@@ -78,7 +78,7 @@ public abstract class BulkStreamState extends ImpairedLoopState {
 
     /** Sends until one more message is acknowledged. Returns the number received in this phase. */
     final long advance() {
-        acknowledgedCount = stream.advance(1);
+        acknowledgedCount = stream.advanceOnSlowLink();
         lastAckNs = System.nanoTime();
         stream.limitWindow(window.update(lastAckNs, acknowledgedCount));
         return acknowledgedCount;

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 class ImpairedSuitesIT extends ImpairedJmhRuns {
@@ -36,6 +38,21 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
         assertThat(rows.get("goodput") + rows.get("competing:goodput")).isBetween(17.0, 20.0);
         // CUBIC keeps the queue, which holds 20.5 ms, more than half full.
         assertThat(rows.get("competing:queueingDelay")).isBetween(10e6, 20.5e6);
+    }
+
+    @Tag("alone")
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
+    void shouldReportTheRateOfABottleneckAsGoodput(final String transport) throws Exception {
+        run(
+                "GoodputBenchmark.oneWay",
+                3_000,
+                "transport=" + transport,
+                "impair=delay=5ms:rate=20mbit:queue=50k",
+                "congestion=cubic");
+
+        // A frame of 1514 bytes carries 1448, which leaves 19.1 Mbit/s.
+        assertThat(rows.get("goodput")).isBetween(17.5, 19.2);
     }
 
     @Test

@@ -41,6 +41,7 @@ public final class CreditBasedStream implements AutoCloseable {
 
     private static final long CREDIT_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CREDIT_RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long BLOCKED_TIME_PER_CATCH_UP_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int EMPTY_POLLS_PER_CLOCK_READ = 1024;
     private static final int POLL_LIMIT = 16;
     private static final int LEAD_IN_BATCH = 100;
@@ -73,6 +74,7 @@ public final class CreditBasedStream implements AutoCloseable {
     private long windowBase;
     private long backPressureCount;
     private int emptyPolls;
+    private long blockedTimeNs; // The time that sends have blocked since catchUp.
     private long lastRequestNs;
     private long sequenceAtLastRequest;
     private long lastRequestId;
@@ -203,6 +205,60 @@ public final class CreditBasedStream implements AutoCloseable {
             ackCount = acknowledged();
         }
         return ackCount;
+    }
+
+    /**
+     * Like {@code advance(1)}, for a slow link. A client that blocks in a send reads no credits, and {@link #advance} reads
+     * them only when the window is full, so its count can be a whole window old. This method reads the clock to prevent that.
+     *
+     * @return the number of messages acknowledged in this phase.
+     * @throws TransportException on a timeout, a closed connection or a corrupt message.
+     */
+    public long advanceOnSlowLink() {
+        if (!isBlocking) {
+            return advance(1);
+        }
+        targetAckCount++;
+        for (long ackCount = acknowledged(); ackCount < targetAckCount; ackCount = acknowledged()) {
+            if (blockedTimeNs >= BLOCKED_TIME_PER_CATCH_UP_NS) {
+                catchUp();
+            } else if (nextSequence - windowBase(ackCount) >= window) {
+                final long startNs = System.nanoTime();
+                flush(ackCount);
+                countBlockedTime(startNs);
+                awaitCredit(ackCount);
+            } else {
+                final long startNs = System.nanoTime();
+                final SendStatus status = send(nextSequence + 1);
+                countBlockedTime(startNs);
+                if (status != SendStatus.ACCEPTED) {
+                    backPressureCount++;
+                    controlChannel.onNotAccepted(status, ackCount);
+                }
+            }
+            controlChannel.onDutyCycle(ackCount);
+        }
+        return acknowledged();
+    }
+
+    private void countBlockedTime(final long sendStartNs) {
+        final long elapsedNs = System.nanoTime() - sendStartNs;
+        if (elapsedNs >= CREDIT_PERIOD_NS) { // a faster send did not wait for buffer space
+            blockedTimeNs += elapsedNs;
+        }
+    }
+
+    /**
+     * Reads the credits that have arrived. A blocking poll does not tell when none is left, so this reads for one credit
+     * period, while the transport's send buffer feeds the link.
+     */
+    private void catchUp() {
+        flush(acknowledged());
+        blockedTimeNs = 0;
+        final long deadlineNs = System.nanoTime() + CREDIT_PERIOD_NS;
+        while (nextSequence - windowBase(acknowledged()) >= messagesPerCredit && System.nanoTime() - deadlineNs < 0) {
+            awaitCredit(acknowledged());
+        }
     }
 
     /**
@@ -350,11 +406,15 @@ public final class CreditBasedStream implements AutoCloseable {
         }
     }
 
-    private void awaitCredit(final long ackCount) {
+    private void flush(final long ackCount) {
         final SendStatus status = connection.flush();
         if (status != SendStatus.ACCEPTED) {
             controlChannel.onNotAccepted(status, ackCount);
         }
+    }
+
+    private void awaitCredit(final long ackCount) {
+        flush(ackCount);
         PollLog.beforePoll();
         if (PollLog.afterPoll(connection.poll(isBlocking ? 1 : POLL_LIMIT)) == 0) {
             controlChannel.idle(ackCount);
