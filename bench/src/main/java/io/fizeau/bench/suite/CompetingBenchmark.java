@@ -11,6 +11,7 @@ import io.fizeau.transports.link.LinkClient;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
@@ -31,6 +32,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 1, time = 3)
 @Measurement(iterations = 1, time = 10)
 public class CompetingBenchmark extends BulkStreamState {
+    /** Two Ethernet frames, which a delayed ACK releases at once. */
+    private static final long BURST_BITS = 2 * 1514 * Byte.SIZE;
+
     private LinkClient link;
     private CompetingTcpFlow flow;
     private Map<String, String> startReport;
@@ -40,11 +44,12 @@ public class CompetingBenchmark extends BulkStreamState {
     /** Opens client and server, and starts both flows. */
     @Setup(Level.Trial)
     public void open() {
+        link = LinkClient.current()
+                .orElseThrow(() -> TransportException.badRequest(
+                        "a competing flow requires an emulated link: use ./fizeau run --suites competing"));
+        randomizePhase();
         openStream();
         try {
-            link = fixture.link()
-                    .orElseThrow(() -> TransportException.badRequest(
-                            "a competing flow requires an emulated link: use ./fizeau run --suites competing"));
             stream.begin(MessageCheck.SEQUENCE);
             flow = fixture.register(CompetingTcpFlow.start(link.cubicRoute()));
         } catch (final RuntimeException e) {
@@ -97,6 +102,20 @@ public class CompetingBenchmark extends BulkStreamState {
         flow.close();
         stream.endPhase();
         fixture.recordThreadNotes();
+    }
+
+    /**
+     * Delays the acknowledgements at random by the time that a burst takes at the bottleneck. With constant delays, a fraction
+     * of a packet's time decides which flow finds a drop-tail queue full (Floyd and Jacobson, "On Traffic Phase Effects in
+     * Packet-Switched Gateways", 1992).
+     */
+    private void randomizePhase() {
+        final Impairment applied = Impairment.parse(link.report().get("impairment")); // has the round's seed
+        final long bitsPerSecond = applied.toServer().rateBitsPerSecond();
+        if (bitsPerSecond > 0) {
+            final long burstUs = BURST_BITS * 1_000_000 / bitsPerSecond;
+            link.apply(applied.withMinJitterToClient(TimeUnit.MICROSECONDS.toNanos(burstUs)));
+        }
     }
 
     private double increase(final Map<String, String> report, final String counter) {

@@ -88,6 +88,16 @@ public record Impairment(
         return new Impairment(toServer.withoutLoss(), toClient.withoutLoss(), seed, isSeeded, pairs);
     }
 
+    /**
+     * Returns a copy with more jitter towards the client.
+     *
+     * @param minJitterNs the least jitter. A greater one is kept, and none exceeds that direction's delay.
+     */
+    public Impairment withMinJitterToClient(final long minJitterNs) {
+        return new Impairment(
+                toServer, toClient.withJitter(Math.max(toClient.jitterNs(), minJitterNs)), seed, isSeeded, pairs);
+    }
+
     /** Returns whether packets are unaffected, regardless of the seed. */
     public boolean isNone() {
         return toServer.isNone() && toClient.isNone() && pairs.isEmpty();

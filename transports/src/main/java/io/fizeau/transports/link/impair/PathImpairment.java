@@ -49,24 +49,30 @@ public record PathImpairment(
 
     /** Returns a copy with another delay. The jitter is capped at that delay. */
     PathImpairment withDelay(final long newDelayNs) {
-        return with(loss, drops, blackouts, newDelayNs);
+        return with(loss, drops, blackouts, newDelayNs, jitterNs);
+    }
+
+    /** Returns a copy with another jitter, which is capped at the delay. */
+    PathImpairment withJitter(final long newJitterNs) {
+        return with(loss, drops, blackouts, delayNs, newJitterNs);
     }
 
     PathImpairment withoutLoss() {
-        return with(new LossModel.NoLoss(), List.of(), List.of(), delayNs);
+        return with(new LossModel.NoLoss(), List.of(), List.of(), delayNs, jitterNs);
     }
 
     private PathImpairment with(
             final LossModel newLoss,
             final List<Long> newDrops,
             final List<BlackoutWindow> newBlackouts,
-            final long newDelayNs) {
+            final long newDelayNs,
+            final long newJitterNs) {
         return new PathImpairment(
                 newLoss,
                 newDrops,
                 newBlackouts,
                 newDelayNs,
-                Math.min(jitterNs, newDelayNs),
+                Math.min(newJitterNs, newDelayNs),
                 reorderPpm,
                 reorderDistance,
                 reorderHoldNs,

@@ -47,6 +47,17 @@ class ImpairmentTest {
         assertThat(Impairment.parse(canonical)).isEqualTo(impairment);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "delay=5ms:seed=3, delay=5ms:down.jitter=1ms:seed=3",
+        "delay=5ms:jitter=2ms, delay=5ms:jitter=2ms",
+        "delay=400us, delay=400us:down.jitter=400us",
+        "rate=1mbit, rate=1mbit"
+    })
+    void shouldRaiseTheJitterToTheClientUpToItsDelay(final String text, final String expected) {
+        assertThat(Impairment.parse(text).withMinJitterToClient(1_000_000)).isEqualTo(Impairment.parse(expected));
+    }
+
     @Test
     void shouldRoundTripRandomImpairments() {
         final long seed = 7;
