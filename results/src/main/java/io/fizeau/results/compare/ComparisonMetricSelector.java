@@ -51,7 +51,7 @@ final class ComparisonMetricSelector {
         for (final String id :
                 new LinkedHashSet<>(options.metrics().isEmpty() ? defaultMetricIds(pairing) : options.metrics())) {
             final List<Metric> foundMetrics =
-                    pairing.runs().flatMap(run -> find(run, id).stream()).toList();
+                    pairing.rows().flatMap(run -> find(run, id).stream()).toList();
             final Set<String> units =
                     foundMetrics.stream().map(Metric::unit).collect(Collectors.toCollection(LinkedHashSet::new));
             if (units.size() > 1) {
@@ -66,9 +66,9 @@ final class ComparisonMetricSelector {
                                         : foundMetrics.get(0).threshold()));
             }
         }
-        if (pairing.runs().allMatch(run -> RowMetrics.firstPrimary(run.row()).isEmpty()) && selected.isEmpty()) {
+        if (pairing.rows().allMatch(run -> RowMetrics.firstPrimary(run.row()).isEmpty()) && selected.isEmpty()) {
             selected.add(RowMetrics.primaryMetrics(
-                            pairing.runs().findFirst().orElseThrow().row())
+                            pairing.rows().findFirst().orElseThrow().row())
                     .get(0));
         }
         checkMode(pairing);
@@ -77,7 +77,7 @@ final class ComparisonMetricSelector {
 
     private List<String> defaultMetricIds(final RowPairing pairing) {
         final List<String> ids = new ArrayList<>();
-        pairing.runs().forEach(run -> RowMetrics.primaryMetrics(run.row()).forEach(metric -> ids.add(metric.id())));
+        pairing.rows().forEach(run -> RowMetrics.primaryMetrics(run.row()).forEach(metric -> ids.add(metric.id())));
         if (shouldIncludeCosts) {
             costsOfAllRuns(pairing, CPU_METRIC_IDS).forEach(ids::add);
             costsOfAllRuns(pairing, ALLOCATION_METRIC_IDS).limit(1).forEach(ids::add);
@@ -87,7 +87,7 @@ final class ComparisonMetricSelector {
 
     private static Stream<String> costsOfAllRuns(final RowPairing pairing, final List<String> ids) {
         return ids.stream()
-                .filter(id -> pairing.runs()
+                .filter(id -> pairing.rows()
                         .allMatch(run -> find(run, id)
                                 .filter(metric -> metric.kind() == MetricKind.COST)
                                 .isPresent()));
@@ -103,7 +103,7 @@ final class ComparisonMetricSelector {
         final Optional<RowMetric> candidate = headline(pairing.candidate());
         if (baseline.isPresent()
                 && candidate.isPresent()
-                && pairing.runs().allMatch(runRow -> runRow.row().suite().isEmpty())
+                && pairing.rows().allMatch(runRow -> runRow.row().suite().isEmpty())
                 && find(pairing.baseline().get(0), candidate.get().id()).isEmpty()
                 && find(pairing.candidate().get(0), baseline.get().id()).isEmpty()) {
             errors.add(pairing.key() + ": the baseline has " + baseline.get().id() + " in "
@@ -137,6 +137,6 @@ final class ComparisonMetricSelector {
     }
 
     private Stream<RunRow> runs() {
-        return pairings.stream().flatMap(RowPairing::runs);
+        return pairings.stream().flatMap(RowPairing::rows);
     }
 }

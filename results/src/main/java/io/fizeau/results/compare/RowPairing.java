@@ -21,7 +21,7 @@ record RowPairing(List<RunRow> baseline, List<RunRow> candidate, String warning)
         return (baseline.isEmpty() ? candidate : baseline).get(0).key();
     }
 
-    Stream<RunRow> runs() {
+    Stream<RunRow> rows() {
         return Stream.concat(candidate.stream(), baseline.stream());
     }
 }

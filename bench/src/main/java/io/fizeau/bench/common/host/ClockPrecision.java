@@ -13,7 +13,7 @@ public record ClockPrecision(double costNs, double tickNs) {
     /** Longer steps are caused by preemption and are ignored. */
     private static final int MAX_STEP_NS = 100_000;
 
-    /** Measures the clock, which spins for about ten milliseconds. */
+    /** Measures the clock. The calling thread spins for about ten milliseconds. */
     public static ClockPrecision run() {
         double costNs = Double.MAX_VALUE;
         final int[] stepCounts = new int[MAX_STEP_NS];
