@@ -51,7 +51,8 @@ public class CompetingBenchmark extends BulkStreamState {
         openStream();
         try {
             stream.begin(MessageCheck.SEQUENCE);
-            flow = fixture.register(CompetingTcpFlow.start(link.cubicRoute()));
+            flow = fixture.register(
+                    CompetingTcpFlow.start(link.cubicRoute(), stream.messagesPerCredit() * messageBytes));
         } catch (final RuntimeException e) {
             fixture.close();
             throw e;

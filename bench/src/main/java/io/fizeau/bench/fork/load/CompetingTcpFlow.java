@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.CubicRoute;
@@ -13,7 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** A bulk transfer over the kernel's TCP, across the link towards the server. Both ends are blocking threads of this JVM. */
+/**
+ * A bulk transfer over the kernel's TCP, across the link towards the server. Both ends are blocking threads of this JVM.
+ *
+ * <p>The receiver returns credits as the server of a {@link CreditBasedStream} does, and the sender discards them. Reverse data
+ * changes when TCP acknowledges, so a flow without it would get a different share of a bottleneck.
+ */
 public final class CompetingTcpFlow implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int CONNECT_TIMEOUT_MS = 20_000;
@@ -21,7 +27,7 @@ public final class CompetingTcpFlow implements AutoCloseable {
     private final SocketChannel sender;
     private final SocketChannel receiver;
     private final AtomicLong receivedBytes = new AtomicLong();
-    private volatile @Nullable IOException failure; // written by both threads
+    private volatile @Nullable IOException failure; // written by any of the threads
 
     private CompetingTcpFlow(final SocketChannel sender, final SocketChannel receiver) {
         this.sender = sender;
@@ -31,9 +37,10 @@ public final class CompetingTcpFlow implements AutoCloseable {
     /**
      * Connects and starts to send. The caller must close the flow.
      *
+     * @param bytesPerCredit the number of received bytes for which the receiver returns one credit; positive.
      * @throws TransportException if it cannot connect.
      */
-    public static CompetingTcpFlow start(final CubicRoute route) {
+    public static CompetingTcpFlow start(final CubicRoute route, final long bytesPerCredit) {
         SocketChannel sender = null;
         try (ServerSocketChannel listener = ServerSocketChannel.open()) {
             listener.bind(new InetSocketAddress(route.bindHost(), 0));
@@ -47,7 +54,8 @@ public final class CompetingTcpFlow implements AutoCloseable {
             final CompetingTcpFlow flow =
                     new CompetingTcpFlow(sender, listener.socket().accept().getChannel());
             startDaemon("competing-sender", flow::send);
-            startDaemon("competing-receiver", flow::receive);
+            startDaemon("competing-receiver", () -> flow.receive(bytesPerCredit));
+            startDaemon("competing-credits", flow::discardCredits);
             return flow;
         } catch (final IOException e) {
             CloseHelper.quietClose(sender);
@@ -86,11 +94,28 @@ public final class CompetingTcpFlow implements AutoCloseable {
         }
     }
 
-    private void receive() {
+    private void discardCredits() {
         final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         try {
+            while (sender.read(buffer) >= 0) {
+                buffer.clear();
+            }
+        } catch (final IOException e) {
+            failure = e;
+        }
+    }
+
+    private void receive(final long bytesPerCredit) {
+        final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        try {
+            receiver.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            long creditCount = 0;
             for (int length = 0; length >= 0; length = receiver.read(buffer.clear())) {
-                receivedBytes.addAndGet(length);
+                final long dueCount = receivedBytes.addAndGet(length) / bytesPerCredit;
+                if (dueCount > creditCount) {
+                    creditCount = dueCount;
+                    receiver.write(buffer.clear().limit(ControlFrame.FRAME_BYTES));
+                }
             }
         } catch (final IOException e) {
             failure = e;

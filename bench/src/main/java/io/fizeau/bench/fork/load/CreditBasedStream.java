@@ -114,7 +114,7 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     /** Returns the number of messages for which the server sends one credit in the next phase. */
-    long messagesPerCredit() {
+    public long messagesPerCredit() {
         return messagesPerCredit;
     }
 
