@@ -111,7 +111,8 @@ public class CompetingBenchmark extends BulkStreamState {
      * Packet-Switched Gateways", 1992).
      */
     private void randomizePhase() {
-        final Impairment applied = Impairment.parse(link.report().get("impairment")); // has the round's seed
+        // Unlike the parameter, the link's impairment has the round's seed.
+        final Impairment applied = Impairment.parse(link.report().getOrDefault("impairment", impair));
         final long bitsPerSecond = applied.toServer().rateBitsPerSecond();
         if (bitsPerSecond > 0) {
             final long burstUs = BURST_BITS * 1_000_000 / bitsPerSecond;
