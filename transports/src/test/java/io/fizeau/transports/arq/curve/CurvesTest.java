@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures the curves of docs/reliability.md and checks that they match the committed files and tables exactly; the
- * runs are seeded. With {@code -Dfizeau.curves=docs/reliability} it regenerates the files instead.
+ * Measures the curves of docs/studies/reliability.md and checks that they match the committed files and tables exactly;
+ * the runs are seeded. With {@code -Dfizeau.curves=docs/studies/reliability} it regenerates the files instead.
  */
 @Tag("full")
 @Tag("simulation")

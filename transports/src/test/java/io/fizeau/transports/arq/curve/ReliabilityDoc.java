@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks or regenerates docs/reliability.md and its data files. Each table lies between {@code <!-- name -->} and
- * {@code <!-- end -->} and mirrors a CSV file.
+ * Checks or regenerates docs/studies/reliability.md and its data files. Each table lies between {@code <!-- name -->}
+ * and {@code <!-- end -->} and mirrors a CSV file.
  */
 final class ReliabilityDoc {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-    private static final Path PAGE = ROOT.resolve("docs/reliability.md");
-    private static final Path DIRECTORY = ROOT.resolve("docs/reliability");
+    private static final Path PAGE = ROOT.resolve("docs/studies/reliability.md");
+    private static final Path DIRECTORY = ROOT.resolve("docs/studies/reliability");
     /** The output directory. If set, the files and the page are written instead of compared. */
     private static final String TARGET = System.getProperty("fizeau.curves", "");
 
