@@ -55,7 +55,7 @@ public final class ServiceTime {
     /**
      * Parses a service time.
      *
-     * @param text one of the forms in the class description; durations use ns, us, ms or s, up to 10 s.
+     * @param text one of the forms in the class description; a duration is at most 10 s.
      * @throws TransportException if the text is invalid.
      */
     public static ServiceTime parse(final String text) {

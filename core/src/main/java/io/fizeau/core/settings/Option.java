@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,8 +20,6 @@ import java.util.stream.Stream;
  */
 public final class Option<T> {
     private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-zA-Z0-9]*");
-    private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d{1,12})([kKmMgG]?)");
-    private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,12})(ns|us|ms|s)");
 
     private final String name;
     private final T defaultValue;
@@ -73,11 +70,11 @@ public final class Option<T> {
             final String description) {
         return new Option<>(
                 name, defaultBytes, minBytes + " to " + maxBytes + " bytes, k, m and g allowed", description, text ->
-                        (int) checkRange(parseSize(text), minBytes, maxBytes));
+                        (int) checkRange(parseQuantity(Quantity.BYTE_SIZE, text), minBytes, maxBytes));
     }
 
     /**
-     * Creates a duration option. Values are integers with the unit {@code ns}, {@code us}, {@code ms} or {@code s}.
+     * Creates a duration option. Values have the unit ns, us, ms, s, m or h.
      *
      * @param min the minimum value, inclusive.
      * @param max the maximum value, inclusive.
@@ -91,9 +88,10 @@ public final class Option<T> {
         return new Option<>(
                 name,
                 defaultValue,
-                formatDuration(min) + " to " + formatDuration(max),
+                format(min) + " to " + format(max),
                 description,
-                text -> Duration.ofNanos(checkRange(parseDurationNs(text), min.toNanos(), max.toNanos())));
+                text -> Duration.ofNanos(
+                        checkRange(parseQuantity(Quantity.DURATION, text), min.toNanos(), max.toNanos())));
     }
 
     /**
@@ -193,7 +191,7 @@ public final class Option<T> {
         if (value instanceof Enum<?> constant) {
             return toOptionValue(constant);
         }
-        return value instanceof Duration duration ? formatDuration(duration) : value.toString();
+        return value instanceof Duration duration ? Quantity.DURATION.format(duration.toNanos()) : value.toString();
     }
 
     private static String toOptionValue(final Enum<?> constant) {
@@ -207,46 +205,7 @@ public final class Option<T> {
         return value;
     }
 
-    private static long parseSize(final String text) {
-        final Matcher matcher = SIZE_PATTERN.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException("not a size");
-        }
-        final int shift = switch (matcher.group(2).toLowerCase(Locale.ROOT)) {
-            case "k" -> 10;
-            case "m" -> 20;
-            case "g" -> 30;
-            default -> 0;
-        };
-        return Long.parseLong(matcher.group(1)) << shift;
-    }
-
-    private static long parseDurationNs(final String text) {
-        final Matcher matcher = DURATION_PATTERN.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException("not a duration");
-        }
-        final long factor = switch (matcher.group(2)) {
-            case "ns" -> 1L;
-            case "us" -> 1_000L;
-            case "ms" -> 1_000_000L;
-            default -> 1_000_000_000L;
-        };
-        try {
-            return Math.multiplyExact(Long.parseLong(matcher.group(1)), factor);
-        } catch (final ArithmeticException e) {
-            throw new IllegalArgumentException("duration overflow", e);
-        }
-    }
-
-    private static String formatDuration(final Duration duration) {
-        final long ns = duration.toNanos();
-        if (ns % 1_000_000_000L == 0) {
-            return ns / 1_000_000_000L + "s";
-        }
-        if (ns % 1_000_000L == 0) {
-            return ns / 1_000_000L + "ms";
-        }
-        return ns % 1_000L == 0 ? ns / 1_000L + "us" : ns + "ns";
+    private static long parseQuantity(final Quantity quantity, final String text) {
+        return quantity.parseLong(text).orElseThrow(() -> new IllegalArgumentException("malformed"));
     }
 }

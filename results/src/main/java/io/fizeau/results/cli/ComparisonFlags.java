@@ -20,7 +20,7 @@ final class ComparisonFlags {
     @Option(
             names = "--threshold",
             paramLabel = "PERCENT",
-            converter = FractionConverter.class,
+            converter = ThresholdConverter.class,
             description =
                     "the equivalence and non-inferiority margin, such as 2%% (default: that of the run, or else as in 'fizeau run')")
     private @Nullable Double threshold;
@@ -33,9 +33,6 @@ final class ComparisonFlags {
 
     /** Returns the given checks, with the options of the command line in place of theirs. */
     RunChecks override(final RunChecks defaults, final @Nullable Boolean isStrict) {
-        if (threshold != null) {
-            RunChecks.requireThreshold(threshold);
-        }
         return new RunChecks(
                 metrics.isEmpty() ? defaults.metrics() : metrics,
                 Objects.requireNonNullElse(threshold, defaults.threshold()),

@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ManifestTransport;
@@ -206,7 +207,7 @@ final class ScenarioGrouper {
         };
         return Comparator.comparingInt((String value) ->
                         plannedValues.contains(value) ? plannedValues.indexOf(value) : plannedValues.size())
-                .thenComparingDouble(value -> new RowKey("", Map.of(parameter, value)).number(parameter))
+                .thenComparingDouble(NumberParser::count)
                 .thenComparing(RowNames::compareNaturally);
     }
 

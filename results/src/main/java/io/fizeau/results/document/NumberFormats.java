@@ -4,6 +4,7 @@ import io.fizeau.results.stats.Summary;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,6 +15,9 @@ import java.util.Locale;
 public final class NumberFormats {
     private static final double MIN_DISPLAYED_RATIO = 0.001;
     private static final int MAX_DISPLAYED_VALUE = 999;
+    private static final long MAX_DISPLAYED_SECONDS = 120;
+    private static final int KIB = 1 << 10;
+    private static final int MIB = 1 << 20;
     /** The time units in ascending order, each 1000 times the previous one. */
     private static final List<String> TIME_UNITS = List.of("ns", "us", "ms", "s");
     /** The placeholder for a missing value. */
@@ -46,6 +50,37 @@ public final class NumberFormats {
                 + (ns.max() / unitNs < 10_000
                         ? significant(ns.max() / unitNs)
                         : duration(ns.max()).replace(" ", ""));
+    }
+
+    /** Formats the expected or elapsed time of a run in whole seconds or minutes: {@code 90 s}, {@code 5 min}. */
+    public static String estimate(final Duration time) {
+        final long seconds = Math.max(0, time.toSeconds());
+        return seconds < MAX_DISPLAYED_SECONDS ? seconds + " s" : (seconds + 30) / 60 + " min";
+    }
+
+    /** Formats a size exactly, in the largest unit that divides it: {@code 1500 B}, {@code 4 KiB}, {@code 16 MiB}. */
+    public static String bytes(final long bytes) {
+        if (bytes == 0 || bytes % KIB != 0) {
+            return bytes + " B";
+        }
+        return bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes / KIB + " KiB";
+    }
+
+    /** Formats a number exactly, without an exponent or trailing zeros: {@code 99.9}, {@code 20000000}, {@code NaN}. */
+    public static String plain(final double number) {
+        return Double.isFinite(number)
+                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                : Double.toString(number);
+    }
+
+    /** Formats an offered rate with up to four digits, because the rates of a sweep differ by only a few percent. */
+    public static String rate(final double perSecond) {
+        if (!Double.isFinite(perSecond)) {
+            return NONE;
+        }
+        final double scaled = perSecond >= 1e6 ? perSecond / 1e6 : perSecond >= 1e4 ? perSecond / 1e3 : perSecond;
+        final String unit = perSecond >= 1e6 ? "M" : perSecond >= 1e4 ? "k" : "";
+        return plain(new BigDecimal(scaled).round(new MathContext(4)).doubleValue()) + unit;
     }
 
     /** Formats a count or rate with an SI suffix: {@code 950}, {@code 203k}, {@code 88.1M}. */

@@ -1,9 +1,8 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.document.NumberParser;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,13 +16,11 @@ public final class LinkParameter {
 
     private static final String LOSS = "loss";
     private static final String TO_SERVER = "up.";
-    private static final Pattern QUANTITY = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,30})?)([a-z%]+)");
-    private static final Map<String, Double> UNITS = Map.of(
-            "%", 1.0, "ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9, "bit", 1.0, "kbit", 1e3, "mbit", 1e6, "gbit", 1e9);
 
     private final Map<String, String> settings = new LinkedHashMap<>();
 
-    private LinkParameter(final String impairment) {
+    /** Reads the text of an impairment. */
+    public LinkParameter(final String impairment) {
         for (final String setting : impairment.split(":", -1)) {
             final String[] nameAndValue = setting.split("=", 2);
             if (nameAndValue.length == 2) {
@@ -37,23 +34,15 @@ public final class LinkParameter {
         return new LinkParameter(key.param(NAME));
     }
 
-    /** Returns a duration in nanoseconds, a rate in bits per second, or a percentage; otherwise NaN. */
-    public static double quantity(final String text) {
-        final Matcher matcher = QUANTITY.matcher(text);
-        return matcher.matches()
-                ? Double.parseDouble(matcher.group(1)) * UNITS.getOrDefault(matcher.group(2), Double.NaN)
-                : Double.NaN;
-    }
-
     /** Returns the added one-way delay. */
     public double delayNs() {
-        return value("delay").isEmpty() ? 0 : quantity(value("delay"));
+        return value("delay").isEmpty() ? 0 : NumberParser.durationNs(value("delay"));
     }
 
     /** Returns the percentage of packets that are lost at random: 0 without loss, and NaN for other kinds of loss only. */
     public double lossPercent() {
         if (!value(LOSS).isEmpty()) {
-            return quantity(value(LOSS));
+            return NumberParser.percent(value(LOSS));
         }
         return Stream.of("gilbert", "drops", "blackout", "corrupt")
                         .allMatch(name -> value(name).isEmpty())
@@ -63,7 +52,7 @@ public final class LinkParameter {
 
     /** Returns the rate limit, or NaN if there is none. */
     public double bitsPerSecond() {
-        return quantity(value("rate"));
+        return NumberParser.bitsPerSecond(value("rate"));
     }
 
     /** Returns the impairment without {@link #lossPercent()}; empty if nothing else remains. */

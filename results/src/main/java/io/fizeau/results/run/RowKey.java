@@ -1,8 +1,8 @@
 package io.fizeau.results.run;
 
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.document.NumberParser;
 import java.util.Collections;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -46,15 +46,7 @@ public record RowKey(String benchmark, Map<String, String> params) {
      * Returns NaN if it is absent or not numeric.
      */
     public double number(final String name) {
-        final String lowerCaseValue = param(name).toLowerCase(Locale.ROOT);
-        final double factor = lowerCaseValue.endsWith("k") ? 1e3 : lowerCaseValue.endsWith("m") ? 1e6 : 1;
-        try {
-            return Double.parseDouble(
-                            factor == 1 ? lowerCaseValue : lowerCaseValue.substring(0, lowerCaseValue.length() - 1))
-                    * factor;
-        } catch (final NumberFormatException ignored) {
-            return Double.NaN;
-        }
+        return NumberParser.count(param(name));
     }
 
     /** Returns the size of all requests and responses in bytes, or NaN if the row has none or several. */

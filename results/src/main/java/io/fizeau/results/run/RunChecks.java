@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.document.NumberParser;
 import java.util.List;
 
 /**
@@ -18,15 +19,22 @@ public record RunChecks(List<String> metrics, double threshold, boolean failOnRe
     /** Copies the list, and throws {@link ResultsException} if the threshold is out of range. */
     public RunChecks {
         metrics = List.copyOf(metrics);
-        if (threshold != 0) {
-            requireThreshold(threshold);
+        if (!(threshold >= 0 && threshold <= 1)) {
+            throw new ResultsException("threshold " + threshold + " must be greater than 0 and at most 1 (100 %)");
         }
     }
 
-    /** Throws {@link ResultsException} unless a fraction can be an equivalence margin. */
-    public static void requireThreshold(final double threshold) {
-        if (!(threshold > 0 && threshold <= 1)) {
-            throw new ResultsException("threshold " + threshold + " must be greater than 0 and at most 1 (100 %)");
+    /**
+     * Parses the value of {@code --threshold}, and returns it as a fraction.
+     *
+     * @throws ResultsException if it is malformed or out of range.
+     */
+    public static double parseThreshold(final String text) {
+        final double percent = NumberParser.percent(text);
+        if (!(percent > 0 && percent <= 100)) {
+            throw new ResultsException(
+                    "--threshold " + text + " is not allowed: it takes more than 0% and at most 100%, such as 3%");
         }
+        return percent / 100;
     }
 }

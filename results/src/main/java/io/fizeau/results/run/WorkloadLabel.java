@@ -26,8 +26,6 @@ public final class WorkloadLabel {
     private static final String RANGE = "(\\d{1,9}(?:-\\d{1,9})?)";
     private static final Pattern COMPONENT = Pattern.compile(RANGE + "(?:/" + RANGE + ")?(?:@([\\d.]+%))?");
     private static final Pattern TRACE = Pattern.compile("trace:(\\p{XDigit}+):(\\d{1,18})");
-    private static final int KIB = 1 << 10;
-    private static final int MIB = 1 << 20;
 
     private WorkloadLabel() {}
 
@@ -83,14 +81,7 @@ public final class WorkloadLabel {
 
     private static String range(final String text) {
         return Stream.of(text.split("-", -1))
-                .map(size -> bytes(Integer.parseInt(size)))
+                .map(size -> NumberFormats.bytes(Integer.parseInt(size)))
                 .collect(Collectors.joining("-"));
-    }
-
-    private static String bytes(final int bytes) {
-        if (bytes % MIB == 0) {
-            return bytes / MIB + " MiB";
-        }
-        return bytes % KIB == 0 ? bytes / KIB + " KiB" : bytes + " B";
     }
 }

@@ -1,14 +1,11 @@
 package io.fizeau.results.slo;
 
+import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A service-level objective (SLO): an upper limit on a latency percentile. Immutable.
@@ -21,10 +18,6 @@ import java.util.regex.Pattern;
 public record SloLimit(String name, double percentile, long limitNs, String text) {
     /** A lost message is recorded with the deadline as its latency, so a higher limit would not detect loss. */
     private static final long MAX_LIMIT_NS = 1_000_000_000;
-
-    private static final Map<String, Long> UNIT_NS =
-            Map.of("ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L);
-    private static final Pattern SYNTAX = Pattern.compile("([^=]*)=(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s)");
 
     /**
      * Parses limits, preserving their order.
@@ -55,21 +48,20 @@ public record SloLimit(String name, double percentile, long limitNs, String text
     }
 
     private static SloLimit parse(final String text) {
-        final Matcher matcher = SYNTAX.matcher(text);
-        if (!matcher.matches()) {
+        final String[] nameAndTime = text.split("=", 2);
+        final double parsedLimitNs = nameAndTime.length == 2 ? NumberParser.durationNs(nameAndTime[1]) : Double.NaN;
+        if (Double.isNaN(parsedLimitNs)) {
             throw invalidSlo(text, "expected a percentile and a time with a unit (ns, us, ms or s), such as p99=100us");
         }
-        final String name = matcher.group(1);
+        final String name = nameAndTime[0];
         if (!Metrics.PERCENTILES.contains(name)) {
             throw invalidSlo(text, "the known percentiles are " + String.join(", ", Metrics.PERCENTILES));
         }
         final double percentile = name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
-        final BigDecimal parsedLimitNs = new BigDecimal(matcher.group(2))
-                .multiply(BigDecimal.valueOf(UNIT_NS.getOrDefault(matcher.group(3), 1L)));
-        if (parsedLimitNs.signum() <= 0 || parsedLimitNs.compareTo(BigDecimal.valueOf(MAX_LIMIT_NS)) > 0) {
+        if (parsedLimitNs < 1 || parsedLimitNs > MAX_LIMIT_NS) {
             throw invalidSlo(text, "the time must be more than 0 and at most 1s, the message deadline");
         }
-        return new SloLimit(name, percentile, parsedLimitNs.longValue(), text);
+        return new SloLimit(name, percentile, (long) parsedLimitNs, text);
     }
 
     private static ResultsException invalidSlo(final String text, final String reason) {

@@ -3,6 +3,7 @@ package io.fizeau.results.store;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
 import io.fizeau.results.metric.MetricValue;
@@ -154,7 +155,7 @@ final class RunRecords {
                 textOrNull(transport.topLayer()),
                 run.transport(key).map(ManifestTransport::plugin).orElse(false),
                 congestion.equals("host") ? null : textOrNull(congestion),
-                finiteOrNull(LinkParameter.quantity(key.param("rtoMin"))),
+                finiteOrNull(NumberParser.durationNs(key.param("rtoMin"))),
                 finiteOrNull(link.delayNs()),
                 finiteOrNull(link.lossPercent()),
                 finiteOrNull(link.bitsPerSecond()),

@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
-    private static final int BYTES_PER_KIB = 1024;
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -169,8 +168,7 @@ final class OutcomeTable {
         if (sizes.length != 1) {
             return "in batches";
         }
-        final long bytes = Math.round(sizes[0]);
-        return "in batches of " + (bytes % BYTES_PER_KIB == 0 ? bytes / BYTES_PER_KIB + " KiB" : bytes + " B");
+        return "in batches of " + NumberFormats.bytes(Math.round(sizes[0]));
     }
 
     /** Returns the qualifiers, such as TCP's congestion control, if no two rows of a scenario differ in them alone. */

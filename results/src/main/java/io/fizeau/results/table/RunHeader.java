@@ -127,10 +127,8 @@ final class RunHeader {
 
     private String duration() {
         try {
-            final long seconds = Duration.between(
-                            Instant.parse(manifest.startedAt()), Instant.parse(manifest.endedAt()))
-                    .toSeconds();
-            return seconds < 180 ? seconds + " s" : (seconds + 30) / 60 + " min";
+            return NumberFormats.estimate(
+                    Duration.between(Instant.parse(manifest.startedAt()), Instant.parse(manifest.endedAt())));
         } catch (final DateTimeException stillRunning) {
             return "";
         }

@@ -11,11 +11,8 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.validity.FindingKind;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +56,7 @@ final class SweepDocument {
                         Document.joinNonEmpty(", ", curve.name(), curve.scenario()) + ": max rate "
                                 + (curve.maxSustainedPerSecond() > 0
                                         ? (isLimitFound(curve) ? "" : "at least ")
-                                                + formatRate(curve.maxSustainedPerSecond()) + "/s"
+                                                + NumberFormats.rate(curve.maxSustainedPerSecond()) + "/s"
                                         : "not found")
                                 + (curve.setupValidity().isValid() ? "." : " (INVALID).")));
     }
@@ -77,7 +74,8 @@ final class SweepDocument {
         final SizeClassTable table = new SizeClassTable();
         for (final SweepCurve curve : curves) {
             table.add(
-                    curve.scenario() + ", at the max rate of " + formatRate(curve.maxSustainedPerSecond()) + "/s",
+                    curve.scenario() + ", at the max rate of " + NumberFormats.rate(curve.maxSustainedPerSecond())
+                            + "/s",
                     run.rows().stream()
                             .filter(row -> curve.contains(row)
                                     && row.key().number(SweepCurve.RATE) == curve.maxSustainedPerSecond())
@@ -108,7 +106,7 @@ final class SweepDocument {
                 GridColumn.left("result"));
         for (final SweepPoint point : curve.points()) {
             grid.add(List.of(
-                    formatRate(point.ratePerSecond()),
+                    NumberFormats.rate(point.ratePerSecond()),
                     NumberFormats.count(point.achievedPerSecond().value()),
                     point.p50Ns().text(),
                     point.p99Ns().text(),
@@ -136,10 +134,10 @@ final class SweepDocument {
     }
 
     private static String describePart(final SweepBracket bracket) {
-        return "part " + bracket.part() + " sustained " + formatRate(bracket.sustainedPerSecond()) + "/s"
+        return "part " + bracket.part() + " sustained " + NumberFormats.rate(bracket.sustainedPerSecond()) + "/s"
                 + (Double.isNaN(bracket.failedPerSecond())
                         ? ""
-                        : " and failed at " + formatRate(bracket.failedPerSecond()) + "/s")
+                        : " and failed at " + NumberFormats.rate(bracket.failedPerSecond()) + "/s")
                 + (bracket.isUnfinished() ? " (unfinished)" : "");
     }
 
@@ -148,37 +146,39 @@ final class SweepDocument {
         final SweepBracket bracket = curve.bracket();
         final double maxPerSecond = curve.maxSustainedPerSecond();
         if (maxPerSecond < bracket.sustainedPerSecond()) {
-            return (maxPerSecond > 0 ? formatRate(maxPerSecond) + "/s is the highest valid rate; " : "no valid rate: ")
-                    + formatRate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, but is INVALID"
+            return (maxPerSecond > 0
+                            ? NumberFormats.rate(maxPerSecond) + "/s is the highest valid rate; "
+                            : "no valid rate: ")
+                    + NumberFormats.rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, but is INVALID"
                     + (Double.isNaN(bracket.failedPerSecond())
                             ? ""
-                            : "; " + formatRate(bracket.failedPerSecond()) + "/s failed in all");
+                            : "; " + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed in all");
         }
         final String failureNote =
                 bracket.failureReason().isEmpty() ? "" : " (last fork: " + bracket.failureReason() + ')';
-        final String bracketText = formatRate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, "
-                + formatRate(bracket.failedPerSecond()) + "/s failed in all" + failureNote;
+        final String bracketText = NumberFormats.rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, "
+                + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed in all" + failureNote;
         final String text = switch (bracket.state()) {
-            case "FOUND" -> formatRate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
+            case "FOUND" -> NumberFormats.rate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
             case "INCONSISTENT" ->
-                formatRate(bracket.sustainedPerSecond()) + "/s: " + bracketText
+                NumberFormats.rate(bracket.sustainedPerSecond()) + "/s: " + bracketText
                         + "; forks disagreed in between, so the uncertainty is " + bracketWidth(bracket);
             case "NONE_SUSTAINED" ->
                 "none: no rate was sustained by all forks"
                         + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
-                                : ", and all forks failed at " + formatRate(bracket.failedPerSecond()) + "/s and above"
-                                        + failureNote);
+                                : ", and all forks failed at " + NumberFormats.rate(bracket.failedPerSecond())
+                                        + "/s and above" + failureNote);
             case "NO_LIMIT" ->
-                "over " + formatRate(bracket.sustainedPerSecond()) + "/s, the highest rate that can be offered";
+                "over " + NumberFormats.rate(bracket.sustainedPerSecond()) + "/s, the highest rate that can be offered";
             default ->
                 "not found yet: "
                         + (bracket.sustainedPerSecond() > 0
-                                ? formatRate(bracket.sustainedPerSecond()) + "/s sustained"
+                                ? NumberFormats.rate(bracket.sustainedPerSecond()) + "/s sustained"
                                 : "no rate sustained")
                         + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
-                                : ", " + formatRate(bracket.failedPerSecond()) + "/s failed");
+                                : ", " + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed");
         };
         return text + (bracket.isGeneratorLimited() ? "; the load generator is the bottleneck" : "");
     }
@@ -201,22 +201,7 @@ final class SweepDocument {
     }
 
     private static String bracketWidth(final SweepBracket bracket) {
-        return String.format(
-                Locale.ROOT, "%.0f %%", (bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1) * 100);
-    }
-
-    /** Formats a rate with four significant digits, because the measured rates differ by only a few percent. */
-    static String formatRate(final double perSecond) {
-        if (!Double.isFinite(perSecond)) {
-            return NumberFormats.NONE;
-        }
-        final double scaled = perSecond >= 1e6 ? perSecond / 1e6 : perSecond >= 1e4 ? perSecond / 1e3 : perSecond;
-        final String unit = perSecond >= 1e6 ? "M" : perSecond >= 1e4 ? "k" : "";
-        return new BigDecimal(scaled)
-                        .round(new MathContext(4))
-                        .stripTrailingZeros()
-                        .toPlainString()
-                + unit;
+        return NumberFormats.percent(bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1);
     }
 
     private List<String> notes() {
@@ -228,8 +213,8 @@ final class SweepDocument {
                 point.validity().findings().stream()
                         .filter(finding ->
                                 finding.invalidates() || finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))
-                        .forEach(finding -> notes.add(name + ", at " + formatRate(point.ratePerSecond()) + "/s: "
-                                + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
+                        .forEach(finding -> notes.add(name + ", at " + NumberFormats.rate(point.ratePerSecond())
+                                + "/s: " + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
             }
         }
         run.manifest()

@@ -4,16 +4,14 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks relations that hold for every correct result. A violation invalidates the row, whose values stay unchanged. */
@@ -25,9 +23,6 @@ final class Invariants {
     private static final double BURST_TOLERANCE = 1.05;
 
     private static final String MAX = ":max";
-
-    private static final Pattern RATE_SETTING = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
-    private static final Map<String, Double> MBIT_PER_UNIT = Map.of("", 1e-6, "k", 1e-3, "m", 1.0, "g", 1e3);
 
     private Invariants() {}
 
@@ -106,12 +101,10 @@ final class Invariants {
 
     /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
     private static Stream<Finding> linkRate(final Run run, final Row row, final ForkResult fork) {
-        final Matcher rate = RATE_SETTING.matcher(fork.note("impairment"));
-        if (!rate.find()) {
+        final double linkMbit = new LinkParameter(fork.note("impairment")).bitsPerSecond() / 1e6;
+        if (Double.isNaN(linkMbit)) {
             return Stream.empty();
         }
-        final double linkMbit =
-                Double.parseDouble(rate.group(1)) * MBIT_PER_UNIT.getOrDefault(rate.group(2), Double.NaN);
         final double goodputMbit = isThroughputOverLink(run, row, fork)
                 ? ForkMetrics.throughputPerSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
                 : ForkMetrics.secondary(fork, "goodput");

@@ -386,16 +386,14 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldAcceptOnlyPositiveFractionAsThreshold() {
+    void shouldAcceptOnlyPositivePercentageAsThreshold() {
         final List<Path> runs = runs(1);
-        assertThat(execute("compare", runs, "--threshold", "0.5")).isZero();
+        assertThat(execute("compare", runs, "--threshold", "50%")).isZero();
         assertThat(execute("compare", runs, "--threshold", "much")).isEqualTo(2);
+        assertThat(err.toString()).contains("much is not allowed").hasLineCount(1);
+        assertThat(execute("compare", runs, "--threshold", "0%")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("'much' is not a fraction such as 2% or 0.02")
-                .hasLineCount(1);
-        assertThat(execute("compare", runs, "--threshold", "0")).isEqualTo(2);
-        assertThat(err.toString())
-                .contains("threshold 0.0 must be greater than 0")
+                .contains("0% is not allowed: it takes more than 0%")
                 .hasLineCount(1);
     }
 }

@@ -3,6 +3,7 @@ package io.fizeau.results.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.stats.Summary;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class NumberFormatsTest {
@@ -73,5 +74,19 @@ class NumberFormatsTest {
         assertThat(NumberFormats.interval(0.7123, 1.119, 0.911)).isEqualTo("0.712-1.119");
         assertThat(NumberFormats.interval(2.3e-6, 99_002.967, 0.23)).isEqualTo("<0.001->999");
         assertThat(NumberFormats.interval(17_238, 18_900, 18_100)).isEqualTo("17238-18900");
+    }
+
+    @Test
+    void shouldRoundLongEstimatesToMinutes() {
+        assertThat(NumberFormats.estimate(Duration.ofSeconds(119))).isEqualTo("119 s");
+        assertThat(NumberFormats.estimate(Duration.ofSeconds(125))).isEqualTo("2 min");
+        assertThat(NumberFormats.estimate(Duration.ofSeconds(150))).isEqualTo("3 min");
+    }
+
+    @Test
+    void shouldFormatSizesExactly() {
+        assertThat(NumberFormats.bytes(1_500)).isEqualTo("1500 B");
+        assertThat(NumberFormats.bytes(1_536 << 10)).isEqualTo("1536 KiB");
+        assertThat(NumberFormats.bytes(16 << 20)).isEqualTo("16 MiB");
     }
 }

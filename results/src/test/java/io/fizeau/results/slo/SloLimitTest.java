@@ -27,7 +27,7 @@ class SloLimitTest {
                 "p99       | such as p99=100us",
                 "p99=100   | unit",
                 "p99=us    | unit",
-                "p99=-1us  | unit",
+                "p99=-1us  | more than 0",
                 "p98=100us | p50, p90, p99",
                 "p99=0us   | more than 0",
                 "p99=2s    | at most 1s",

@@ -3,12 +3,12 @@ package io.fizeau.bench.common.workload;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.random.SplitMix64;
+import io.fizeau.core.settings.Quantity;
 import io.fizeau.results.suite.SizeClass;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -29,8 +29,7 @@ public final class SizeDistribution implements MessageSizes {
     private static final long DEFAULT_SEED = 42;
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final Pattern SEED = Pattern.compile("(.*):seed=(-?\\d{1,18})");
-    private static final Pattern COMPONENT = Pattern.compile("([^/@]+)(?:/([^/@]+))?(?:@(\\d{1,3}(?:\\.\\d{1,9})?)%)?");
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,10}) ?(b|k|kib|m|mib)?");
+    private static final Pattern COMPONENT = Pattern.compile("([^/@]+)(?:/([^/@]+))?(?:@(\\d[^/@]*))?");
 
     // Each message has three independent random numbers.
     private static final int COMPONENT_DRAW = 0;
@@ -165,7 +164,9 @@ public final class SizeDistribution implements MessageSizes {
         return new Component(
                 request,
                 request.isConstant() && request.equals(response) ? null : response,
-                matcher.group(3) == null ? HUNDRED : new BigDecimal(matcher.group(3)));
+                matcher.group(3) == null
+                        ? HUNDRED
+                        : Quantity.PERCENTAGE.parse(matcher.group(3)).orElseThrow(() -> syntaxError(text)));
     }
 
     private static SizeRange parseRange(final String text, final String range) {
@@ -179,12 +180,9 @@ public final class SizeDistribution implements MessageSizes {
     }
 
     private static int parseSize(final String text, final String size) {
-        final Matcher matcher = SIZE.matcher(size.strip().toLowerCase(Locale.ROOT));
-        if (!matcher.matches()) {
-            throw syntaxError(text);
-        }
-        final String unit = matcher.group(2) == null ? "b" : matcher.group(2);
-        final long bytes = Long.parseLong(matcher.group(1)) << (10 * "bkm".indexOf(unit.charAt(0)));
+        // Tables print a space before the unit.
+        final String compactSize = size.strip().replaceFirst("(?<=\\d) (?=\\p{Alpha})", "");
+        final long bytes = Quantity.BYTE_SIZE.parseLong(compactSize).orElseThrow(() -> syntaxError(text));
         if (bytes < 1 || bytes > SizeClass.MAX_BYTES) {
             throw error(text, "must be from 1 to " + SizeClass.MAX_BYTES + " bytes");
         }
@@ -215,7 +213,7 @@ public final class SizeDistribution implements MessageSizes {
         String text(final boolean hasPercent) {
             return request.text()
                     + (response == null ? "" : '/' + response.text())
-                    + (hasPercent ? '@' + percent.stripTrailingZeros().toPlainString() + '%' : "");
+                    + (hasPercent ? '@' + Quantity.PERCENTAGE.format(percent) : "");
         }
     }
 

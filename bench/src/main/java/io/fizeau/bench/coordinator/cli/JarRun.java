@@ -226,7 +226,7 @@ final class JarRun {
         }
         final PrintStream out = settings.terminal().out();
         out.println("Slurm: " + NumberFormats.pluralize(parts, "node") + ", about "
-                + PreparedRun.formatRounded(plan.schedule().estimatedDuration().dividedBy(parts)) + " each");
+                + NumberFormats.estimate(plan.schedule().estimatedDuration().dividedBy(parts)) + " each");
         final SlurmJob job = options.slurmJob("run", Optional.of(jar.toAbsolutePath()), settings);
         if (options.isDryRun) {
             final List<String> lines = plan.describeBenchmarks();
@@ -296,14 +296,14 @@ final class JarRun {
         final Schedule schedule = plan.schedule();
         out.println(NumberFormats.pluralize(schedule.scenarios().size(), "benchmark") + ", "
                 + NumberFormats.pluralize(schedule.rounds(), "round") + ", about "
-                + PreparedRun.formatRounded(schedule.estimatedDuration())
+                + NumberFormats.estimate(schedule.estimatedDuration())
                 + method.sequentialStop()
                         .map(stop -> "; more rounds for inconclusive results, for at most "
-                                + PreparedRun.formatRounded(stop.timeLimit()))
+                                + NumberFormats.estimate(stop.timeLimit()))
                         .orElse("")
                 + "; seed " + schedule.seed());
         if (method.isProfiled()) {
-            out.println("Options: " + ProfileRunner.describe(schedule, PreparedRun::formatRounded));
+            out.println("Options: " + ProfileRunner.describe(schedule, NumberFormats::estimate));
         }
         final Set<List<Object>> contents = new HashSet<>();
         for (final VariantEntry variant : variants) {

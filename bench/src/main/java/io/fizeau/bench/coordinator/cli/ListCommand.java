@@ -14,6 +14,7 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.results.document.NumberFormats;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ final class ListCommand implements Callable<Integer> {
                 transport.transport().description(),
                 transport.availability(),
                 "; " + transport.guarantees().ioModel().label() + "; up to "
-                        + formatSize(transport.guarantees().maxMessageBytes())
+                        + NumberFormats.bytes(transport.guarantees().maxMessageBytes())
                         + (specificGuarantees.isEmpty() ? "" : "; " + specificGuarantees),
                 transport.transport().options());
     }
@@ -165,14 +166,5 @@ final class ListCommand implements Callable<Integer> {
                 .filter(guarantee -> !excluded.contains(guarantee))
                 .map(Guarantee::label)
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String formatSize(final int bytes) {
-        if (bytes < 1 << 10) {
-            return bytes + " B";
-        }
-        return bytes < 1 << 20
-                ? String.format(Locale.ROOT, "%.4g KiB", bytes / 1024.0)
-                : String.format(Locale.ROOT, "%.4g MiB", bytes / 1048576.0);
     }
 }

@@ -61,7 +61,6 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +76,6 @@ import java.util.stream.Stream;
 
 /** An experiment that is validated and planned, and has not started. Not thread-safe. */
 final class PreparedRun {
-    private static final long MAX_DISPLAYED_SECONDS = 120;
 
     private final LaunchSettings settings;
     private final ExperimentOptions options;
@@ -337,12 +335,6 @@ final class PreparedRun {
                                         .orElseGet(() -> plan.jmh(row).describe(Suites.forPlanning(row.benchmark()))))
                 .distinct()
                 .toList();
-    }
-
-    /** Returns a rounded duration in seconds or minutes. */
-    static String formatRounded(final Duration time) {
-        final long seconds = time.toSeconds();
-        return seconds < MAX_DISPLAYED_SECONDS ? seconds + " s" : (seconds + 30) / 60 + " min";
     }
 
     /**

@@ -374,8 +374,7 @@ final class RunCommand extends MeasuringCommand {
                 metrics,
                 threshold.isEmpty()
                         ? 0
-                        : ExperimentException.attributeTo(
-                                "threshold", () -> OptionValues.parseFraction("--threshold", threshold, 0.1, 100)),
+                        : ExperimentException.attributeTo("threshold", () -> OptionValues.parseThreshold(threshold)),
                 failOnRegression,
                 isStrict);
     }
@@ -402,7 +401,7 @@ final class RunCommand extends MeasuringCommand {
         final RunPlan plan = run.plan();
         final String enabledOptions = Document.joinNonEmpty(
                 "; ",
-                isProfiling ? ProfileRunner.describe(plan.schedule(), PreparedRun::formatRounded) : "",
+                isProfiling ? ProfileRunner.describe(plan.schedule(), NumberFormats::estimate) : "",
                 metrics.isEmpty() ? "" : "metrics " + String.join(", ", metrics),
                 threshold.isEmpty() ? "" : "threshold " + threshold,
                 failOnRegression ? "regression gate" : "",
@@ -411,13 +410,13 @@ final class RunCommand extends MeasuringCommand {
                 + NumberFormats.pluralize(plan.rows().size(), "row") + ", "
                 + NumberFormats.pluralize(plan.rounds(), "round") + fewerRounds(plan) + ", "
                 + NumberFormats.pluralize(plan.forkCount(), "fork") + ", about "
-                + PreparedRun.formatRounded(plan.estimatedDuration())
+                + NumberFormats.estimate(plan.estimatedDuration())
                 + "; seed " + plan.seed();
         final String stoppingText = usesSequentialStopping
                 ? "Then: more rounds until " + (precision.isEmpty() ? "a verdict" : "a precision of " + precision)
                         + (limit.compareTo(plan.estimatedDuration()) < 0
                                 ? ", but the first " + plan.rounds() + " rounds already exceed --time-limit"
-                                : ", for at most " + PreparedRun.formatRounded(limit) + " in total")
+                                : ", for at most " + NumberFormats.estimate(limit) + " in total")
                 : "";
         final String methodLine = "Method: " + plan.slices().description()
                 + (isUnsliced ? " (--no-slices)" : needsUnslicedTail ? " (for the tail percentile of --metric)" : "");

@@ -126,7 +126,7 @@ final class SweepCommand extends MeasuringCommand {
                         + "/s until the rate" + (slo.isEmpty() ? "" : " or " + String.join(" or ", slo))
                         + " fails, to within " + precision + ", " + NumberFormats.pluralize(rounds, "fork") + " of "
                         + measurementTime
-                        + " near the limit, about " + PreparedRun.formatRounded(plan.estimatedDuration()) + "; seed "
+                        + " near the limit, about " + NumberFormats.estimate(plan.estimatedDuration()) + "; seed "
                         + runPlan.seed());
             }
 

@@ -8,6 +8,7 @@ import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.Availability;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkSpeed;
 import io.fizeau.transports.link.Links;
@@ -30,7 +31,6 @@ import java.util.stream.IntStream;
 public record Diagnostics(Map<String, String> host, HostFiles files) {
     private static final Duration STALL_SPIN_DURATION = Duration.ofMillis(1_500);
     private static final String STALLS = "host stalls";
-    private static final double NS_PER_MS = 1e6;
     private static final Duration LOAD_SPIN_DURATION = Duration.ofMillis(250);
     /**
      * The fraction of CPU time that other processes may take on an idle host. It allows for the 10 ms granularity of
@@ -66,11 +66,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         if (unavailableCpuFraction < IDLE_THRESHOLD) {
             return "Machine: idle.";
         }
-        return String.format(
-                Locale.ROOT,
-                "Machine: other processes take %.0f %% of the CPU time that client and server need. Latencies and"
-                        + " throughput include the resulting stalls.",
-                unavailableCpuFraction * 100);
+        return "Machine: other processes take " + NumberFormats.percent(unavailableCpuFraction)
+                + " of the CPU time that client and server need. Latencies and throughput include the resulting stalls.";
     }
 
     /** Returns the diagnostics for this host. */
@@ -151,11 +148,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
             maxStallNs = Math.max(maxStallNs, stallNs);
         }
         final double fraction = (double) stalledNs / durationNs;
-        final String text = String.format(
-                Locale.ROOT,
-                "%.2f %% of a spinning thread's time, max %.2f ms",
-                fraction * 100,
-                maxStallNs / NS_PER_MS);
+        final String text = NumberFormats.percent(fraction) + " of a spinning thread's time, max "
+                + NumberFormats.duration((double) maxStallNs);
         return fraction > 0.2
                 ? DiagnosticFinding.bad(STALLS, text, "other processes use these CPUs: stop them, or use another host")
                 : DiagnosticFinding.warnIf(
@@ -181,7 +175,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                 : DiagnosticFinding.warnIf(
                         fraction > 0.02,
                         "steal",
-                        String.format(Locale.ROOT, "%.1f %% of CPU time went to other guests", fraction * 100),
+                        NumberFormats.percent(fraction) + " of CPU time went to other guests",
                         "the host is shared: use dedicated CPUs, or run more rounds");
     }
 
@@ -251,9 +245,9 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         private static DiagnosticFinding evaluate(final LinkKind kind, final LinkSpeed speed) {
             final String text = String.format(
                     Locale.ROOT,
-                    "%,d packets/s, adds %.1f us to a round trip; %s",
+                    "%,d packets/s, adds %s to a round trip; %s",
                     speed.packetsPerSecond(),
-                    speed.addedRoundTripNs() / 1e3,
+                    NumberFormats.duration((double) speed.addedRoundTripNs()),
                     kind.description());
             if (speed.packetsPerSecond() < MIN_PACKETS_PER_SECOND.getOrDefault(kind.name(), 0L)) {
                 return DiagnosticFinding.warn(

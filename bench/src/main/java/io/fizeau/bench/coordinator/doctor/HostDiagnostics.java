@@ -6,6 +6,7 @@ import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
+import io.fizeau.results.document.NumberFormats;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
@@ -105,7 +106,7 @@ record HostDiagnostics(Map<String, String> host) {
         return DiagnosticFinding.warnIf(
                 percent > 5,
                 "pressure",
-                String.format(Locale.ROOT, "some thread waited for a CPU in %.1f %% of the last 10 s", percent),
+                "some thread waited for a CPU in " + NumberFormats.percent(percent / 100) + " of the last 10 s",
                 "there are more runnable threads than CPUs: stop other processes");
     }
 

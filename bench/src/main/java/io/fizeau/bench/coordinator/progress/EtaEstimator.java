@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.engine.Schedule;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
@@ -64,14 +63,5 @@ final class EtaEstimator {
         final long runningNs =
                 isForkRunning ? Math.min(meanForkNs * runningForks, clockNs.getAsLong() - forkStartNs) : 0;
         return Duration.ofNanos(Math.max(0, meanForkNs * (totalForks - finishedForks) - runningNs));
-    }
-
-    static String format(final Duration duration) {
-        final long seconds = Math.max(0, Math.round(duration.toMillis() / 1e3));
-        return seconds < 60
-                ? seconds + " s"
-                : seconds < 3_600
-                        ? String.format(Locale.ROOT, "%d m %02d s", seconds / 60, seconds % 60)
-                        : String.format(Locale.ROOT, "%d h %02d m", seconds / 3_600, seconds / 60 % 60);
     }
 }

@@ -5,6 +5,7 @@ import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +123,7 @@ public final class LiveProgress implements ProgressListener {
     }
 
     private String status() {
-        final String remaining = EtaEstimator.format(eta.remaining());
+        final String remaining = NumberFormats.estimate(eta.remaining());
         return isMeasuring
                 ? String.format(
                         Locale.ROOT, "[%d/%d, %s left] %s", eta.finishedForks(), eta.totalForks(), remaining, activity)

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.progress;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import java.io.PrintStream;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class PlainProgress implements ProgressListener {
 
     private String prefix() {
         return "[" + (eta.finishedForks() + 1) + '/' + eta.totalForks() + ", round " + (round + 1) + '/' + rounds + ", "
-                + EtaEstimator.format(eta.remaining()) + " left] ";
+                + NumberFormats.estimate(eta.remaining()) + " left] ";
     }
 
     private void openLine(final PlannedRow row) {

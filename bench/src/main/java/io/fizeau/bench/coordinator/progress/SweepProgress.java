@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.progress;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.results.document.NumberFormats;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -56,7 +57,12 @@ public final class SweepProgress implements ProgressListener {
     public void onForkStart(final int index, final int round, final PlannedRow row) {
         clearDetail();
         terminal.out()
-                .printf(Locale.ROOT, "[%d, about %s left] %s ... ", index + 1, EtaEstimator.format(remainingTime), row);
+                .printf(
+                        Locale.ROOT,
+                        "[%d, about %s left] %s ... ",
+                        index + 1,
+                        NumberFormats.estimate(remainingTime),
+                        row);
     }
 
     @Override

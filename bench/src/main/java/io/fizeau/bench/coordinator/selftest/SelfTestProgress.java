@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.results.document.NumberFormats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -118,7 +119,7 @@ public final class SelfTestProgress implements ProgressListener {
                 "[%d/%d, %s left] %s%s",
                 currentIndex + 1,
                 plannedTimes.size(),
-                format(remainingTime()),
+                NumberFormats.estimate(remainingTime()),
                 title,
                 detail.isEmpty() ? "" : " (" + detail + ')');
         erase();
@@ -133,10 +134,5 @@ public final class SelfTestProgress implements ProgressListener {
         if (terminal.isInteractive()) {
             terminal.out().print(CLEAR_LINE);
         }
-    }
-
-    private static String format(final Duration duration) {
-        final long seconds = Math.max(0, duration.toSeconds());
-        return seconds < 60 ? seconds + " s" : String.format(Locale.ROOT, "%d m %02d s", seconds / 60, seconds % 60);
     }
 }

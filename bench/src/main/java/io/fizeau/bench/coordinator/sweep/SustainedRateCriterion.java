@@ -3,10 +3,10 @@ package io.fizeau.bench.coordinator.sweep;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.slo.SloLimit;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +47,13 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         final double acceptedFraction = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
         if (acceptedFraction < MIN_ACCEPTED_FRACTION) {
             return new StepEvaluation(
-                    StepOutcome.FAIL, "accepted " + formatPercent(acceptedFraction) + " of the scheduled messages");
+                    StepOutcome.FAIL,
+                    "accepted " + NumberFormats.percent(acceptedFraction) + " of the scheduled messages");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
         if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)) {
-            return new StepEvaluation(StepOutcome.FAIL, "sent " + formatPercent(achievedFraction) + " of the rate");
+            return new StepEvaluation(
+                    StepOutcome.FAIL, "sent " + NumberFormats.percent(achievedFraction) + " of the rate");
         }
         final StepEvaluation sloEvaluation = checkLimits(metrics.response());
         if (sloEvaluation.outcome() == StepOutcome.PASS) {
@@ -102,7 +104,9 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         return lagNs <= allowedNs
                 ? new StepEvaluation(StepOutcome.PASS, "")
                 : new StepEvaluation(
-                        StepOutcome.FAIL, "load generator schedule lag: p99 " + SweepFormat.duration(lagNs), true);
+                        StepOutcome.FAIL,
+                        "load generator schedule lag: p99 " + NumberFormats.duration((double) lagNs),
+                        true);
     }
 
     private StepEvaluation checkLimits(final LatencyDistribution response) {
@@ -134,7 +138,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         for (final double percent : PERCENTILES) {
             final long valueNs = response.percentileNs(percent);
             if (percent < checkLimit.percentile() && response.isSupported(percent) && valueNs > checkLimit.limitNs()) {
-                return sloViolation("p" + SweepFormat.plain(percent), valueNs, checkLimit);
+                return sloViolation("p" + NumberFormats.plain(percent), valueNs, checkLimit);
             }
         }
         return new StepEvaluation(
@@ -144,14 +148,11 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
 
     private static StepEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {
         return new StepEvaluation(
-                StepOutcome.FAIL, name + ' ' + SweepFormat.duration(valueNs) + ", limit " + checkLimit.text());
+                StepOutcome.FAIL,
+                name + ' ' + NumberFormats.duration((double) valueNs) + ", limit " + checkLimit.text());
     }
 
     private static String formatMessageCount(final double count) {
-        return count == 1 ? "1 message" : SweepFormat.plain(count) + " messages";
-    }
-
-    private static String formatPercent(final double fraction) {
-        return String.format(Locale.ROOT, "%.1f %%", fraction * 100);
+        return count == 1 ? "1 message" : NumberFormats.plain(count) + " messages";
     }
 }

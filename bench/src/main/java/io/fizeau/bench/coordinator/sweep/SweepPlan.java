@@ -5,6 +5,7 @@ import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
 import java.util.List;
@@ -65,10 +66,10 @@ public record SweepPlan(
         if (!(ratePerSecond > 0) || ratePerSecond > maxRatePerSecond(Duration.ofSeconds(1))) {
             throw TransportException.badRequest("--from "
                     + (Double.isFinite(ratePerSecond)
-                            ? SweepFormat.plain(ratePerSecond)
+                            ? NumberFormats.plain(ratePerSecond)
                             : Double.toString(ratePerSecond))
                     + " is out of range: it must be more than 0 and at most "
-                    + SweepFormat.plain(maxRatePerSecond(Duration.ofSeconds(1))) + " messages per second");
+                    + NumberFormats.plain(maxRatePerSecond(Duration.ofSeconds(1))) + " messages per second");
         }
         return ratePerSecond;
     }

@@ -21,6 +21,7 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
@@ -189,17 +190,16 @@ public final class SweepRunner {
             text.append(": ").append(evaluation.reason());
         }
         if (!extendedDuration.isZero()) {
-            text.append("; repeating for ")
-                    .append(extendedDuration.toMillis() / 1_000.0)
-                    .append(" s");
+            text.append("; repeating for ").append(NumberFormats.duration((double) extendedDuration.toNanos()));
         }
         final RunResult result = outcome.result();
         if (result != null && evaluation.outcome() == StepOutcome.PASS) {
             final StepMetrics metrics = StepMetrics.of(result);
-            text.append(", p50 ").append(SweepFormat.duration(metrics.response().percentileNs(50)));
+            text.append(", p50 ")
+                    .append(NumberFormats.duration((double) metrics.response().percentileNs(50)));
             if (metrics.response().isSupported(99)) {
-                text.append(", p99 ")
-                        .append(SweepFormat.duration(metrics.response().percentileNs(99)));
+                text.append(", p99 ").append(NumberFormats.duration((double)
+                        metrics.response().percentileNs(99)));
             }
         }
         return text.toString();
@@ -279,11 +279,11 @@ public final class SweepRunner {
 
         PlannedRow rowAt(final double ratePerSecond) {
             final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
-            params.put(RATE, SweepFormat.plain(ratePerSecond));
+            params.put(RATE, NumberFormats.plain(ratePerSecond));
             return TransportRows.of(
                     baseRow.benchmark(),
                     params,
-                    WorkloadLabel.of(params) + " at " + SweepFormat.plain(ratePerSecond) + "/s"
+                    WorkloadLabel.of(params) + " at " + NumberFormats.plain(ratePerSecond) + "/s"
                             + (params.containsKey("impair") ? ' ' + params.get("impair") : "") + effectLabel(),
                     1);
         }

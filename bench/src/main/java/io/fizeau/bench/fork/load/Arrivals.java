@@ -2,7 +2,8 @@ package io.fizeau.bench.fork.load;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
-import java.util.Locale;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.NumberParser;
 
 /**
  * An arrival process and its mean rate, which determine the intended send times. Immutable.
@@ -37,7 +38,7 @@ public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSeco
     /** Validates the arguments. */
     public Arrivals {
         if (!(ratePerSecond >= MIN_RATE_PER_SECOND) || ratePerSecond > MAX_RATE_PER_SECOND) {
-            throw TransportException.badRequest("rate=" + formatRate(ratePerSecond)
+            throw TransportException.badRequest("rate=" + NumberFormats.plain(ratePerSecond)
                     + " must be from 0.001 to 1000000000 messages per second (an"
                     + " interval of 1 ns)");
         }
@@ -72,19 +73,16 @@ public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSeco
     /**
      * Parses a rate in messages per second, without a range check.
      *
-     * @param formatRate a number with an optional suffix {@code k} or {@code M}, such as {@code 10k}.
+     * @param text a number with an optional suffix {@code k} or {@code M}, such as {@code 10k}.
      * @throws TransportException if the text is malformed.
      */
-    public static double parseRate(final String formatRate) {
-        final String lowerCaseText = formatRate.strip().toLowerCase(Locale.ROOT);
-        final double factor = lowerCaseText.endsWith("k") ? 1e3 : lowerCaseText.endsWith("m") ? 1e6 : 1;
-        final String digits = factor == 1 ? lowerCaseText : lowerCaseText.substring(0, lowerCaseText.length() - 1);
-        try {
-            return Double.parseDouble(digits) * factor;
-        } catch (final NumberFormatException e) {
+    public static double parseRate(final String text) {
+        final double ratePerSecond = NumberParser.count(text);
+        if (Double.isNaN(ratePerSecond)) {
             throw TransportException.badRequest(
-                    "rate=" + formatRate + " is not a rate in messages per second: use 10000, 10k or 1M", e);
+                    "rate=" + text + " is not a rate in messages per second: use 10000, 10k or 1M");
         }
+        return ratePerSecond;
     }
 
     /** Returns the maximum send interval. For a Poisson process, one in 500 million intervals is longer. */
@@ -109,10 +107,6 @@ public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSeco
     private static TransportException unknownPatternError(final String arrivals) {
         return TransportException.badRequest(
                 "arrivals=" + arrivals + " is unknown: the known ones are " + KNOWN_PATTERNS);
-    }
-
-    private static String formatRate(final double rate) {
-        return rate == Math.rint(rate) && Math.abs(rate) < 1e15 ? Long.toString((long) rate) : Double.toString(rate);
     }
 
     /** A Poisson process: exponentially distributed intervals from a seed. */

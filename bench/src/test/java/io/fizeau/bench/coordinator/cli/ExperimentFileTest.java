@@ -69,7 +69,7 @@ class ExperimentFileTest {
                 "rounds: 2;rounds: 3 | :2: duplicate key 'rounds'",
                 "seed: 1;rounds: many | :2: rounds takes whole numbers",
                 "preset: swift | :1: --preset ",
-                "warmup: 1 | :1: warmup takes a time",
+                "warmup: 1 | :1: warmup 1 is not allowed: it takes a time",
                 "warmup: 1s;jmh: -w 2s | :1: warmup cannot be combined with JMH's -w",
                 "suites: roundtrip;perSuite:;  throughput: {rounds: 2} | :3: the settings for throughput have no effect",
                 "perSuite:;  roundtrip:;    rounds: 2;    rates: 1k | :4: --rates does not apply to the selected suites (roundtrip)",

@@ -17,7 +17,7 @@ class LinkDiagnosticsTest {
     void shouldReportLinkSpeed() {
         assertThat(check("tun", Availability.available(), new LinkSpeed(263_164, 10_200, 7_400)))
                 .isEqualTo(DiagnosticFinding.ok(
-                        "link tun", "263,164 packets/s, adds 2.8 us to a round trip; a fake link"));
+                        "link tun", "263,164 packets/s, adds 2.80 us to a round trip; a fake link"));
     }
 
     @Test

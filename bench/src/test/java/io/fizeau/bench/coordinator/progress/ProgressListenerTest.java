@@ -77,13 +77,6 @@ class ProgressListenerTest {
         assertThat(eta.remaining()).isZero();
     }
 
-    @Test
-    void shouldFormatDurations() {
-        assertThat(EtaEstimator.format(Duration.ofMillis(900))).isEqualTo("1 s");
-        assertThat(EtaEstimator.format(Duration.ofSeconds(125))).isEqualTo("2 m 05 s");
-        assertThat(EtaEstimator.format(Duration.ofMinutes(125))).isEqualTo("2 h 05 m");
-    }
-
     private static PlannedRow fork(String transport) {
         return TransportRows.of("a.B.closed", Map.of("transport", transport), "closed 32 B", 3);
     }

@@ -33,7 +33,7 @@ class SustainedRateCriterionTest {
                 NO_SLO.evaluate(metrics(10_000, 9_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1);
 
         assertThat(evaluation.outcome()).isEqualTo(StepOutcome.FAIL);
-        assertThat(evaluation.reason()).isEqualTo("accepted 90.0 % of the scheduled messages");
+        assertThat(evaluation.reason()).isEqualTo("accepted 90 % of the scheduled messages");
     }
 
     @Test
@@ -41,7 +41,7 @@ class SustainedRateCriterionTest {
         StepEvaluation evaluation = NO_SLO.evaluate(
                 new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0), TEN_K, 1);
 
-        assertThat(evaluation.reason()).isEqualTo("sent 61.0 % of the rate");
+        assertThat(evaluation.reason()).isEqualTo("sent 61 % of the rate");
     }
 
     @Test
@@ -75,7 +75,7 @@ class SustainedRateCriterionTest {
         assertThat(withSlo("p50=400us")
                         .evaluate(metrics(10_000, 10_000, 0, steady(500_000), scheduleLag(20_000)), TEN_K, 1)
                         .reason())
-                .startsWith("p50 500.")
+                .startsWith("p50 500 us")
                 .endsWith("limit p50=400us");
         assertThat(withSlo("p50=8us")
                         .evaluate(metrics(10_000, 10_000, 0, steady(9_000), scheduleLag(9_000)), TEN_K, 1)

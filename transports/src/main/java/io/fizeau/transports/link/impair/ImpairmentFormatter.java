@@ -1,5 +1,6 @@
 package io.fizeau.transports.link.impair;
 
+import io.fizeau.core.settings.Quantity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,8 +58,8 @@ final class ImpairmentFormatter {
             parameters.put(
                     "blackout",
                     pathImpairment.blackouts().stream()
-                            .map(window -> ImpairmentParameter.timeText(window.startNs()) + "+"
-                                    + ImpairmentParameter.timeText(window.durationNs()))
+                            .map(window -> Quantity.DURATION.format(window.startNs()) + "+"
+                                    + Quantity.DURATION.format(window.durationNs()))
                             .collect(Collectors.joining(";")));
         }
         putTime(parameters, "delay", pathImpairment.delayNs());
@@ -66,13 +67,13 @@ final class ImpairmentFormatter {
         putPercent(parameters, "reorder", pathImpairment.reorderPpm());
         if (pathImpairment.reorderPpm() > 0) {
             parameters.put("distance", Integer.toString(pathImpairment.reorderDistance()));
-            parameters.put("hold", ImpairmentParameter.timeText(pathImpairment.reorderHoldNs()));
+            parameters.put("hold", Quantity.DURATION.format(pathImpairment.reorderHoldNs()));
         }
         putPercent(parameters, "duplicate", pathImpairment.duplicatePpm());
         putPercent(parameters, "corrupt", pathImpairment.corruptPpm());
         if (pathImpairment.rateBitsPerSecond() > 0) {
-            parameters.put("rate", ImpairmentParameter.rateText(pathImpairment.rateBitsPerSecond()));
-            parameters.put("queue", ImpairmentParameter.sizeText(pathImpairment.queueBytes()));
+            parameters.put("rate", Quantity.BIT_RATE.format(pathImpairment.rateBitsPerSecond()));
+            parameters.put("queue", Quantity.BYTE_SIZE.format(pathImpairment.queueBytes()));
         }
         return parameters;
     }
@@ -85,7 +86,7 @@ final class ImpairmentFormatter {
             parameters.put("burst", ImpairmentParameter.decimalText(burstLoss.meanBurstPackets()));
         } else if (loss instanceof LossModel.TimedBurstLoss timedBurstLoss) {
             putPercent(parameters, "loss", timedBurstLoss.ppm());
-            parameters.put("burst", ImpairmentParameter.timeText(timedBurstLoss.burstNs()));
+            parameters.put("burst", Quantity.DURATION.format(timedBurstLoss.burstNs()));
         } else if (loss instanceof LossModel.GilbertLoss gilbert) {
             parameters.put(
                     "gilbert",
@@ -95,7 +96,7 @@ final class ImpairmentFormatter {
 
     private static void putTime(final Map<String, String> parameters, final String name, final long ns) {
         if (ns > 0) {
-            parameters.put(name, ImpairmentParameter.timeText(ns));
+            parameters.put(name, Quantity.DURATION.format(ns));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.transports.link.impair;
 
+import io.fizeau.core.settings.Quantity;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,7 +21,7 @@ public record NodePairDelay(int firstNode, int secondNode, long delayNs) {
     }
 
     String text() {
-        return firstNode + "-" + secondNode + "/" + ImpairmentParameter.timeText(delayNs);
+        return firstNode + "-" + secondNode + "/" + Quantity.DURATION.format(delayNs);
     }
 
     static List<NodePairDelay> parse(final ImpairmentParameter parameter) {

@@ -1,6 +1,7 @@
 package io.fizeau.transports.link.impair;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.Quantity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +74,7 @@ final class PathImpairmentParser {
     private static long jitterNs(final ImpairmentParameter jitter, final long delayNs) {
         final long ns = jitter.timeNs(0, MAX_TIME_NS);
         if (ns > delayNs) {
-            throw jitter.invalid("must be at most the delay, which is " + ImpairmentParameter.timeText(delayNs));
+            throw jitter.invalid("must be at most the delay, which is " + Quantity.DURATION.format(delayNs));
         }
         return ns;
     }
