@@ -157,7 +157,7 @@
       </resource>
       <resource>
         <directory>../config/presets</directory>
-        <targetPath>io/fizeau/bench/coordinator/cli/presets</targetPath>
+        <targetPath>io/fizeau/bench/coordinator/experiment/presets</targetPath>
       </resource>
       <!-- For `fizeau new`: the project templates, the SPI sources and the Maven wrapper. -->
       <resource>
@@ -175,14 +175,6 @@
           <include>.mvn/wrapper/maven-wrapper.properties</include>
         </includes>
         <targetPath>io/fizeau/bench/project/common</targetPath>
-      </resource>
-      <!-- The self-test compiles this at run time if a C compiler is installed. -->
-      <resource>
-        <directory>src/main/c</directory>
-        <includes>
-          <include>clock_cost.c</include>
-        </includes>
-        <targetPath>io/fizeau/bench/coordinator/selftest</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -498,6 +490,53 @@
                 </goals>
                 <configuration>
                   <sources>studies/scale/src/test/java</sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- The experiments of the self-test. Like a study, this source root can be deleted. -->
+    <profile>
+      <id>validation</id>
+      <activation>
+        <file>
+          <exists>${basedir}/validation/src</exists>
+        </file>
+      </activation>
+      <build>
+        <resources>
+          <resource>
+            <directory>validation/src/main/resources</directory>
+          </resource>
+        </resources>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>validation</id>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>validation/src/main/java</source>
+                    <!-- The known answers of the studies. A missing directory is ignored. -->
+                    <source>studies/balancing/src/validation/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+              <execution>
+                <id>validation-tests</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>validation/src/test/java</sources>
                 </configuration>
               </execution>
             </executions>

@@ -12,8 +12,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -21,7 +25,13 @@ import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.layer.LayeredConnection;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.transports.link.HeartbeatInputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -31,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /**
  * Checks the dependency directions across core, transports and bench. A rule for a package without classes fails unless
@@ -38,6 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ArchitectureTest {
     private static final String CORE = "io.fizeau.core.";
+    private static final String COORDINATOR = "io.fizeau.bench.coordinator.";
 
     /** Planned packages that have no classes yet. Remove a package when its first class is added. */
     private static final Set<String> PLANNED = Set.of();
@@ -59,10 +71,14 @@ class ArchitectureTest {
     /** Excludes tests, the TCK (a test source of core) and JMH-generated classes. */
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/test-classes-fast/"))
             .withImportOption(location -> !location.contains("/core/tck/"))
             .withImportOption(location -> !location.contains("/jmh_generated/"))
-            .importPackages("io.fizeau.core", "io.fizeau.transports", "io.fizeau.bench", "io.fizeau.studies");
+            .importPackages(
+                    "io.fizeau.core",
+                    "io.fizeau.transports",
+                    "io.fizeau.bench",
+                    "io.fizeau.studies",
+                    "io.fizeau.validation");
 
     private static final JavaClasses RESULTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -199,6 +215,110 @@ class ArchitectureTest {
                 .notDependOnEachOther()
                 .allowEmptyShould(true)
                 .check(CLASSES);
+    }
+
+    @Test
+    void shouldLetOnlyTheKnownAnswersOfAStudyDependOnTheValidation() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.fizeau..validation..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.fizeau..validation..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void shouldUsePicocliOnlyInTheCommandLine() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(COORDINATOR + "cli")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("picocli..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void shouldCreateTheEngineOnlyInThePipeline() {
+        assertThat(callers("io.fizeau.bench.engine.Engine.<init>")).containsExactly("Engine", "Pipeline");
+    }
+
+    @Test
+    void shouldKeepTheSourcesIndependent() {
+        assertThat(dependencies(COORDINATOR + "jar"))
+                .isNotEmpty()
+                .noneMatch(name -> name.startsWith(COORDINATOR + "runner."));
+        assertThat(dependencies(COORDINATOR + "runner"))
+                .isNotEmpty()
+                .noneMatch(name -> name.startsWith(COORDINATOR + "jar."));
+    }
+
+    /** An option's field holds its initial value, or what picocli parsed. */
+    @Test
+    void shouldNotWriteToTheFieldOfAnOption() {
+        List<JavaField> fields = Stream.concat(CLASSES.stream(), RESULTS.stream())
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.isAnnotatedWith(CommandLine.Option.class)
+                        || field.isAnnotatedWith(CommandLine.Parameters.class))
+                .toList();
+
+        assertThat(fields)
+                .isNotEmpty()
+                .flatMap(JavaField::getAccessesToSelf)
+                .filteredOn(access -> access.getAccessType() == JavaFieldAccess.AccessType.SET)
+                .allMatch(access -> access.getOrigin().isConstructor()
+                        && access.getOriginOwner().equals(access.getTargetOwner()));
+        assertThat(callers("picocli.*[.]setValue")).isEmpty();
+    }
+
+    /** The package {@code run} shows that the search finds a process behind an interface. */
+    @ParameterizedTest
+    @CsvSource({"experiment, false", "plan, false", "run, true"})
+    void shouldStartNoProcessBeforeThePlanIsComplete(String name, boolean startsProcess) {
+        Optional<String> calls =
+                callsToProcessStart(CLASSES.getPackage(COORDINATOR + name).getClasses());
+
+        assertThat(calls.isPresent()).as("%s", calls).isEqualTo(startsProcess);
+    }
+
+    /** Returns a chain of calls from the classes to a process start. A call of one of our methods also reaches its overrides. */
+    private static Optional<String> callsToProcessStart(Set<JavaClass> roots) {
+        Map<JavaCodeUnit, String> chains = new HashMap<>();
+        roots.forEach(type -> type.getCodeUnits().forEach(unit -> chains.put(unit, unit.getFullName())));
+        Deque<JavaCodeUnit> queue = new ArrayDeque<>(chains.keySet());
+        while (!queue.isEmpty()) {
+            JavaCodeUnit caller = queue.remove();
+            for (JavaAccess<?> access : caller.getAccessesFromSelf()) {
+                if (access.getTargetOwner().isEquivalentTo(ProcessBuilder.class)
+                        || access.getTarget().getFullName().startsWith("java.lang.Runtime.exec")) {
+                    return Optional.of(chains.get(caller));
+                }
+                for (JavaCodeUnit callee : callees(access)) {
+                    if (chains.putIfAbsent(callee, chains.get(caller) + "\n" + callee.getFullName()) == null) {
+                        queue.add(callee);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<JavaCodeUnit> callees(JavaAccess<?> access) {
+        JavaClass owner = access.getTargetOwner();
+        List<JavaCodeUnit> callees = new ArrayList<>();
+        if (owner.getName().startsWith("io.fizeau.")) {
+            owner.getStaticInitializer().ifPresent(callees::add);
+            if (access.getTarget().resolveMember().orElse(null) instanceof JavaCodeUnit target) {
+                callees.add(target);
+                owner.getAllSubclasses().stream()
+                        .flatMap(type -> type.getMethods().stream())
+                        .filter(method -> method.getName().equals(target.getName())
+                                && method.getRawParameterTypes().equals(target.getRawParameterTypes()))
+                        .forEach(callees::add);
+            }
+        }
+        return callees;
     }
 
     @Test

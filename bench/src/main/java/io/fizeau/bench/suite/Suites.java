@@ -6,8 +6,10 @@ import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** The registry of suites: those that measure transports, then those of the studies and plug-ins on the class path. Thread-safe. */
@@ -16,6 +18,8 @@ public final class Suites {
     private static final List<SuiteProvider> PROVIDERS = loadProviders();
     private static final List<Suite> INSTALLED =
             PROVIDERS.stream().flatMap(provider -> provider.suites().stream()).toList();
+
+    private static final Map<String, Optional<Suite>> BY_BENCHMARK = new ConcurrentHashMap<>();
 
     private Suites() {}
 
@@ -37,9 +41,11 @@ public final class Suites {
 
     /** Returns the suite of a benchmark, given by its fully qualified method name. */
     public static Optional<Suite> of(final String benchmark) {
-        return INSTALLED.stream()
-                .filter(suite -> suite.descriptor().containsBenchmark(benchmark))
-                .findFirst();
+        return BY_BENCHMARK.computeIfAbsent(
+                benchmark,
+                name -> INSTALLED.stream()
+                        .filter(suite -> suite.descriptor().containsBenchmark(name))
+                        .findFirst());
     }
 
     /** Returns the suite whose plan applies to a benchmark: its own, or {@link TransportSuites#ROUND_TRIP} if it has none. */

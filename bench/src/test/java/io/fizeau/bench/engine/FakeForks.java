@@ -1,6 +1,9 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.bench.agent.SliceTurn;
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Slices;
 import java.time.Duration;
@@ -13,21 +16,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.AverageTimeResult;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ResultRole;
 import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.ScalarResult;
+import org.openjdk.jmh.results.ThroughputResult;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /** A launcher of scripted forks, with a clock that advances only while they run. */
-final class FakeForks implements ForkLauncher {
+public final class FakeForks implements ForkLauncher {
     static final Duration TURN_TIMEOUT = Duration.ofSeconds(60);
     static final int SLICES = 3;
 
@@ -44,12 +52,12 @@ final class FakeForks implements ForkLauncher {
     }
 
     /** The name of the row for each slice, keep-alive and unsliced fork, in order. */
-    final List<String> events = new ArrayList<>();
+    public final List<String> events = new ArrayList<>();
 
     /** The fates of each row's next sliced forks, by name. Other forks succeed. */
     final Map<String, Deque<Fate>> fates = new HashMap<>();
 
-    ToDoubleFunction<PlannedRow> timeNs = row -> 100;
+    public ToDoubleFunction<PlannedRow> timeNs = row -> 100;
     Duration warmUp = Duration.ofMillis(100);
     long nowNs;
     int liveCount;
@@ -88,7 +96,34 @@ final class FakeForks implements ForkLauncher {
                 Instant.EPOCH.plusNanos(nowNs));
     }
 
+    /** Returns a fork whose transport accepts the row's rate, up to a capacity. */
+    public ForkOutcome runOpenLoop(PlannedRow row, Duration time, double capacityPerSecond) {
+        double ratePerSecond = Double.parseDouble(row.params().get("rate"));
+        double seconds = time.toMillis() / 1e3;
+        double accepted = Math.min(ratePerSecond, capacityPerSecond) * seconds;
+        Histogram histogram = new Histogram(3);
+        histogram.recordValueWithCount(1_000, (long) accepted);
+        RunResult result = result(
+                row,
+                Mode.Throughput,
+                List.of(
+                        new ThroughputResult(ResultRole.PRIMARY, "", accepted, time.toNanos(), TimeUnit.SECONDS),
+                        new LatencyResult(IterationMetrics.RESPONSE, LatencyDistribution.of(histogram)),
+                        new LatencyResult(IterationMetrics.SCHEDULE_LAG, LatencyDistribution.of(histogram)),
+                        new ScalarResult("messages:scheduled", ratePerSecond * seconds, "#", AggregationPolicy.SUM),
+                        new ScalarResult("messages:accepted", accepted, "#", AggregationPolicy.SUM)));
+        return outcome(result, "", Map.of(), List.of(), nowNs);
+    }
+
     private RunResult result(PlannedRow row) {
+        long totalNs = Math.round(1_000 * timeNs.applyAsDouble(row));
+        return result(
+                row,
+                Mode.AverageTime,
+                List.of(new AverageTimeResult(ResultRole.PRIMARY, "", 1_000, totalNs, TimeUnit.NANOSECONDS)));
+    }
+
+    private static RunResult result(PlannedRow row, Mode mode, List<Result<?>> metrics) {
         IterationParams once = new IterationParams(IterationType.MEASUREMENT, 1, TimeValue.seconds(1), 1);
         BenchmarkParams params = new BenchmarkParams(
                 row.benchmark(),
@@ -101,7 +136,7 @@ final class FakeForks implements ForkLauncher {
                 0,
                 once,
                 once,
-                Mode.AverageTime,
+                mode,
                 new WorkloadParams(),
                 TimeUnit.NANOSECONDS,
                 1,
@@ -113,8 +148,7 @@ final class FakeForks implements ForkLauncher {
                 "1.37",
                 TimeValue.NONE);
         IterationResult iteration = new IterationResult(params, once, null);
-        iteration.addResult(new AverageTimeResult(
-                ResultRole.PRIMARY, "", 1_000, Math.round(1_000 * timeNs.applyAsDouble(row)), TimeUnit.NANOSECONDS));
+        metrics.forEach(iteration::addResult);
         return new RunResult(params, List.of(new BenchmarkResult(params, List.of(iteration))));
     }
 

@@ -7,6 +7,7 @@ import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Checks the allocation per message of the built-in suites against a transport whose allocation is known. */
 @Timeout(120)
+@Tag("ci")
 class AllocationIT {
     /** These need a link or a cluster, allocate by design (connections), or do not report allocation. */
     private static final Pattern EXCLUDED = Pattern.compile(

@@ -22,7 +22,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs each baseline briefly through JMH, as a smoke test. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("full")
+@Tag("release")
 class BaselineIT {
     @ParameterizedTest
     @ValueSource(strings = {"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})

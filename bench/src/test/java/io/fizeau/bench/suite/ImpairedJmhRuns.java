@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The base class of tests that run shortened suites over a TUN device in a network namespace. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("full")
+@Tag("release")
 public abstract class ImpairedJmhRuns {
 
     private static final String LINK = "tun";

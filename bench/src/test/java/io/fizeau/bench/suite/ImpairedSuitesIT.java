@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
+@Tag("known-answer")
 class ImpairedSuitesIT extends ImpairedJmhRuns {
     private static final String NO_EXTENSION = "maxExtension=0s";
 

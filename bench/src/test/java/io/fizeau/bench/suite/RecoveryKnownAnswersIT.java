@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * determine them, not the speed of the host. The send interval g is 1 ms, and the RTT is 20 ms unless a case sets another.
  */
 @Tag("alone")
+@Tag("known-answer")
 class RecoveryKnownAnswersIT extends ImpairedJmhRuns {
     private static final double NS_PER_MS = 1e6;
 

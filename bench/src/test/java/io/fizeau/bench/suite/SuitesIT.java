@@ -3,7 +3,6 @@ package io.fizeau.bench.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import java.nio.file.Files;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Costs that an adapter must not add to its transport. */
 @Timeout(120)
+@Tag("ci")
 class TransportOverheadIT {
     private static final int MESSAGES = 100;
     private static final Path SMAPS = Path.of("/proc/self/smaps");

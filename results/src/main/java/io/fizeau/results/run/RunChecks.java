@@ -32,8 +32,8 @@ public record RunChecks(List<String> metrics, double threshold, boolean failOnRe
     public static double parseThreshold(final String text) {
         final double percent = NumberParser.percent(text);
         if (!(percent > 0 && percent <= 100)) {
-            throw new ResultsException(
-                    "--threshold " + text + " is not allowed: it takes more than 0% and at most 100%, such as 3%");
+            throw new ResultsException("--threshold " + text
+                    + " is not allowed: it takes more than 0% and at most 100%, with the percent sign");
         }
         return percent / 100;
     }

@@ -14,8 +14,8 @@ final class Commands {
     static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
                     "Measure",
-                    new CommandEntry("run", "compare transports, options, builds or JVMs", RunCommand::new),
-                    new CommandEntry("sweep", "find the highest sustainable message rate", SweepCommand::new),
+                    new CommandEntry("run", "compare transports, options, builds or JVMs", ExperimentCommand::run),
+                    new CommandEntry("sweep", "find the highest sustainable message rate", ExperimentCommand::sweep),
                     new CommandEntry("serve", "start a server for a client on another host", ServeCommand::new)),
             new CommandGroup(
                     "Analyse",
@@ -32,7 +32,7 @@ final class Commands {
                     new CommandEntry("check", "run the conformance tests (TCK) on a transport", CheckCommand::new),
                     new CommandEntry("new", "create a Maven project for your transport or layer", NewCommand::new),
                     new CommandEntry(
-                            "doctor", "check this machine; --self-test validates the harness", DoctorCommand::new),
+                            "doctor", "check this machine; --self-test validates the harness", DoctorCommand::create),
                     new CommandEntry(
                             "help", "the options of a command; --completion for bash and zsh", HelpCommand::new)));
 

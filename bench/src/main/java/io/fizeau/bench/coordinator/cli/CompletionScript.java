@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.coordinator.doctor.SelfTestProvider;
+import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.Transports;
 import java.util.ArrayList;
@@ -54,12 +56,22 @@ final class CompletionScript {
         final List<String> transports =
                 List.copyOf(Transports.installed().transports().keySet());
         candidatesByName = Map.of(
-                "--suites", Suites.labels(any -> true),
-                "--transports", transports,
-                "--transport", transports,
-                "--baseline", transports,
-                "SPEC", transports,
-                "COMMAND", commands);
+                "--suites",
+                Suites.labels(any -> true),
+                "--preset",
+                Presets.BUILT_IN,
+                "--only",
+                SelfTestProvider.installed().map(SelfTestProvider::names).orElse(List.of()),
+                "--transports",
+                transports,
+                "--transport",
+                transports,
+                "--baseline",
+                transports,
+                "SPEC",
+                transports,
+                "COMMAND",
+                commands);
     }
 
     static String of(final CommandLine root) {

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.CommandErrors;
@@ -77,7 +78,8 @@ public final class FizeauCommand implements Callable<Integer> {
             command.getCommandSpec().versionProvider(version).usageMessage().abbreviateSynopsis(true);
             root.addSubcommand(entry.name(), command);
         }
-        return CommandErrors.install(root, TransportException.class::isInstance)
+        return CommandErrors.install(
+                        root, error -> error instanceof TransportException || error instanceof ExperimentException)
                 .setUsageHelpWidth(HELP_COLUMNS)
                 .setOut(new PrintWriter(settings.terminal().out(), true, Charset.defaultCharset()));
     }

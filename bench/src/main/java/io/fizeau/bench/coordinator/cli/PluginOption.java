@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.coordinator.runner.BundledPlugins;
+import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.core.registry.Transports;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.server.ServerSettings;

@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.runfolder.HostEntry;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunReports;
@@ -111,41 +110,14 @@ public final class MultiHostRun {
     private static void printHosts(final HostGroup hosts, final PrintStream console) {
         final List<String> manifests = hosts.manifests();
         for (int i = 0; i < manifests.size(); i++) {
-            console.println(role(i) + "  " + describe(manifests.get(i)));
+            console.println(RemoteManifest.role(i) + "  " + describe(manifests.get(i)));
         }
-    }
-
-    /** Returns the entries of the run manifest for the manifests of the hosts, in the order of {@code --hosts}. */
-    public static List<HostEntry> entries(final List<String> manifests) {
-        final List<HostEntry> entries = new ArrayList<>();
-        for (final String manifest : manifests) {
-            entries.add(new HostEntry(
-                    role(entries.size()),
-                    RemoteManifest.valueAt(manifest, "/name"),
-                    RemoteManifest.valueAt(manifest, "/address"),
-                    description(manifest)));
-        }
-        return entries;
-    }
-
-    private static String role(final int index) {
-        return switch (index) {
-            case 0 -> "client";
-            case 1 -> "server";
-            default -> "server" + index;
-        };
     }
 
     /** Returns a one-line description of a host: name, address, NIC, CPU and JDK. */
     static String describe(final String manifest) {
         return ControlCharacters.escape(RemoteManifest.valueAt(manifest, "/name") + ' '
-                + RemoteManifest.valueAt(manifest, "/address") + ", " + description(manifest));
-    }
-
-    private static String description(final String manifest) {
-        return RemoteManifest.valueAt(manifest, "/network").split(";", 2)[0] + ", "
-                + RemoteManifest.valueAt(manifest, "/host/cpuModel") + ", JDK "
-                + RemoteManifest.valueAt(manifest, "/jvm/javaVersion");
+                + RemoteManifest.valueAt(manifest, "/address") + ", " + RemoteManifest.description(manifest));
     }
 
     private static int measure(

@@ -8,12 +8,11 @@ import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.SliceReady;
 import io.fizeau.bench.agent.SliceTurn;
-import io.fizeau.bench.coordinator.runner.TemporaryWorkspace;
+import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /** A temporary directory with the agent's jar, and a directory for each process that uses it. Used by one thread. */
-public final class AgentWorkspace implements AutoCloseable {
+final class AgentWorkspace implements AutoCloseable {
     private static final List<Class<?>> AGENT_CLASSES = List.of(
             BenchmarkListMain.class,
             ForkFile.class,
@@ -39,7 +38,7 @@ public final class AgentWorkspace implements AutoCloseable {
     private int directoryCount;
 
     /** Creates the directory. */
-    public AgentWorkspace() throws IOException {
+    AgentWorkspace() throws IOException {
         workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-jar"));
         agentJar = workspace.root().resolve("agent.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(agentJar))) {
@@ -78,25 +77,7 @@ public final class AgentWorkspace implements AutoCloseable {
                 classPath.toString(),
                 mainClass.getName(),
                 directory.toString());
-        return start(command, directory);
-    }
-
-    /** Starts a command whose output goes to the {@link #log} of a directory. It is terminated with this workspace. */
-    Process start(final List<String> command, final Path directory) throws IOException {
-        return workspace.start(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log(directory).toFile()));
-    }
-
-    /** Returns the lines of a file, with malformed characters replaced; none if it cannot be read. */
-    static List<String> lines(final Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        } catch (final IOException e) {
-            return List.of();
-        }
+        return workspace.start(command, log(directory));
     }
 
     /** Terminates the remaining processes, and deletes the directory. */

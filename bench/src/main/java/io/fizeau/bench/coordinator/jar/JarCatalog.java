@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.jar;
 import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * @param entries one entry for each benchmark and declared mode, sorted by name.
  * @param withIterationFixture the names of the benchmarks that have a setup or a teardown for each iteration.
  */
-public record JarCatalog(
+record JarCatalog(
         JarVariant variant, String jmhVersion, List<BenchmarkListEntry> entries, Set<String> withIterationFixture) {
     private static final String BENCHMARK_LIST = "META-INF/BenchmarkList";
 
@@ -31,12 +32,12 @@ public record JarCatalog(
      *
      * @throws TransportException if the jar is no JMH jar, or the JVM does not start.
      */
-    public static JarCatalog read(final JarVariant variant, final AgentWorkspace workspace)
+    static JarCatalog read(final JarVariant variant, final AgentWorkspace workspace)
             throws IOException, InterruptedException {
         requireJmhJar(variant.jar());
         final Path directory = workspace.newDirectory();
         if (workspace.start(variant, BenchmarkListMain.class, directory).waitFor() != 0) {
-            final String output = AgentWorkspace.lines(AgentWorkspace.log(directory)).stream()
+            final String output = TemporaryWorkspace.lines(AgentWorkspace.log(directory)).stream()
                     .filter(line -> BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\tat "))
                     .filter(line -> !line.startsWith("Caused by: "))
                     .limit(2)
@@ -61,7 +62,7 @@ public record JarCatalog(
     }
 
     /** Throws a {@link TransportException} unless the file is a jar that lists JMH benchmarks. */
-    public static void requireJmhJar(final Path jar) {
+    static void requireJmhJar(final Path jar) {
         if (!Files.isRegularFile(jar)) {
             throw TransportException.badRequest(jar + " does not exist: build it first");
         }

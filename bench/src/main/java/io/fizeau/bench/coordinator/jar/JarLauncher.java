@@ -22,7 +22,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** Starts the forks of a {@link JarPlan}, each with its own JMH runner. Used by one thread. */
-public final class JarLauncher implements ForkLauncher {
+final class JarLauncher implements ForkLauncher {
     /** The factor by which a warm-up may exceed its planned duration, in addition to the timeout of an iteration. */
     private static final int WARM_UP_MARGIN_FACTOR = 4;
 
@@ -35,7 +35,7 @@ public final class JarLauncher implements ForkLauncher {
      *
      * @param folder receives JMH's output.
      */
-    public JarLauncher(final JarPlan plan, final AgentWorkspace workspace, final RunFolder folder) {
+    JarLauncher(final JarPlan plan, final AgentWorkspace workspace, final RunFolder folder) {
         this.plan = plan;
         this.workspace = workspace;
         this.folder = folder;

@@ -1,19 +1,32 @@
 package io.fizeau.bench.coordinator.jar;
 
-import io.fizeau.bench.coordinator.runner.ForkJvm;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
+import io.fizeau.bench.coordinator.experiment.JarArguments;
+import io.fizeau.bench.coordinator.plan.RoundPolicy;
+import io.fizeau.bench.coordinator.plan.RowPlan;
+import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,8 +39,8 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.options.Options;
 
-/** The benchmarks that all variants have, and the settings of their forks. Not thread-safe. */
-public final class JarPlan {
+/** The benchmarks that all variants have, and the settings of their forks. Immutable. */
+public final class JarPlan implements RowPlan {
     /** The time to start two JVMs, for JMH's runner and for its fork. */
     private static final Duration START_TIME = Duration.ofMillis(1_200);
 
@@ -35,21 +48,22 @@ public final class JarPlan {
     private final Map<PlannedRow, JarFork> forks = new LinkedHashMap<>();
     private final Map<String, String> omissions = new LinkedHashMap<>();
     private final Set<String> uncompared = new TreeSet<>();
-    private Schedule schedule; // replaced by retainPart
+    private final Schedule schedule;
+    private final String baseline;
 
     /**
      * Plans a run. All variants use the iterations that the annotations of the last one declare.
      *
-     * @param isSliced whether to use time slices where possible.
-     * @throws TransportException if the variants have no selected benchmark in common, or a fork's JVM does not start.
+     * @param dispatch selects every n-th benchmark. Its parts cover each benchmark once.
+     * @throws TransportException if the variants have no selected benchmark in common.
      */
-    public JarPlan(
+    JarPlan(
             final List<JarCatalog> catalogs,
-            final JarArguments arguments,
-            final int rounds,
-            final long seed,
-            final boolean isSliced) {
-        this.arguments = arguments;
+            final Experiment experiment,
+            final RoundPolicy policy,
+            final DispatchSettings dispatch) {
+        this.arguments = experiment.jarArguments();
+        this.baseline = experiment.get(BASELINE);
         final Map<RowKey, Map<JarCatalog, JarBenchmark>> benchmarks = select(catalogs);
         final JarRows names = new JarRows(benchmarks.keySet());
         final List<List<PlannedRow>> scenarios = new ArrayList<>();
@@ -66,9 +80,9 @@ public final class JarPlan {
                 return;
             }
             final JarBenchmark last = Objects.requireNonNull(byVariant.get(catalogs.get(catalogs.size() - 1)));
-            final List<PlannedRow> rows = addRows(key, names.name(key), byVariant, last, rounds);
+            final List<PlannedRow> rows = addRows(key, names.name(key), byVariant, last, policy.rounds());
             scenarios.add(rows);
-            if (isSliced) {
+            if (policy.isSliced()) {
                 unslicedReason(last, catalogs)
                         .ifPresentOrElse(
                                 reason -> rows.forEach(row -> unslicedReasons.put(row, reason)),
@@ -80,8 +94,14 @@ public final class JarPlan {
                 .filter(name -> isInAll(name, catalogs))
                 .forEach(uncompared::add);
         forks.keySet().forEach(row -> uncompared.remove(row.benchmark()));
-        validate();
-        schedule = new Schedule(scenarios, rounds, seed, meanForkTime(), slicedRows, unslicedReasons);
+        validate(experiment, scenarios.size());
+        schedule = new Schedule(
+                part(scenarios, dispatch),
+                policy.rounds(),
+                experiment.get(SEED),
+                meanForkTime(),
+                slicedRows,
+                unslicedReasons);
     }
 
     private Map<RowKey, Map<JarCatalog, JarBenchmark>> select(final List<JarCatalog> catalogs) {
@@ -146,16 +166,7 @@ public final class JarPlan {
                         .anyMatch(entry -> entry.getUsername().equals(benchmark)));
     }
 
-    /** Throws a {@link TransportException} if a benchmark that all variants have would escape a regression gate. */
-    public void requireAllCompared() {
-        if (!uncompared.isEmpty()) {
-            throw TransportException.badRequest(
-                    "the gate cannot compare " + String.join(", ", uncompared)
-                            + ", whose mode, threads or parameters changed: after '--', set them with -bm, -t or -p, or exclude it with -e");
-        }
-    }
-
-    private void validate() {
+    private void validate(final Experiment experiment, final int benchmarkCount) {
         if (forks.isEmpty()) {
             throw TransportException.badRequest(
                     omissions.isEmpty()
@@ -169,10 +180,29 @@ public final class JarPlan {
                         "-p " + name + " has no effect: no selected benchmark has that parameter");
             }
         }
-        for (final JarFork fork : forks.values()) {
-            ForkJvm.checkStart(
-                    fork.benchmark().java(fork.variant()), fork.benchmark().jvmArgs(fork.variant()));
+        BASELINE.rejectIf(
+                !baseline.isEmpty()
+                        && forks.keySet().stream()
+                                .noneMatch(row -> row.variant().equals(baseline)),
+                baseline + " is not the name of a variant");
+        SLURM.rejectIf(
+                experiment.get(SLURM) > benchmarkCount,
+                experiment.get(SLURM) + " exceeds the number of benchmarks, which is " + benchmarkCount);
+        if (experiment.get(FLAMEGRAPH)) {
+            ExperimentValidation.checkFlameGraph(arguments.options());
         }
+    }
+
+    private static List<List<PlannedRow>> part(
+            final List<List<PlannedRow>> allScenarios, final DispatchSettings dispatch) {
+        final List<List<PlannedRow>> scenarios = new ArrayList<>();
+        for (int i = dispatch.part(); i < allScenarios.size(); i += dispatch.partCount()) {
+            scenarios.add(allScenarios.get(i));
+        }
+        if (scenarios.isEmpty()) {
+            throw TransportException.badRequest("part " + dispatch.part() + " has no benchmark: use fewer parts");
+        }
+        return scenarios;
     }
 
     private Duration meanForkTime() {
@@ -187,36 +217,38 @@ public final class JarPlan {
         return total.dividedBy(forks.size());
     }
 
-    /** Keeps every n-th benchmark, with all its variants. The parts from 0 to {@code partCount - 1} cover each benchmark once. */
-    public void retainPart(final int part, final int partCount) {
-        final List<List<PlannedRow>> scenarios = new ArrayList<>();
-        for (int i = part; i < schedule.scenarios().size(); i += partCount) {
-            scenarios.add(schedule.scenarios().get(i));
-        }
-        if (scenarios.isEmpty()) {
-            throw TransportException.badRequest("part " + part + " has no benchmark: use fewer parts");
-        }
-        schedule = new Schedule(
-                scenarios,
-                schedule.rounds(),
-                schedule.seed(),
-                schedule.forkTime(),
-                schedule.slicedRows(),
-                schedule.unslicedReasons());
+    @Override
+    public String baseline() {
+        return baseline;
     }
 
-    /** Returns the rows and their order. */
+    @Override
+    public boolean hasComparison() {
+        return true;
+    }
+
+    @Override
+    public Set<String> comparableMetrics() {
+        final Set<String> ids =
+                new LinkedHashSet<>(List.of(Metrics.TIME.id(), Metrics.THROUGHPUT.id(), Metrics.JVM_ALLOCATION.id()));
+        ids.addAll(Metrics.PERCENTILES);
+        return ids;
+    }
+
+    @Override
     public Schedule schedule() {
         return schedule;
     }
 
     /** Returns the benchmarks that all variants have, but whose mode, threads or parameters changed. */
+    @Override
     public Set<String> uncompared() {
         return Collections.unmodifiableSet(uncompared);
     }
 
     /** Maps each benchmark that some variant lacks to the variants that have it. */
-    public Map<String, String> omissions() {
+    @Override
+    public Map<String, String> skipped() {
         return Collections.unmodifiableMap(omissions);
     }
 
@@ -227,7 +259,7 @@ public final class JarPlan {
             final PlannedRow row = scenario.get(0);
             final JarFork fork = fork(row);
             final String iterations = fork.benchmark().mode() == Mode.SingleShotTime
-                    ? fork.warmUp().count() + " warm-up shots, "
+                    ? NumberFormats.pluralize(fork.warmUp().count(), "warm-up shot") + ", "
                             + fork.measurement().count() + " measured"
                     : "warm-up " + fork.warmUp() + ", measurement " + fork.measurement();
             final String slices = schedule.slicedRows().contains(row)

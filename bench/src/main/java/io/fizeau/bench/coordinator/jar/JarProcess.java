@@ -3,7 +3,8 @@ package io.fizeau.bench.coordinator.jar;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.JmhLog;
+import io.fizeau.bench.coordinator.source.JmhLog;
+import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
@@ -62,7 +63,7 @@ final class JarProcess implements ForkProcess {
 
     /** Returns the number of iterations whose start JMH has logged. */
     long iterationCount() {
-        return AgentWorkspace.lines(AgentWorkspace.log(directory)).stream()
+        return TemporaryWorkspace.lines(AgentWorkspace.log(directory)).stream()
                 .filter(ITERATION_LINE.asMatchPredicate())
                 .count();
     }
@@ -71,7 +72,7 @@ final class JarProcess implements ForkProcess {
     public ForkOutcome outcome() {
         final JmhLog log = JmhLog.open(folder, false);
         try (log) {
-            AgentWorkspace.lines(AgentWorkspace.log(directory)).stream()
+            TemporaryWorkspace.lines(AgentWorkspace.log(directory)).stream()
                     // JMH reports a failure on the line of its iteration.
                     .map(line -> line.replaceFirst("^(# Warmup )?Iteration +\\d+: (?=<)", ""))
                     .filter(line -> !isSliced || !ITERATION_LINE.matcher(line).matches())
@@ -98,7 +99,7 @@ final class JarProcess implements ForkProcess {
     }
 
     private Optional<String> firstLine(final ForkFile file) {
-        return AgentWorkspace.lines(file.in(directory)).stream().findFirst();
+        return TemporaryWorkspace.lines(file.in(directory)).stream().findFirst();
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.common.profile.ExternalProfiler;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.profile.ProfiledFork;
-import io.fizeau.bench.coordinator.runner.ForkJvm;
-import io.fizeau.bench.coordinator.runner.ProfileRunner;
+import io.fizeau.bench.coordinator.runfolder.ForkJvm;
+import io.fizeau.bench.coordinator.source.ForkProfiler;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.RecoveryAction;
@@ -24,7 +24,7 @@ import java.util.Properties;
 import java.util.function.ToLongFunction;
 
 /** Runs the profiled forks of a {@link JarPlan}. Used by one thread. */
-public final class JarProfiler implements ProfileRunner.ForkProfiler {
+final class JarProfiler implements ForkProfiler {
 
     private final JarPlan plan;
     private final JarLauncher launcher;
@@ -32,7 +32,7 @@ public final class JarProfiler implements ProfileRunner.ForkProfiler {
     private final Map<String, ExternalProfiler> profilersByJava = new HashMap<>();
 
     /** Creates a profiler whose forks the launcher starts. */
-    public JarProfiler(final JarPlan plan, final JarLauncher launcher, final AgentWorkspace workspace) {
+    JarProfiler(final JarPlan plan, final JarLauncher launcher, final AgentWorkspace workspace) {
         this.plan = plan;
         this.launcher = launcher;
         this.workspace = workspace;

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.common.settings.LibrarySwap;
-import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,19 +15,19 @@ import org.openjdk.jmh.util.Utils;
  * @param libraries the jars that precede it on the class path, and so replace its libraries.
  * @param commit the commit from which Fizeau built the jar; empty if it did not.
  */
-public record JarVariant(PlannedVariant definition, Path jar, List<Path> libraries, String commit) {
+record JarVariant(PlannedVariant definition, Path jar, List<Path> libraries, String commit) {
     /** Copies the list. */
-    public JarVariant {
+    JarVariant {
         libraries = List.copyOf(libraries);
     }
 
     /** Returns the variant's name. */
-    public String name() {
+    String name() {
         return definition.name();
     }
 
     /** Returns the class path without the agent. */
-    public List<Path> classPath() {
+    List<Path> classPath() {
         final List<Path> classPath = new ArrayList<>(libraries);
         classPath.add(jar);
         return classPath;

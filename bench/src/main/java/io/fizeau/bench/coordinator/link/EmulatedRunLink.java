@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.link;
 
-import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.Arrivals;

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.plain;
 
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;

@@ -1,17 +1,36 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
+
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.LinkUse;
+import io.fizeau.bench.suite.RowRequest;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SizeClass;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.aeron.AeronProperties;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,22 +45,22 @@ import java.util.stream.Stream;
  * must apply to all suites for which it is given. A workload option must apply to at least one of them. All methods
  * throw {@link ExperimentException}.
  */
-record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks) {
+record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) {
     private static final String PROCESS = "process";
 
     /** Checks the options against each other and against the suites' declarations. */
     void checkSupport() {
-        final String server = experiment.server().text();
+        final String server = request.server().text();
         final boolean hasServerOption = !server.equals(PROCESS);
         final String hostOptions = "--hosts or --slurm";
         rejectIf(
-                experiment.usesHosts() && hasServerOption,
+                request.usesHosts() && hasServerOption,
                 "server",
                 "--server " + server + " cannot be combined with " + hostOptions
                         + ": the server is a process on the second host");
         rejectIf(
-                experiment.server().isExternal()
-                        && experiment.variants().stream()
+                request.server().isExternal()
+                        && request.variants().stream()
                                 .anyMatch(variant -> !variant.java().isEmpty()
                                         || !variant.jvmArgs().isEmpty()),
                 "server",
@@ -50,13 +69,13 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
         for (final SelectedBenchmark benchmark : benchmarks) {
             final String suite = "suite " + benchmark.suiteName();
             final boolean hasServer = benchmark.has(Params.SERVER);
-            final boolean isImpaired = !experiment.impairments(benchmark).isEmpty();
+            final boolean isImpaired = !request.impairments(benchmark).isEmpty();
             final Optional<SuiteSettings> impairmentSelection = benchmark.impairmentSelection();
             final String impairKey = impairmentSelection
                     .map(selection -> selection.key("impair"))
                     .orElse("preset");
             rejectIf(
-                    experiment.usesHosts() && isImpaired,
+                    request.usesHosts() && isImpaired,
                     impairKey,
                     "--impair cannot be combined with " + hostOptions + ": links are emulated on one host only");
             rejectIf(
@@ -77,23 +96,23 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                     "--server " + server + " cannot be combined with an emulated link (" + suite
                             + "): the server must be a process behind the link");
             rejectIf(
-                    experiment.usesHosts() && !hasServer && benchmark.suite().topology() == Topology.CLIENT_SERVER,
+                    request.usesHosts() && !hasServer && benchmark.suite().topology() == Topology.CLIENT_SERVER,
                     "hosts",
                     suite + " cannot be combined with " + hostOptions + ": it runs on one host");
             rejectIf(
-                    experiment.usesHosts()
+                    request.usesHosts()
                             && !hasServer
                             && benchmark.selection("serverCpu").isPresent(),
                     "jmh",
                     "-p serverCpu cannot be combined with " + hostOptions + " in " + suite
                             + ": its remote servers are not pinned");
             rejectIf(
-                    experiment.usesHosts() && benchmark.linkUse().isControlled(),
+                    request.usesHosts() && benchmark.linkUse().isControlled(),
                     "hosts",
                     suite + " cannot be combined with " + hostOptions + ": it needs an emulated link");
             rejectIf(benchmark.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
         }
-        for (final SuiteSettings selection : experiment.selections()) {
+        for (final SuiteSettings selection : request.selections()) {
             rejectIf(
                     benchmarks.stream().noneMatch(benchmark -> selection.appliesTo(benchmark.benchmark())),
                     SuiteSettings.PER_SUITE + '.' + selection.suite(),
@@ -122,7 +141,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                 .limit(3)
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining("; "));
-        for (final PlannedVariant variant : experiment.variants()) {
+        for (final PlannedVariant variant : request.variants()) {
             for (final String name : benchmarks.stream()
                     .map(SelectedBenchmark::suiteName)
                     .distinct()
@@ -136,7 +155,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                                 row.variant().equals(variant.name()) && benchmarkNames.contains(row.benchmark()));
 
                 rejectIf(
-                        !isPlanned && (!experiment.suites().isEmpty() || !hasClientOnly),
+                        !isPlanned && (!request.suites().isEmpty() || !hasClientOnly),
                         "suites",
                         "suite " + name + " has nothing to measure"
                                 + (variant.isNamed() ? " for variant " + variant.name() : "") + ": "
@@ -158,9 +177,9 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
         final List<String> subjects =
                 rows.stream().map(PlannedRow::name).distinct().toList();
         rejectIf(
-                experiment.server().isExternal() && subjects.size() > 1,
+                request.server().isExternal() && subjects.size() > 1,
                 "server",
-                "--server " + experiment.server().text()
+                "--server " + request.server().text()
                         + " serves one transport with one build and JVM, but the run has " + subjects.size() + ": "
                         + String.join(", ", subjects.subList(0, Math.min(3, subjects.size())))
                         + "; select one with --transports");
@@ -194,7 +213,7 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     void checkScenarios(final List<PlannedRow> rows) {
         for (final SelectedBenchmark benchmark : benchmarks) {
             final Map<String, Set<String>> layersByVariant = new LinkedHashMap<>();
-            for (final PlannedVariant variant : experiment.variants()) {
+            for (final PlannedVariant variant : request.variants()) {
                 final int specLength = canonicalSpec(variant.transport()).length();
                 rows.stream()
                         .filter(row -> specLength > 0
@@ -217,15 +236,14 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     void checkServer(final PlannedRow row, final ConfiguredTransport transport) {
         final String name = transport.transport().name();
         rejectIf(
-                experiment.server().isExternal() && ManagedProcess.isConfigured(transport.settings()),
+                request.server().isExternal() && ManagedProcess.isConfigured(transport.settings()),
                 "server",
-                "--server " + experiment.server().text()
+                "--server " + request.server().text()
                         + " cannot be combined with the options of the managed process of " + name
                         + ": a run cannot configure a server that it did not start");
         if (transport.isClientOnly()) {
             final String reason = " cannot be combined with " + name + ", which is client-only: its server ";
-            rejectIf(
-                    experiment.server().text().equals("thread"), "server", "--server thread" + reason + "is a process");
+            rejectIf(request.server().text().equals("thread"), "server", "--server thread" + reason + "is a process");
             rejectIf(
                     !row.params().getOrDefault("service", "none").equals("none"),
                     "jmh",
@@ -240,6 +258,61 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
                 }
             }
         }
+    }
+
+    /** Lets a row's suite check its parameters. */
+    void checkParams(final PlannedRow row, final Transports registry) {
+        final Map<String, String> params = new HashMap<>(row.params());
+        if (request.isRemote()) {
+            // The client's host checks the CPUs.
+            params.keySet().removeAll(Set.of("clientCpu", "serverCpu"));
+        }
+        ExperimentException.check(
+                ExperimentYaml.JMH,
+                () -> Suites.forPlanning(row.benchmark())
+                        .validate(new RowRequest(params, registry, request.isRemote(), request.usesHosts())));
+    }
+
+    /** Rejects a row that {@code --flamegraph} cannot profile. */
+    void checkProfiling(final PlannedRow row, final JmhArguments jmh) {
+        final Suite suite = Suites.forPlanning(row.benchmark());
+        FLAMEGRAPH.rejectIf(
+                request.server().isExternal(),
+                "cannot profile a server that this run does not start: use --hosts instead of --server");
+        ExperimentValidation.checkFlameGraph(jmh.options());
+        FLAMEGRAPH.rejectIf(
+                !suite.countsMessageCosts(),
+                "does not apply to suite " + suite.label()
+                        + ", whose result does not depend on CPU time: select others with --suites");
+        final String subject = Suites.of(row.benchmark()).isPresent() ? "suite " + suite.label() : row.benchmark();
+        FLAMEGRAPH.rejectIf(
+                !row.params().containsKey(Params.SERVER) || suite.linkUse() == LinkUse.REPLACED,
+                "needs one client and one server, so it does not apply to " + subject
+                        + ": select others with --suites");
+    }
+
+    /** Returns the metrics of the rows. Each suite must have one of the selected ones, or the gate would not cover it. */
+    Set<String> comparableMetrics(final List<PlannedRow> rows, final List<String> selectedIds) {
+        final List<SizeClass> sizeClasses = benchmarks.stream()
+                .flatMap(benchmark -> benchmark.workload().sizes().stream())
+                .flatMap(sizes -> sizes.bounds().reportedClasses().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        final Set<String> allIds = new LinkedHashSet<>();
+        for (final String benchmark :
+                rows.stream().map(PlannedRow::benchmark).distinct().toList()) {
+            final SuiteDescriptor suite = Suites.forPlanning(benchmark).descriptor();
+            final List<String> ids = new ArrayList<>(suite.comparableMetrics());
+            if (ids.contains(Metrics.P99.id())) {
+                sizeClasses.forEach(sizeClass -> ids.addAll(sizeClass.comparableMetrics()));
+            }
+            METRIC.rejectIf(
+                    !selectedIds.isEmpty() && Collections.disjoint(ids, selectedIds),
+                    "selects nothing of suite " + suite.label() + ", whose metrics are " + String.join(", ", ids));
+            allIds.addAll(ids);
+        }
+        return allIds;
     }
 
     /** Rejects a system property that a variant's transport overrides. */
@@ -261,13 +334,13 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
      * none.
      */
     String baseline(final List<PlannedRow> rows) {
-        final String requestedBaseline = experiment.baseline();
+        final String requestedBaseline = request.baseline();
         if (requestedBaseline.isEmpty()) {
             return "";
         }
         final Set<String> measuredValues = new LinkedHashSet<>();
         for (final SelectedBenchmark benchmark : benchmarks) {
-            final String param = experiment.hasVariants()
+            final String param = request.hasVariants()
                     ? Params.VARIANT
                     : benchmark.suite().descriptor().comparedParameter();
             final List<String> values = rows.stream()
@@ -310,11 +383,11 @@ record PlanValidation(Experiment experiment, List<SelectedBenchmark> benchmarks)
     /** Returns the parameters that the user set, except where more specific settings override them in all suites. */
     private List<SelectedParam> selectedParams() {
         final List<SelectedParam> params = new ArrayList<>();
-        final PlannedVariant variant = experiment.variants().get(0);
+        final PlannedVariant variant = request.variants().get(0);
         if (!variant.transport().isEmpty()) {
             params.add(new SelectedParam(Params.TRANSPORT, List.of(), variant.key("transport"), benchmarks));
         }
-        for (final SuiteSettings selection : experiment.selections()) {
+        for (final SuiteSettings selection : request.selections()) {
             selection.params().forEach((name, values) -> {
                 final List<SelectedBenchmark> targets = benchmarks.stream()
                         .filter(benchmark -> benchmark.selection(name).equals(Optional.of(selection)))

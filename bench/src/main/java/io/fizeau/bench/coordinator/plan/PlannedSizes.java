@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.common.workload.SizeBounds;
 import io.fizeau.bench.common.workload.SizeDistribution;
 import io.fizeau.bench.common.workload.TraceFile;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.fork.load.Arrivals;
 import java.time.Duration;
 

@@ -1,7 +1,22 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
+
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.SizeDistribution;
+import io.fizeau.bench.common.workload.TraceFile;
+import io.fizeau.bench.common.workload.TraceParser;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.fork.load.Arrivals;
+import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,18 +27,75 @@ import java.util.Optional;
  * @param sizes the size distributions or the trace; each is a separate scenario.
  * @param samples the payload of all scenarios; empty for incompressible bytes.
  */
-public record PlannedWorkload(List<PlannedSizes> sizes, Optional<SamplePayload> samples) {
+public record PlannedWorkload(List<PlannedSizes> sizes, Optional<TraceFile> trace, Optional<SamplePayload> samples) {
     /** The workload of an experiment with only plain message sizes. */
-    public static final PlannedWorkload NONE = new PlannedWorkload(List.of(), Optional.empty());
+    public static final PlannedWorkload NONE = new PlannedWorkload(List.of(), Optional.empty(), Optional.empty());
+
+    private static final MathContext RATE_PRECISION = new MathContext(6);
 
     /** Copies the list. */
     public PlannedWorkload {
         sizes = List.copyOf(sizes);
     }
 
+    /** Reads the trace and the samples of an experiment, or throws an {@link ExperimentException}. A long trace takes seconds. */
+    public static PlannedWorkload read(final Experiment experiment) {
+        final Optional<TraceFile> trace = experiment.isDefault(REPLAY)
+                ? Optional.empty()
+                : Optional.of(ExperimentException.attributeTo(REPLAY.name(), () -> readTrace(experiment)));
+        final List<Path> files = experiment.get(PAYLOAD).stream().map(Path::of).toList();
+        final Optional<SamplePayload> samples = files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ExperimentException.attributeTo(PAYLOAD.name(), () -> SamplePayload.read(files)));
+        return new PlannedWorkload(trace.map(PlannedSizes::of).stream().toList(), trace, samples);
+    }
+
+    private static TraceFile readTrace(final Experiment experiment) {
+        final Path file = Path.of(experiment.get(REPLAY));
+        final TraceFile recorded = TraceParser.parse(file, 0, OutputStream.nullOutputStream());
+        if (!experiment.get(SPREAD)) {
+            return recorded;
+        }
+        SPREAD.rejectIf(
+                recorded.statistics().simultaneousFraction() == 0,
+                "has no effect: all rows of " + file + " have different times");
+        return TraceParser.parse(file, recorded.statistics().resolutionNs(), OutputStream.nullOutputStream());
+    }
+
+    /** Returns the offered rates: the selected ones, or else the trace's mean rate at each speed. */
+    List<String> rates(final List<String> selectedRates, final List<String> speeds) {
+        SPEED.rejectIf(
+                !selectedRates.isEmpty() && !speeds.isEmpty(),
+                "cannot be combined with --rates or a sweep, which scale the trace to a mean rate");
+        if (trace.isEmpty() || !selectedRates.isEmpty()) {
+            return selectedRates;
+        }
+        return speeds.isEmpty()
+                ? List.of(rateAt("1"))
+                : speeds.stream().map(this::rateAt).toList();
+    }
+
+    private String rateAt(final String speed) {
+        if (!speed.matches("\\d{1,9}(\\.\\d{1,9})?")) {
+            throw new ExperimentException(SPEED.name(), "--speed " + speed + " is not a factor, such as 0.5 or 10");
+        }
+        final double rate =
+                Double.parseDouble(speed) * trace.orElseThrow().statistics().ratePerSecond();
+        final String text = BigDecimal.valueOf(rate)
+                .round(RATE_PRECISION)
+                .stripTrailingZeros()
+                .toPlainString();
+        if (rate < Arrivals.MIN_RATE_PER_SECOND || rate > Arrivals.MAX_RATE_PER_SECOND) {
+            throw new ExperimentException(
+                    SPEED.name(),
+                    "--speed " + speed + " gives " + text + " msg/s, but the rate must be from 0.001 to 10^9");
+        }
+        return text;
+    }
+
     /** Returns whether a trace is replayed. */
     public boolean hasTrace() {
-        return sizes.stream().anyMatch(PlannedSizes::isTrace);
+        return trace.isPresent();
     }
 
     /** Returns a copy with those values of {@code --sizes} that are distributions, unless a trace sets the sizes. */
@@ -37,6 +109,7 @@ public record PlannedWorkload(List<PlannedSizes> sizes, Optional<SamplePayload> 
                                         distribution.singleSizeBytes().isEmpty())
                                 .map(PlannedSizes::of)
                                 .toList(),
+                        trace,
                         samples);
     }
 

@@ -3,6 +3,10 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.common.host.OpenFiles;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.suite.Suite;
@@ -41,7 +45,7 @@ import java.util.stream.Stream;
  * @param skipped the map to which the factory adds a transport's spec and the reason whenever it skips rows of that
  *     transport.
  */
-record RowFactory(Experiment experiment, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
+record RowFactory(SuiteRequest request, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
     /** Linux's default minimum retransmission timeout, which a scenario's label omits. */
     private static final String LINUX_RTO_MIN = "200ms";
 
@@ -75,7 +79,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     /** Resolves a spec. That of a client-only transport gets the address of {@code --server}, where the TCK must test it. */
     private ConfiguredTransport resolve(final String spec) {
         final ConfiguredTransport transport = registry.resolve(spec);
-        final ServerLocation server = experiment.server();
+        final ServerLocation server = request.server();
         if (transport.isClientOnly()) {
             if (transport.settings().isExplicit(SimpleTransportAdapter.ADDRESS)) {
                 throw TransportException.badRequest(spec + ": name a running server with --server instead of address");
@@ -149,7 +153,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     private Map<PlannedRow, ConfiguredTransport> rowsWithBaseline(
             final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
         final Map<PlannedRow, ConfiguredTransport> transportRows = rows(benchmark, transport);
-        if (transportRows.isEmpty() || !benchmark.measuresOverhead() || experiment.hasVariants()) {
+        if (transportRows.isEmpty() || !benchmark.measuresOverhead() || request.hasVariants()) {
             return transportRows;
         }
         final Optional<ConfiguredTransport> baseline = registry.baselineOf(transport);
@@ -220,8 +224,8 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
 
     private boolean isMeasurable(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
         final Guarantees guarantees = transport.guarantees();
-        final boolean needsNetwork = experiment.usesHosts()
-                || !experiment.impairments(benchmark).isEmpty()
+        final boolean needsNetwork = request.usesHosts()
+                || !request.impairments(benchmark).isEmpty()
                 || benchmark.linkUse().isRequired();
         if (!guarantees.has(Guarantee.KEEPS_BOUNDARIES)) {
             return skip(transport, "it does not preserve message boundaries; it can only be checked and served");
@@ -233,13 +237,13 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
                             + String.join(" or ", Suites.labels(suite -> suite.topology() == Topology.CLUSTER))
                             + ", not " + benchmark.suiteName());
         }
-        if (!experiment.isRemote() && !transport.availability().isAvailable()) {
+        if (!request.isRemote() && !transport.availability().isAvailable()) {
             return skip(transport, transport.availability().reason());
         }
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
             return skip(transport, "its messages never cross a network");
         }
-        if (transport.isClientOnly() && !benchmark.suite().needsOnlyEcho()) {
+        if (!benchmark.suite().needsOnlyEcho() && transport.isClientOnly()) {
             return skip(
                     transport,
                     "it is client-only, which suits only " + String.join(", ", Suites.labels(Suite::needsOnlyEcho)));
@@ -281,14 +285,14 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         final Optional<SamplePayload> samples = benchmark.workload().samples();
         final List<String> values = benchmark.values(param);
         return switch (param) {
-            case Params.SERVER -> List.of(experiment.server().text());
+            case Params.SERVER -> List.of(request.server().text());
             case Params.PAYLOAD -> samples.map(payload -> List.of(payload.id())).orElse(values);
             case Params.DATA -> samples.isPresent() ? List.of("samples") : values;
             case Params.MESSAGE_BYTES ->
                 benchmark.settings().sizes().isEmpty() ? values : PlannedWorkload.singleSizes(values);
             // The values are compared with none. Variants are compared with each other instead.
             default ->
-                benchmark.measuresEffectOf(param) && !experiment.hasVariants()
+                benchmark.measuresEffectOf(param) && !request.hasVariants()
                         ? Stream.concat(Stream.of(SuiteDescriptor.NONE), values.stream())
                                 .distinct()
                                 .toList()
@@ -299,18 +303,20 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
     /** Returns the values of a parameter that a transport can be measured with on this host. */
     private List<String> values(
             final SelectedBenchmark benchmark, final ConfiguredTransport transport, final String param) {
-        final int maxBytes = transport.guarantees().maxMessageBytes();
+
         final List<String> values = values(benchmark, param);
         return switch (param) {
             case Params.TRANSPORT -> List.of(transport.spec().text());
-            case Params.MESSAGE_BYTES ->
-                values.stream()
+            case Params.MESSAGE_BYTES -> {
+                final int maxBytes = transport.guarantees().maxMessageBytes();
+                yield values.stream()
                         .filter(size -> Integer.parseInt(size) <= maxBytes
                                 || skip(transport, size + " B exceeds its max message size of " + maxBytes + " B"))
                         .toList();
+            }
             // A count that the user selected is rejected later, instead of being skipped.
             case Params.CONNECTIONS ->
-                experiment.isRemote() || benchmark.selection(param).isPresent()
+                request.isRemote() || benchmark.selection(param).isPresent()
                         ? values
                         : values.stream()
                                 .filter(count -> canOpen(count, transport))
@@ -324,7 +330,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
             throw new ExperimentException("preset", "connections=" + connectionCount + " is not a whole number");
         }
         return OpenFiles.limitError(
-                        Long.parseLong(connectionCount), experiment.server().localEndpointsPerConnection())
+                        Long.parseLong(connectionCount), request.server().localEndpointsPerConnection())
                 .map(reason -> skip(transport, reason))
                 .orElse(true);
     }
@@ -334,9 +340,9 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
      * over an impaired link.
      */
     private List<Map<String, String>> linkParams(final SelectedBenchmark benchmark, final boolean isTcp) {
-        final List<String> impairments = experiment.impairments(benchmark).isEmpty()
+        final List<String> impairments = request.impairments(benchmark).isEmpty()
                 ? benchmark.defaults(Params.IMPAIR)
-                : experiment.impairments(benchmark);
+                : request.impairments(benchmark);
         final List<Map<String, String>> linkParams = new ArrayList<>();
         for (final String impairment : impairments) {
             final boolean hasTcpSettings =
@@ -363,7 +369,7 @@ record RowFactory(Experiment experiment, PlannedVariant variant, Transports regi
         // A row names only the workload parameters that are in use.
         params.remove(Params.WORKLOAD, Workload.NO_SIZES);
         params.remove(Params.PAYLOAD, Workload.RANDOM_PAYLOAD);
-        if (experiment.workload().hasTrace()) {
+        if (request.workload().hasTrace()) {
             params.keySet().removeAll(List.of(Params.ARRIVALS, Params.SEED));
         }
         final StringBuilder label = new StringBuilder(benchmark.methodName());

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Topology;

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -39,22 +41,25 @@ public record SlicePlan(
      * @param registries returns the transports of a row's variant.
      */
     static SlicePlan of(
-            final Experiment experiment, final RunPlan plan, final Function<PlannedRow, Transports> registries) {
-        if (!experiment.isSliced()) {
+            final SuiteRequest request,
+            final List<List<PlannedRow>> scenarios,
+            final Function<PlannedRow, JmhArguments> jmh,
+            final Function<PlannedRow, Transports> registries) {
+        if (!request.isSliced()) {
             return NONE;
         }
         final Map<PlannedRow, Slicing> slicedRows = new HashMap<>();
         final Map<PlannedRow, String> exclusionReasons = new HashMap<>();
         final Map<String, List<String>> suitesByStatus = new LinkedHashMap<>();
-        for (final List<PlannedRow> rows : plan.scenarios()) {
+        for (final List<PlannedRow> rows : scenarios) {
             final Optional<String> exclusionReason = Slicing.exclusionReason(
-                            experiment, rows.get(0), plan.jmh(rows.get(0)))
+                            request, rows.get(0), jmh.apply(rows.get(0)))
                     .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))
                         .ifPresentOrElse(
                                 reason -> exclusionReasons.put(row, reason),
-                                () -> slicedRows.put(row, Slicing.of(row, plan.jmh(row)))));
+                                () -> slicedRows.put(row, Slicing.of(row, jmh.apply(row)))));
             }
             suitesByStatus
                     .computeIfAbsent(

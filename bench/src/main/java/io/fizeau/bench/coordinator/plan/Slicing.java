@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.Suite;
@@ -66,7 +68,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     }
 
     /** Returns why a row of an experiment cannot be sliced; empty if it can. */
-    static Optional<String> exclusionReason(final Experiment experiment, final PlannedRow row, final JmhArguments jmh) {
+    static Optional<String> exclusionReason(final SuiteRequest request, final PlannedRow row, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final String reason;
         if (suite.linkUse().isRequired() || row.params().containsKey(Params.IMPAIR)) {
@@ -75,12 +77,12 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
             reason = "a plain JMH benchmark";
         } else if (!suite.isSliceable()) {
             reason = "the suite needs continuous operation";
-        } else if (experiment.usesHosts() || experiment.server().isExternal()) {
+        } else if (request.usesHosts() || request.server().isExternal()) {
             reason = "remote server";
         } else if (!jmh.options().getProfilers().isEmpty()
                 || jmh.options().shouldDoGC().orElse(false)) {
             reason = "-prof and -gc act on every iteration";
-        } else if (experiment.workload().hasTrace()) {
+        } else if (request.workload().hasTrace()) {
             reason = "slices would cut the bursts of the trace";
         } else if (TransportRows.connections(row) > 1) {
             reason = "several connections";

@@ -1,10 +1,17 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.process.ManagedProcess;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Creates and interprets the rows of Fizeau's own suites. Stateless. */
 public final class TransportRows {
@@ -47,5 +54,26 @@ public final class TransportRows {
     /** Returns whether the row measures a consensus protocol on a cluster. */
     public static boolean isCluster(final PlannedRow row) {
         return Suites.forPlanning(row.benchmark()).topology() == Topology.CLUSTER;
+    }
+
+    /** Returns the groups of rows that are compared with each other. */
+    static List<List<PlannedRow>> scenarios(final List<PlannedRow> rows, final List<PlannedVariant> variants) {
+        return List.copyOf(rows.stream()
+                .collect(Collectors.groupingBy(
+                        row -> scenarioKey(row, variants), LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    private static Object scenarioKey(final PlannedRow row, final List<PlannedVariant> variants) {
+        final Map<String, String> sharedParams = new HashMap<>(row.params());
+        sharedParams.remove(Params.VARIANT);
+        if (!variants.get(0).isNamed()) {
+            final SuiteDescriptor suite = Suites.forPlanning(row.benchmark()).descriptor();
+            sharedParams.remove(suite.comparedParameter());
+            suite.effectParameters().forEach(sharedParams::remove);
+        } else if (!variants.get(0).transport().isEmpty()) {
+            sharedParams.remove(Params.TRANSPORT);
+        }
+        return List.of(row.benchmark(), sharedParams, row.rounds());
     }
 }

@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.common.workload.SamplePayload;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -11,7 +13,7 @@ import io.fizeau.transports.layer.BatchLayer;
 import java.util.List;
 
 /** Rejects a workload that a suite, a server or a transport cannot measure. Throws {@link ExperimentException}. */
-record WorkloadValidation(Experiment experiment) {
+record WorkloadValidation(SuiteRequest request) {
     /** Returns the error for a suite of which no benchmark can send its workload. */
     static ExperimentException unsupported(final List<SelectedBenchmark> benchmarks) {
         final PlannedWorkload workload = benchmarks.get(0).workload();
@@ -46,18 +48,18 @@ record WorkloadValidation(Experiment experiment) {
         if (benchmark.selection(Params.DATA).isPresent()) {
             throw new ExperimentException("payload", "-p data cannot be combined with --payload, which replaces it");
         }
-        if (experiment.server().isExternal()
+        if (request.server().isExternal()
                 && workload.sizes().stream().anyMatch(sizes -> !sizes.bounds().isEcho())) {
             throw new ExperimentException(
                     "payload",
                     "--payload with separate response sizes cannot be combined with --server "
-                            + experiment.server().text() + ", which does not have the samples: use --hosts");
+                            + request.server().text() + ", which does not have the samples: use --hosts");
         }
     }
 
     /** Checks that the samples neither repeat within a row's message or batch, nor are displaced by the header. */
     void checkSamples(final PlannedRow row, final ConfiguredTransport transport, final Transports registry) {
-        final SamplePayload samples = experiment.workload().samples().orElse(null);
+        final SamplePayload samples = request.workload().samples().orElse(null);
         if (samples == null) {
             return;
         }

@@ -1,4 +1,4 @@
-/** Run planning: the rows of a run, their rounds and their execution order. */
+/** Turns an experiment into its rows, rounds and checks. Starts no process. */
 @NullMarked
 package io.fizeau.bench.coordinator.plan;
 

@@ -3,9 +3,6 @@ package io.fizeau.bench.coordinator.progress;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import io.fizeau.results.document.NumberFormats;
-import java.time.Duration;
-import java.util.Locale;
 
 /**
  * Append-only progress output for a sweep. It prints one line for each step (a fork at one offered rate) with the
@@ -15,22 +12,12 @@ public final class SweepProgress implements ProgressListener {
     private static final String CLEAR_LINE = "\r\033[K";
 
     private final Terminal terminal;
-    private Duration remainingTime = Duration.ZERO;
+
     private boolean isDetailShown;
 
     /** Creates the progress output for a terminal. */
     public SweepProgress(final Terminal terminal) {
         this.terminal = terminal;
-    }
-
-    /** Updates the remaining time. It is an estimate, because the number of steps depends on their results. */
-    public void onRemainingTime(final Duration time) {
-        remainingTime = time;
-    }
-
-    /** Prints the verdict of a step, which ends the line that {@link #onForkStart} began. */
-    public void onVerdict(final String verdict) {
-        terminal.out().println(verdict);
     }
 
     @Override
@@ -55,24 +42,18 @@ public final class SweepProgress implements ProgressListener {
 
     @Override
     public void onForkStart(final int index, final int round, final PlannedRow row) {
-        clearDetail();
-        terminal.out()
-                .printf(
-                        Locale.ROOT,
-                        "[%d, about %s left] %s ... ",
-                        index + 1,
-                        NumberFormats.estimate(remainingTime),
-                        row);
+        onDetail(row.toString());
     }
 
     @Override
     public void onFailure(final PlannedRow row, final String reason) {
-        onVerdict("FAILED: " + reason);
+        onMessage(row + " FAILED: " + reason);
     }
 
     @Override
     public void close() {
         clearDetail();
+        terminal.out().println();
     }
 
     private void clearDetail() {

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,5 +131,34 @@ public final class RemoteManifest {
                             + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
                     e);
         }
+    }
+
+    /** Returns the entries of the run manifest for the manifests of the hosts, in the order of {@code --hosts}. */
+    static List<HostEntry> entries(final List<String> manifests) {
+        final List<HostEntry> entries = new ArrayList<>();
+        for (final String manifest : manifests) {
+            entries.add(new HostEntry(
+                    role(entries.size()),
+                    valueAt(manifest, "/name"),
+                    valueAt(manifest, "/address"),
+                    description(manifest)));
+        }
+        return entries;
+    }
+
+    /** Returns the role of a host, given its position in {@code --hosts}. */
+    public static String role(final int index) {
+        return switch (index) {
+            case 0 -> "client";
+            case 1 -> "server";
+            default -> "server" + index;
+        };
+    }
+
+    /** Returns a host's NIC, CPU and JDK. */
+    public static String description(final String manifest) {
+        return valueAt(manifest, "/network").split(";", 2)[0] + ", "
+                + valueAt(manifest, "/host/cpuModel") + ", JDK "
+                + valueAt(manifest, "/jvm/javaVersion");
     }
 }

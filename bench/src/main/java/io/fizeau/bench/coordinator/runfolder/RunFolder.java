@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 
@@ -46,7 +46,6 @@ public final class RunFolder {
 
     private static final String RESERVE_FILE = "reserve.tmp";
 
-    private static final Pattern LABEL_PATTERN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -59,20 +58,6 @@ public final class RunFolder {
     private RunFolder(final Path path, final Redaction redaction) {
         this.path = path;
         this.redaction = redaction;
-    }
-
-    /**
-     * Validates and returns a label, which becomes part of a directory name.
-     *
-     * @throws TransportException if the label is invalid.
-     */
-    public static String validateLabel(final String label) {
-        if (!LABEL_PATTERN.matcher(label).matches()) {
-            throw TransportException.badRequest("--label '" + label
-                    + "' is not allowed: use up to 64 letters, digits, dots, dashes and underscores,"
-                    + " starting with a letter or digit");
-        }
-        return label;
     }
 
     /** Returns the directory name of a run. */
@@ -115,7 +100,7 @@ public final class RunFolder {
      * Creates an empty run folder without redaction.
      *
      * @param runsDirectory the parent directory; created if it is missing.
-     * @param label a label that passed {@link #validateLabel}.
+     * @param label a label that passed {@link OptionValues#validateLabel}.
      * @throws TransportException if {@link #checkWritable} fails.
      */
     public static RunFolder create(final Path runsDirectory, final Instant startedAt, final String label) {
@@ -126,7 +111,7 @@ public final class RunFolder {
      * Creates an empty run folder.
      *
      * @param runsDirectory the parent directory; created if it is missing.
-     * @param label a label that passed {@link #validateLabel}.
+     * @param label a label that passed {@link OptionValues#validateLabel}.
      * @param redaction the redaction to apply to all its files.
      * @throws TransportException if {@link #checkWritable} fails.
      */

@@ -1,12 +1,17 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.WrittenReport;
+import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.run.ResultsException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
-/** Writes the HTML report at the end of a run. */
+/** Prints the results and writes the HTML report at the end of a run. */
 public final class RunReports {
     private RunReports() {}
 
@@ -22,5 +27,28 @@ public final class RunReports {
         } catch (final ResultsException e) {
             out.println("No report: " + ControlCharacters.escape(String.valueOf(e.getMessage())));
         }
+    }
+
+    /** Prints the results, writes the report, and returns the exit status. */
+    public static int report(final PrintStream out, final Path folder, final RunOutcome outcome) {
+        Optional<RunResults> results = Optional.empty();
+        try {
+            final RunResults runResults = RunResults.read(folder);
+            out.print(runResults.summaryText());
+            results = Optional.of(runResults);
+        } catch (final ResultsException e) {
+            out.println(e.getMessage());
+        }
+        if (results.isEmpty() || !outcome.isComplete()) {
+            out.println(outcome.notice() + "Run folder: " + folder);
+        }
+        if (Files.isDirectory(folder.resolve(RunFolder.CAPTURE_DIRECTORY))) {
+            out.println("Packet captures: " + folder.resolve(RunFolder.CAPTURE_DIRECTORY));
+        }
+        if (!outcome.isComplete()) {
+            return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.IO_ERROR;
+        }
+        results.ifPresent(runResults -> write(runResults, out));
+        return results.map(runResults -> runResults.exitStatus(out::println)).orElse(ExitStatus.FAILED);
     }
 }

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.core.registry.TransportSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -26,5 +28,28 @@ public record VariantEntry(
     public VariantEntry withJvms(final Map<String, String> clientJvm, final Map<String, String> serverJvm) {
         return new VariantEntry(
                 name, transport, against, plugins, java, jvmArgs, codeHash, build, clientJvm, serverJvm, transports);
+    }
+
+    /** Returns the entry of a variant whose forks have not run yet. */
+    public static VariantEntry of(
+            final PlannedVariant variant,
+            final String codeHash,
+            final BuildInfo build,
+            final List<MeasuredTransportEntry> transports) {
+        final String spec = variant.transport().isEmpty()
+                ? ""
+                : TransportSpec.parse(variant.transport()).text();
+        return new VariantEntry(
+                variant.name(),
+                spec,
+                variant.build(),
+                variant.plugins(),
+                variant.java(),
+                variant.jvmArgs(),
+                codeHash,
+                build,
+                Map.of(),
+                Map.of(),
+                transports);
     }
 }

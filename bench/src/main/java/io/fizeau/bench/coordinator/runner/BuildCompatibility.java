@@ -2,8 +2,9 @@ package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.source.ExternalBuild;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;

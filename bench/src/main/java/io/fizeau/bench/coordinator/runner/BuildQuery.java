@@ -3,6 +3,8 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.source.ExternalBuild;
+import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.file.ScratchDirectory;

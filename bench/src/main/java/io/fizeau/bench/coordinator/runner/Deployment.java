@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
@@ -29,21 +29,20 @@ import java.util.stream.Stream;
  * @param transportMetadata the metadata that the variant's build reports for each transport, by spec; see
  *     {@link BuildQueryMain}.
  */
-public record Deployment(
-        PlannedVariant variant,
-        BuildInfo build,
-        ForkLaunch launch,
-        Map<String, Map<String, Object>> transportMetadata) {
+record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<String, Object>> transportMetadata) {
+
     private static final long TCK_TIMEOUT_S = 600;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns the deployment of a variant that uses this build. */
-    public static Deployment ofThisBuild(
-            final PlannedVariant variant, final List<PlannedRow> rows, final BuildInfo build, final ForkLaunch launch) {
-        final Transports registry = registry(launch);
+    static Deployment ofThisBuild(
+            final PlannedVariant variant,
+            final List<PlannedRow> rows,
+            final Transports registry,
+            final ForkLaunch launch) {
         final Map<String, Map<String, Object>> transportMetadata = new LinkedHashMap<>();
         specs(rows).forEach(spec -> transportMetadata.put(spec, BuildQueryMain.transport(registry.resolve(spec))));
-        return new Deployment(variant, build, launch, transportMetadata);
+        return new Deployment(variant, launch, transportMetadata);
     }
 
     /**
@@ -51,14 +50,10 @@ public record Deployment(
      *
      * @throws TransportException if that build cannot measure one of the rows.
      */
-    public static Deployment ofOtherBuild(
-            final PlannedVariant variant, final List<PlannedRow> rows, final BuildInfo build, final ForkLaunch launch) {
+    static Deployment ofOtherBuild(final PlannedVariant variant, final List<PlannedRow> rows, final ForkLaunch launch) {
         BuildCompatibility.checkBenchmarks(variant.build(), launch.benchmarks(), rows);
         return new Deployment(
-                variant,
-                build,
-                launch,
-                BuildCompatibility.checkTransports(query(variant.build(), launch), specs(rows)));
+                variant, launch, BuildCompatibility.checkTransports(query(variant.build(), launch), specs(rows)));
     }
 
     /**
@@ -69,7 +64,8 @@ public record Deployment(
      * @param skipTck true to use only cached results.
      * @param pluginNames the transports and layers that the plug-ins of the user provide.
      */
-    public List<MeasuredTransportEntry> transportEntries(
+    List<MeasuredTransportEntry> transportEntries(
+            final BuildInfo build,
             final Path cacheDirectory,
             final boolean skipTck,
             final Set<String> pluginNames,

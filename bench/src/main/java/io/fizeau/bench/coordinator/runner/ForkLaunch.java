@@ -1,11 +1,9 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.coordinator.source.CodeHash;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
@@ -97,19 +95,6 @@ public record ForkLaunch(
                 benchmarks,
                 workloadArgs,
                 newSwap);
-    }
-
-    /**
-     * Returns a launch configuration that combines this process's build and plug-ins with a variant's JDK and JVM
-     * options.
-     */
-    public static ForkLaunch ofThisProcess(final PlannedVariant variant) {
-        return new ForkLaunch(
-                variant.java(),
-                variant.jvmArgs(),
-                BenchProperties.read().classPath(),
-                PluginLoader.currentPropertyValue(),
-                BenchmarkEntries.installed());
     }
 
     /** Returns the executable of a benchmark's forks. */

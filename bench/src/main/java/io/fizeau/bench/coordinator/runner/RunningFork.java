@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.coordinator.source.JmhLog;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
@@ -148,7 +149,7 @@ final class RunningFork implements ForkProcess {
 
     /** Returns whether JMH interrupted an iteration at its time limit. */
     boolean hasIterationTimedOut() {
-        return log.isTimedOut;
+        return log.isTimedOut();
     }
 
     /** Terminates the fork's remaining processes, whether running or stopped, and waits for JMH's runner to return. */

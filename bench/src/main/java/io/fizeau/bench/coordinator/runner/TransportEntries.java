@@ -6,29 +6,14 @@ import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Creates the manifest's entries for transports. */
-public final class TransportEntries {
+final class TransportEntries {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private TransportEntries() {}
-
-    /** Returns the entries of transports of this build. */
-    public static List<MeasuredTransportEntry> of(
-            final List<ConfiguredTransport> transports, final Function<ConfiguredTransport, TckEntry> tckResults) {
-        return transports.stream()
-                .map(transport -> of(
-                        Transports.installed(),
-                        transport,
-                        BuildQueryMain.transport(transport),
-                        tckResults.apply(transport),
-                        Set.of()))
-                .toList();
-    }
 
     /**
      * Returns the entry of one transport.

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.common.workload.TraceParser;
+import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.BufferedOutputStream;

@@ -1,4 +1,4 @@
-/** Run execution: launches the forks of each round, from this build or another one, and records their results. */
+/** Fizeau's own suites as a source of rows and launchers: their plug-ins, builds and forks. */
 @NullMarked
 package io.fizeau.bench.coordinator.runner;
 

@@ -1,20 +1,17 @@
 package io.fizeau.bench.coordinator.sweep;
 
 import io.fizeau.bench.common.workload.ReplayTrace;
-import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.plan.TransportRows;
-import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.BracketEntry;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunRecorder;
 import io.fizeau.bench.coordinator.runfolder.SweepEntry;
-import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.ForkRunner;
-import io.fizeau.bench.coordinator.runner.RunLink;
-import io.fizeau.bench.coordinator.runner.RunMetadata;
-import io.fizeau.bench.coordinator.runner.RunRecorder;
+import io.fizeau.bench.coordinator.source.Testbed;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.Suites;
@@ -25,7 +22,6 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,10 +44,8 @@ public final class SweepRunner {
     private static final String VERDICT_NOTE = "sweep";
 
     private final SweepPlan plan;
-    private final RunMetadata metadata;
-    private final RunLink link;
-    private final Map<String, ForkLaunch> launches;
-    private final SweepProgress progress;
+    private final Testbed testbed;
+    private final ProgressListener progress;
     private final GracefulShutdown shutdown;
     private final Map<PlannedRow, RowSweep> rowSweeps = new LinkedHashMap<>();
     private long elapsedNs; // written by step
@@ -60,25 +54,20 @@ public final class SweepRunner {
     /**
      * Creates a sweep.
      *
-     * @param metadata the run metadata for the manifest.
-     * @param link the link that the forks use.
-     * @param launches the launch configuration by variant name.
+     * @param testbed runs the steps; the caller keeps ownership.
      * @param shutdown signals an early stop.
      */
     public SweepRunner(
             final SweepPlan plan,
-            final RunMetadata metadata,
-            final RunLink link,
-            final Map<String, ForkLaunch> launches,
-            final SweepProgress progress,
+            final Testbed testbed,
+            final ProgressListener progress,
             final GracefulShutdown shutdown) {
-        this.link = link;
-        this.launches = launches;
+
         this.plan = plan;
-        this.metadata = metadata;
+        this.testbed = testbed;
         this.progress = progress;
         this.shutdown = shutdown;
-        plan.runPlan().rows().forEach(row -> rowSweeps.put(row, new RowSweep(row, plan, criterion(row))));
+        plan.rows().rows().forEach(row -> rowSweeps.put(row, new RowSweep(row, plan, criterion(row))));
     }
 
     /**
@@ -87,18 +76,13 @@ public final class SweepRunner {
      * @param folder the run folder; its manifest is consistent at all times.
      * @return the outcome; a transport that sustained no rate counts as failed.
      */
-    public RunOutcome run(final RunFolder folder) {
-        final RunRecorder recorder = new RunRecorder(
-                folder, plan.runPlan().schedule(), "", plan.runPlan().skipped(), metadata);
+    public RunOutcome run(final RunFolder folder, final RunRecorder recorder) {
         recorder.onSweep(toManifestEntry());
         int round = 0;
         for (List<PlannedRow> unfinished = unfinishedRows();
                 !unfinished.isEmpty() && !isStopped(recorder);
                 unfinished = unfinishedRows()) {
-            final List<PlannedRow> order =
-                    plan.runPlan().withRows(unfinished, 1).schedule().executionOrder(round).stream()
-                            .flatMap(List::stream)
-                            .toList();
+            final List<PlannedRow> order = plan.executionOrder(unfinished, round);
             for (int position = 0; position < order.size() && !isStopped(recorder); position++) {
                 runStep(folder, recorder, order.get(position), round, position);
             }
@@ -139,15 +123,12 @@ public final class SweepRunner {
         final double rate = rowSweep.nextRate().orElseThrow();
         final Duration duration = rowSweep.durationAt(rate);
         final PlannedRow row = rowSweep.rowAt(rate);
-        progress.onRemainingTime(estimateRemainingTime());
-        progress.onForkStart(recorder.forkCount(), round, row);
-        final JmhArguments jmh = arguments(duration);
+        final String title = "[" + (recorder.forkCount() + 1) + ", about "
+                + NumberFormats.estimate(estimateRemainingTime()) + " left] " + row + " ... ";
+        progress.onDetail(title);
+
         final long startNs = System.nanoTime();
-        final ForkOutcome outcome;
-        try (ForkRunner runner =
-                new ForkRunner(any -> jmh, folder, link, Objects.requireNonNull(launches.get(row.variant())))) {
-            outcome = runner.run(row, recorder.forkCount(), round);
-        }
+        final ForkOutcome outcome = testbed.runStep(folder, row, duration, recorder.forkCount(), round);
         elapsedNs += System.nanoTime() - startNs;
         stepCount++;
         if (shutdown.isRequested() && !outcome.isOk()) {
@@ -167,7 +148,8 @@ public final class SweepRunner {
                 round,
                 position,
                 outcome.withNotes(Map.of(VERDICT_NOTE, verdict, VERDICT_NOTE + "Reason", evaluation.reason())));
-        progress.onVerdict(formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
+        progress.onMessage(
+                title + formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
     }
 
     private static StepEvaluation evaluate(
@@ -205,12 +187,6 @@ public final class SweepRunner {
         return text.toString();
     }
 
-    private JmhArguments arguments(final Duration duration) {
-        final List<String> arguments = new ArrayList<>(plan.jmhArguments());
-        arguments.addAll(List.of("-i", "1", "-r", duration.toMillis() + "ms"));
-        return JmhArguments.parse(arguments);
-    }
-
     private Duration estimateRemainingTime() {
         final int remainingSteps =
                 rowSweeps.values().stream().mapToInt(RowSweep::remainingSteps).sum();
@@ -228,7 +204,7 @@ public final class SweepRunner {
     }
 
     private SustainedRateCriterion criterion(final PlannedRow row) {
-        final ConfiguredTransport transport = plan.runPlan().transports().stream()
+        final ConfiguredTransport transport = plan.rows().transports().stream()
                 .filter(candidate -> candidate.spec().text().equals(TransportRows.transport(row)))
                 .findFirst()
                 .orElseThrow();
@@ -300,7 +276,7 @@ public final class SweepRunner {
                     Math.ceil(1_000 * ReplayTrace.rowCountOf(baseRow.params()).orElse(0) / ratePerSecond);
             return Duration.ofMillis(Math.max(
                     durationForPercentilesAt(ratePerSecond).toMillis(),
-                    Math.min(traceMs, SweepPlan.MAX_STEP_TIME.toMillis())));
+                    Math.min(traceMs, ExperimentKeys.MAX_STEP_TIME.toMillis())));
         }
 
         /** Returns the step duration that gives the percentiles enough tail samples. */
@@ -312,7 +288,7 @@ public final class SweepRunner {
             final double requiredSeconds = requiredMessages() / ratePerSecond;
             // Uses the default duration if even the maximum duration is too short. The maximum response time or a lower
             // percentile may still decide the outcome.
-            return requiredSeconds > SweepPlan.MAX_STEP_TIME.toSeconds()
+            return requiredSeconds > ExperimentKeys.MAX_STEP_TIME.toSeconds()
                             || requiredSeconds * NS_PER_SECOND
                                     <= plan.stepTime().toNanos()
                     ? plan.stepTime()
@@ -341,14 +317,14 @@ public final class SweepRunner {
          * Returns true in that case, and the inconclusive step is then not counted.
          */
         boolean tryExtend(final double ratePerSecond, final Duration duration) {
-            final boolean canExtend = duration.compareTo(SweepPlan.MAX_STEP_TIME) < 0
-                    && requiredMessages() <= ratePerSecond * SweepPlan.MAX_STEP_TIME.toSeconds();
+            final boolean canExtend = duration.compareTo(ExperimentKeys.MAX_STEP_TIME) < 0
+                    && requiredMessages() <= ratePerSecond * ExperimentKeys.MAX_STEP_TIME.toSeconds();
             if (canExtend) {
                 final Duration extendedDuration = duration.multipliedBy(EXTENSION_FACTOR);
                 extendedDurations.put(
                         ratePerSecond,
-                        extendedDuration.compareTo(SweepPlan.MAX_STEP_TIME) > 0
-                                ? SweepPlan.MAX_STEP_TIME
+                        extendedDuration.compareTo(ExperimentKeys.MAX_STEP_TIME) > 0
+                                ? ExperimentKeys.MAX_STEP_TIME
                                 : extendedDuration);
             }
             return canExtend;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command of {@code docs/reference/workloads.md} on a generated capture. */
-@Tag("full")
+@Tag("release")
 class TsharkRecipeIT {
     private static final int SYN = 0x02;
     private static final int ACK = 0x10;

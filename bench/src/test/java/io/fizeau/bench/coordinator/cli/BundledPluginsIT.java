@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.HostRequirements;
+import io.fizeau.bench.coordinator.runner.BundledPlugins;
+import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +85,7 @@ class BundledPluginsIT {
     }
 
     @Test
+    @Tag("ci")
     void shouldMeasureOnTheLibrarysEventLoopThreadsWithoutFurtherOptions() throws IOException, InterruptedException {
         String arguments = "run --skip-tck --rounds 1 --suites roundtrip --sizes 32 --transports netty,grpc?rpc=unary"
                 + " -- -wi 0 -i 1 -r 100ms";

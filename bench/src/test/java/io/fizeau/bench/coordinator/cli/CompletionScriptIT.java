@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Types a command line and a tab into an interactive bash, in which {@code fizeau} prints its arguments. */
-@Tag("full")
+@Tag("ci")
 class CompletionScriptIT {
     @TempDir
     static Path directory;

@@ -1,8 +1,13 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
@@ -23,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
@@ -90,9 +96,10 @@ class DocumentedCommandsTest {
         assertThat(broken).as(page.toString()).isEmpty();
     }
 
-    @Test
-    void shouldParseTheCommandsOfTheCiScript() throws IOException {
-        List<List<String>> commands = commands(Files.readString(ROOT.resolve(".ci/run")));
+    @ParameterizedTest
+    @ValueSource(strings = {".ci/run", ".ci/release"})
+    void shouldParseTheCommandsOfTheCiScripts(String script) throws IOException {
+        List<List<String>> commands = commands(Files.readString(ROOT.resolve(script)));
 
         assertThat(commands).isNotEmpty();
         assertThat(commands.stream().flatMap(command -> errors(command, true))).isEmpty();
@@ -182,13 +189,34 @@ class DocumentedCommandsTest {
                 .values()
                 .forEach(command -> command.getCommandSpec().parser().collectErrors(true));
         Set<Exception> errors = new LinkedHashSet<>();
-        root.parseArgs(arguments.toArray(String[]::new))
-                .asCommandLineList()
-                .forEach(command -> errors.addAll(command.getParseResult().errors()));
+        root.parseArgs(arguments.toArray(String[]::new)).asCommandLineList().forEach(command -> {
+            errors.addAll(command.getParseResult().errors());
+            errors.addAll(valueErrors(command));
+        });
         errors.removeIf(error -> !isComplete && error instanceof MissingParameterException);
         errors.removeIf(error -> error instanceof ParameterException e
                 && e.getValue() != null
                 && PLACEHOLDER.matcher(e.getValue()).matches());
         return errors.stream().map(error -> "fizeau " + String.join(" ", arguments) + ": " + error.getMessage());
+    }
+
+    /** Picocli only collects the values of an experiment's keys. A preset is excluded, because it may name the reader's file. */
+    private static List<Exception> valueErrors(CommandLine command) {
+        List<Exception> errors = new ArrayList<>();
+        for (ExperimentKind kind : List.of(ExperimentKind.SUITES, ExperimentKind.SWEEP)) {
+            for (ExperimentKey<?> key : ExperimentKeys.ofCommand(kind)) {
+                List<String> texts = KeyOptions.texts(command.getCommandSpec(), key);
+                if (kind.command().equals(command.getCommandName())
+                        && !key.equals(PRESET)
+                        && !texts.stream().allMatch(PLACEHOLDER.asMatchPredicate())) {
+                    try {
+                        key.parse(texts);
+                    } catch (ExperimentException e) {
+                        errors.add(e);
+                    }
+                }
+            }
+        }
+        return errors;
     }
 }

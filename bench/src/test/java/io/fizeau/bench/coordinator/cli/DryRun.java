@@ -18,6 +18,11 @@ public record DryRun(int status, String out, String err) {
     public static DryRun of(Path home, List<String> arguments) {
         List<String> command = new ArrayList<>(arguments);
         command.add(1, "--dry-run");
+        return execute(home, command);
+    }
+
+    /** Executes a command that has no such option, and must therefore end before it measures. */
+    public static DryRun execute(Path home, List<String> command) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         PrintStream originalErr = System.err;

@@ -1,17 +1,21 @@
 package io.fizeau.bench.coordinator.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.experiment.YamlFile;
+import io.fizeau.bench.coordinator.plan.Planner;
+import io.fizeau.bench.coordinator.plan.Plans;
+import io.fizeau.bench.coordinator.runner.SuiteSource;
+import io.fizeau.bench.coordinator.source.RunContext;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 class ExperimentFileTest {
     private static final String PER_SUITE = """
@@ -48,11 +53,20 @@ class ExperimentFileTest {
 
     /** Maps an example to the bundled plug-in that it needs. */
     private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.of(
-            "io-uring-or-epoll", "netty",
-            "netty-grpc-or-aeron", "netty",
-            "netty-or-aeron-mtu", "netty",
-            "leader-crash", "aeron-cluster",
-            "partitions", "aeron-cluster");
+            "competing-flow",
+            "netty",
+            "loss-recovery",
+            "netty",
+            "io-uring-or-epoll",
+            "netty",
+            "netty-grpc-or-aeron",
+            "netty",
+            "netty-or-aeron-mtu",
+            "netty",
+            "leader-crash",
+            "aeron-cluster",
+            "partitions",
+            "aeron-cluster");
 
     @TempDir
     Path home;
@@ -67,13 +81,13 @@ class ExperimentFileTest {
                 "out: here | :1: unknown key 'out'. Give it on the command line",
                 "variants:;  a: {};  b: {jvmArg: -Xmx1g} | :3: unknown key 'jvmArg'. Did you mean 'jvmArgs'?",
                 "rounds: 2;rounds: 3 | :2: duplicate key 'rounds'",
-                "seed: 1;rounds: many | :2: rounds takes whole numbers",
+                "seed: 1;rounds: many | :2: --rounds many is not allowed: it takes whole numbers",
                 "preset: swift | :1: --preset ",
                 "warmup: 1 | :1: warmup 1 is not allowed: it takes a time",
                 "warmup: 1s;jmh: -w 2s | :1: warmup cannot be combined with JMH's -w",
                 "suites: roundtrip;perSuite:;  throughput: {rounds: 2} | :3: the settings for throughput have no effect",
                 "perSuite:;  roundtrip:;    rounds: 2;    rates: 1k | :4: --rates does not apply to the selected suites (roundtrip)",
-                "perSuite:;  roundtrip:;    rounds: 0 | :3: rounds takes whole numbers from 1",
+                "perSuite:;  roundtrip:;    rounds: 0 | :3: --rounds 0 is not allowed: it takes whole numbers from 1",
                 "perSuite:;  roundtrip: {seed: 1} | :2: unknown key 'seed'",
                 "perSuite:;  roundtrip: {jmh: -jvmArgs -Xint} | :2: JMH's -jvm options apply to the whole run",
                 "perSuite:;  roundtrip: {jmh: -p sends=each} | :2: -p sends does not apply",
@@ -82,7 +96,7 @@ class ExperimentFileTest {
                 "hosts: localhost,b;perSuite:;  openloop: {impair: loss=1%} | :3: --impair cannot be combined with --hosts",
                 "precision: 1%;perSuite:;  openloop: {rounds: 5} | :1: --precision cannot be combined with --rounds",
                 "perSuite:;  openloop:;    perLink: {rope: {}} | :3: unknown key 'rope'",
-                "strict: perhaps | :1: strict takes one of [true, false]",
+                "strict: perhaps | :1: --strict perhaps is not allowed: it takes true or false",
                 "baseline: | :1: baseline has no value",
                 "label: [a, b] | :1: label takes a plain value",
                 "variants: [a, b] | :1: expected 'NAME: {...}'",
@@ -92,6 +106,10 @@ class ExperimentFileTest {
                 "variants:;  a: {transport: tcp-nio};  b:;    transport: nope | :4: unknown transport 'nope'",
                 "variants:;  a: {transport: tcp-nio};  b: {} | :3: variant b has no transport",
                 "transports: uds;variants:;  a: {};  b:;    jvmArgs: -XX:+Nope | :5: the JVM",
+                "variants:;  a: &a {jvmArg: -Xint};  b: {<<: *a} | :2: unknown key 'jvmArg'",
+                "variants:;  a: &a {};  b:;    <<: *a;    java: 3;    java: 4 | :6: duplicate key 'java'",
+                "variants:;  a: {<<: base} | :2: the merge key takes an alias",
+                "variants:;  a: &a {<<: *a} | :2: an alias cannot be inside",
                 "jdk: 25 | :1: unknown key 'jdk'. Did you mean 'java'?",
                 "jvmArgs: -Xmx1g;variants:;  a: {jvmArgs: -Xmx2g} | :1: -Xmx1g has no effect",
                 "variants:;  a: {java: 3} | :2: no JDK 3 was found",
@@ -186,18 +204,71 @@ class ExperimentFileTest {
                 perSuite:
                   throughput: {jmh: -p sends=each}
                 """);
-        String[] arguments =
-                (write(PER_SUITE) + " --dry-run " + options.replace("PRESET", preset.toString())).split(" ");
-        Terminal terminal = new Terminal(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8), false, 120);
-        RunCommand command = new RunCommand(new LaunchSettings(home, terminal, List.of()));
-        assertThat(new CommandLine(command).execute(arguments)).isZero();
-        String stored =
-                command.storedYaml(new VariantSet(command.settings, PlannedVariant.DEFAULT, List.of(), List.of()));
-        String plan = DryRun.of(home, ("run " + String.join(" ", arguments).replace(" --dry-run", "")).split(" "))
-                .plan();
+        List<String> words =
+                List.of(("run " + write(PER_SUITE) + ' ' + options.replace("PRESET", preset.toString())).split(" "));
+        CommandSpec command = ExperimentCommand.run(LaunchSettings.fromSystem());
+        new CommandLine(command).parseArgs(words.stream().skip(1).toArray(String[]::new));
+        Experiment overrides = KeyOptions.read(
+                        command, ExperimentKeys.ofCommand(ExperimentKind.SUITES), Experiment.ofSuites())
+                .withJmh(words.stream()
+                        .dropWhile(word -> !word.equals("--"))
+                        .skip(1)
+                        .toList());
+        Experiment experiment = ExperimentYaml.read(YamlFile.of(Path.of(words.get(1))), Experiment.ofSuites(), Set.of())
+                .overriddenBy(overrides);
+        SuiteSource source = new SuiteSource(experiment, Plans.HOST, new RunContext(LaunchSettings.fromSystem(), home));
+        String stored = ExperimentYaml.write(
+                source.repeatable(Planner.plan(source.experiment(), source.catalog(), Plans.HOST)));
+        String plan = DryRun.of(home, words).plan();
         Files.delete(preset);
 
         assertThat(DryRun.of(home, "run", write(stored)).plan()).isEqualTo(plan);
+    }
+
+    @Test
+    void shouldNotReadAKeyThatTheCommandLineOverridesOrUnsets() throws IOException {
+        String file = write("preset: gone.yaml\nprecision: 1%\nsuites: roundtrip\n");
+
+        assertThat(DryRun.of(home, "run", file, "--preset=quick", "--precision", "", "--rounds=2")
+                        .plan())
+                .contains("Preset quick: 3 rows, 2 rounds");
+    }
+
+    @Test
+    void shouldIgnoreTheTransportsOfAnEmulatorThatDoesNotRun() throws IOException {
+        String file = write(
+                "suites: roundtrip\nhosts: localhost,b\nperSuite: {roundtrip: {perLink: {nft: {transports: udp}}}}\n");
+
+        assertThat(DryRun.of(home, "run", file, "--plugin=" + PluginJar.ofLayer(home, RareFaultLayer.class))
+                        .plan())
+                .contains("tcp-nio+rare");
+    }
+
+    @Test
+    void shouldResolveAnchorsAndMergeKeys() throws IOException {
+        String merged = DryRun.of(home, "run", write("""
+                <<: {seed: 1, transports: udp}
+                transports: tcp-nio
+                perSuite:
+                  roundtrip: &short {sizes: &sizes [64, 96], rounds: 2}
+                  openloop: &long {rounds: 5, <<: *short}
+                  throughput: {<<: [*long, *short], sizes: *sizes}
+                variants:
+                  <<: {first: &small {jvmArgs: -Xmx256m}}
+                  second: {<<: *small}
+                """)).plan();
+
+        assertThat(merged).isEqualTo(DryRun.of(home, "run", write("""
+                seed: 1
+                transports: tcp-nio
+                perSuite:
+                  roundtrip: {sizes: [64, 96], rounds: 2}
+                  openloop: {sizes: [64, 96], rounds: 5}
+                  throughput: {sizes: [64, 96], rounds: 5}
+                variants:
+                  first: {jvmArgs: -Xmx256m}
+                  second: {jvmArgs: -Xmx256m}
+                """)).plan());
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Black-box tests of {@code --flamegraph}, with known answers. */
 @Tag("alone")
-@Tag("full")
+@Tag("release")
 class FlameGraphIT {
     @TempDir
     Path home;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a run whose folder is on a 1 MB file system that another process fills. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux: mount namespaces")
-@Tag("full")
+@Tag("ci")
 class FullDiskIT {
     private static final String MOUNT = "mount -t tmpfs -o size=1m tmpfs results/runs && ";
 

@@ -1,9 +1,16 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.KeyVisibility;
+import io.fizeau.bench.coordinator.experiment.ValueArity;
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.Run;
@@ -15,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,8 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Compares JMH jars that know nothing of Fizeau. */
 class JarRunIT {
@@ -103,15 +107,15 @@ class JarRunIT {
 
     @Test
     void shouldRejectEveryOptionOfTheTransportSuites() {
-        Map<String, OptionSpec> keys =
-                ExperimentFile.keys(CommandSpec.forAnnotatedObject(new RunCommand(LaunchSettings.fromSystem())));
-        assertThat(keys).containsKeys(JarRun.KEYS.toArray(new String[0]));
-        keys.keySet().removeAll(JarRun.KEYS);
-        keys.forEach((key, option) -> {
-            String value = option.arity().max() == 0 ? "" : key.equals("via") ? "=ssh" : "=2";
-            assertThat(DryRun.of(home, arguments("run JARS/new.jar --against self " + option.longestName() + value))
+        List<ExperimentKey<?>> keys = ExperimentKeys.ofCommand(ExperimentKind.JAR).stream()
+                .filter(key -> !key.appliesTo(ExperimentKind.JAR) && key.visibility() != KeyVisibility.FILE_ONLY)
+                .toList();
+
+        assertThat(keys).contains(TRANSPORTS, SUITES, HOSTS).allSatisfy(key -> {
+            String option = key.option() + (key.arity() == ValueArity.FLAG ? "" : "=2");
+            assertThat(DryRun.of(home, arguments("run JARS/new.jar --against self " + option))
                             .error())
-                    .contains(option.longestName() + " does not apply to a jar");
+                    .contains(key.option() + " does not apply to a jar");
         });
     }
 
@@ -145,7 +149,7 @@ class JarRunIT {
                 .contains("1 benchmark, ", "old.jar");
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldNotPassALaterGateWithoutAChangedBenchmark() throws Exception {
         run("run JARS/new.jar --against JARS/old.jar --rounds 1 -- once changed" + SHORT_FORKS, 0);
@@ -154,7 +158,7 @@ class JarRunIT {
                 .contains("Undecided: demo.Demo.changed was not compared.");
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldKeepTheOtherResultsIfBenchmarksFail() throws Exception {
         String output = run(
@@ -175,8 +179,8 @@ class JarRunIT {
         assertThat(output).containsPattern("Demo.sampled \\(2 threads\\) +p50 +(999 us|[\\d.]+ ms)");
     }
 
-    @Tag("full")
     @Test
+    @Tag("release")
     void shouldNameTheFrameThatGrew() throws Exception {
         String output =
                 run("run JARS/new.jar --against JARS/old.jar --rounds 1 --flamegraph -- planted" + SHORT_FORKS, 0);
@@ -188,8 +192,8 @@ class JarRunIT {
                 .doesNotContain("Per message");
     }
 
-    @Tag("full")
     @Test
+    @Tag("hosts")
     void shouldDivideTheBenchmarksAmongSlurmNodes() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.startSlurm(2)) {
             Path jar = hosts.share(jars.resolve("old.jar"));
@@ -215,7 +219,7 @@ class JarRunIT {
         }
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldLeaveNoForkRunningIfTheCoordinatorIsKilled() throws Exception {
         try (FizeauProcess fizeau =
@@ -233,7 +237,7 @@ class JarRunIT {
     }
 
     /** A script stands in for Maven, and resolves every artifact to one of the jars. */
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"old.jar, base used old.jar", "bare.jar, this is an A/A test"})
     void shouldStateWhetherAReplacedLibraryRan(String library, String statement) throws Exception {

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Compiles one class into a JMH jar, whose manifest refers to JMH's own jars. */
-final class JmhJar {
+public final class JmhJar {
     private JmhJar() {}
 
     /** Writes a jar with the class {@code demo.Demo}, which has the given members. */
-    static Path write(Path jar, String members) throws IOException {
+    public static Path write(Path jar, String members) throws IOException {
         Path classes = Files.createTempDirectory(jar.getParent(), "classes");
         Path source = Files.writeString(
                 Files.createTempDirectory(jar.getParent(), "source").resolve("Demo.java"),

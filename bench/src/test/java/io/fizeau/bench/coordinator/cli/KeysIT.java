@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys are created on first use, and appear neither in the output nor in the run folder. */
-@Tag("full")
+@Tag("ci")
 class KeysIT {
     @TempDir
     Path home;

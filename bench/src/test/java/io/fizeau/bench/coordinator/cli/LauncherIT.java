@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a temporary release directory, whose main class prints how it was started. */
-@Tag("full")
+@Tag("ci")
 class LauncherIT {
     private static final String ANOTHER_USER = "54321";
     private static final String FAKE_MAIN = """

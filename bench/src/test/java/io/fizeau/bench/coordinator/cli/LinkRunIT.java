@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests runs over an impaired link in their own network namespace. */
-@Tag("full")
+@Tag("ci")
 class LinkRunIT {
     @TempDir
     Path home;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that killing the server during an open loop fails the fork promptly and keeps the earlier results. */
-@Tag("full")
+@Tag("ci")
 class LostServerRunIT {
     private static final String SERVER = "ServerMain";
 

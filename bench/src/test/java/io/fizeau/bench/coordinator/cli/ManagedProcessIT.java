@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures servers that are not Fizeau's, through a client-only plug-in. */
+@Tag("ci")
 class ManagedProcessIT {
     private static final String SHORT_FORKS = "-wi 1 -w 100ms -i 1 -r 200ms";
 
@@ -69,7 +70,6 @@ class ManagedProcessIT {
         assertThat(servers()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void shouldTestAndMeasureARunningServer() throws IOException, InterruptedException {
         ManagedProcess command = new ManagedProcess(server(0, "none"), "", Duration.ofMinutes(1));
@@ -82,7 +82,6 @@ class ManagedProcessIT {
         }
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "roundtrip, corrupt, corrupts messages",
@@ -113,7 +112,6 @@ class ManagedProcessIT {
                         runs -> assertThat(runs).isEmptyDirectory());
     }
 
-    @Tag("full")
     @Test
     void shouldNameLeakedThreads() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run(spec(server(0, "none")) + "&leak=true", "--skip-tck --suites roundtrip")) {
@@ -122,7 +120,6 @@ class ManagedProcessIT {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldEndTheProcessesAfterTheCoordinatorIsKilled() throws IOException, InterruptedException {
         String specs = spec(server(0, "none")) + ',' + spec(server(1, "none"));

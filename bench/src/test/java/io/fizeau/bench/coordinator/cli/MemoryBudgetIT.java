@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory budget of every registered transport, and of every registered layer over {@code tcp-nio}. */
-@Tag("full")
+@Tag("ci")
 class MemoryBudgetIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** The flood goes on without a response after this time: datagrams get lost, and sends get back pressure. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a project from {@code fizeau new} builds with Maven, passes the TCK, and can be measured. */
-@Tag("full")
+@Tag("release")
 class NewProjectIT {
 
     @TempDir

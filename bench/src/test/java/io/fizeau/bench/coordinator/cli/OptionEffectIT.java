@@ -5,14 +5,31 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.KeyVisibility;
+import io.fizeau.bench.coordinator.run.Pipeline;
+import io.fizeau.bench.coordinator.source.DispatchSettings;
+import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.bench.suite.Suite;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.cli.ExitStatus;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,8 +40,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * For every suite and option, the plan changes or validation rejects the combination. Every option is accepted where the
@@ -151,10 +166,10 @@ class OptionEffectIT {
                                 .noneMatch(each -> each.label().equals(suite)
                                         && each.linkUse().isRequired()),
                 "needs the link emulator tun");
-        Map<String, OptionSpec> keys = keys(command);
+        Map<String, ExperimentKey<?>> keys = keys(command);
         assertThat(VALUES.keySet()).as("add a sample value for the new option").containsAll(keys.keySet());
         Map<String, String> base = Map.of("seed", "1", "suites", suite);
-        String without = dryRun(command, base, keys).plan();
+        String without = plan(command, base, keys).plan();
 
         for (String key : keys.keySet()) {
             if (!appliesTo(command, key)) {
@@ -162,7 +177,7 @@ class OptionEffectIT {
             }
             Map<String, String> options = new HashMap<>(base);
             options.put(key, VALUES.get(key));
-            DryRun with = dryRun(command, options, keys);
+            DryRun with = plan(command, options, keys);
             if (UNIVERSAL.contains(key) || (REJECTING_SUITES.containsKey(key) && (hasTun || !key.equals("impair")))) {
                 assertThat(with.status() != 0)
                         .as("is " + key + " rejected? " + with.err())
@@ -189,7 +204,7 @@ class OptionEffectIT {
     @ParameterizedTest
     @MethodSource("options")
     void shouldAcceptEveryOptionInTheOpenLoop(String command, String key) throws IOException {
-        Map<String, OptionSpec> keys = keys(command);
+        Map<String, ExperimentKey<?>> keys = keys(command);
         Map<String, String> options = new HashMap<>(Map.of("seed", "1", "suites", "openloop"));
         options.putAll(PREREQUISITES.getOrDefault(key, Map.of()));
         if (key.equals("impair")) {
@@ -214,10 +229,15 @@ class OptionEffectIT {
         }
     }
 
-    private static Map<String, OptionSpec> keys(String command) {
-        LaunchSettings settings = LaunchSettings.fromSystem();
-        return ExperimentFile.keys(CommandSpec.forAnnotatedObject(
-                command.equals("run") ? new RunCommand(settings) : new SweepCommand(settings)));
+    private static Map<String, ExperimentKey<?>> keys(String command) {
+        Map<String, ExperimentKey<?>> keys = new LinkedHashMap<>();
+        for (ExperimentKey<?> key :
+                ExperimentKeys.ofCommand(command.equals("run") ? ExperimentKind.SUITES : ExperimentKind.SWEEP)) {
+            if (key.visibility() != KeyVisibility.FILE_ONLY) {
+                keys.put(key.name(), key);
+            }
+        }
+        return keys;
     }
 
     /** A sweep has only one suite without the studies. */
@@ -241,11 +261,34 @@ class OptionEffectIT {
         };
     }
 
-    private DryRun dryRun(String command, Map<String, String> options, Map<String, OptionSpec> keys)
+    /** Like {@link #dryRun}, but without the command line, whose model picocli would build for every case. */
+    private DryRun plan(String command, Map<String, String> options, Map<String, ExperimentKey<?>> keys)
+            throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), false, 120);
+        RunContext context =
+                new RunContext(new LaunchSettings(home, terminal, List.of()), home, true, false, DispatchSettings.NONE);
+        try {
+            Experiment experiment = command.equals("run") ? Experiment.ofSuites() : Experiment.ofSweep();
+            for (Map.Entry<String, String> option : options.entrySet()) {
+                experiment = experiment.withText(
+                        keys.get(option.getKey()),
+                        List.of(withFile(option.getValue()).split(",", -1)));
+            }
+            int status = new Pipeline(context, new PlanPrinter(context)).run(experiment);
+            return new DryRun(status, out.toString(StandardCharsets.UTF_8), "");
+        } catch (ExperimentException | TransportException e) {
+            return new DryRun(ExitStatus.BAD_INPUT, out.toString(StandardCharsets.UTF_8), e.getMessage());
+        } finally {
+            System.clearProperty(PluginLoader.PROPERTY);
+        }
+    }
+
+    private DryRun dryRun(String command, Map<String, String> options, Map<String, ExperimentKey<?>> keys)
             throws IOException {
         List<String> arguments = new ArrayList<>(List.of(command));
         for (Map.Entry<String, String> option : options.entrySet()) {
-            arguments.add(keys.get(option.getKey()).longestName() + '=' + withFile(option.getValue()));
+            arguments.add(keys.get(option.getKey()).option() + '=' + withFile(option.getValue()));
         }
         return DryRun.of(home, arguments);
     }

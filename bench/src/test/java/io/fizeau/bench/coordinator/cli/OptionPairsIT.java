@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.HostRequirements;
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
+import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suite;
@@ -35,7 +36,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * report about themselves. Each run also repeats its plan from the stored experiment. Each run starts at least three
  * JVMs, and most need a network namespace.
  */
-@Tag("full")
+@Tag("release")
 class OptionPairsIT {
     private static final String CURRENT_JAVA_VERSION = System.getProperty("java.version");
 

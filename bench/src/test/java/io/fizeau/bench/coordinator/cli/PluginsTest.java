@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Settings;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands as on a system without {@code /proc}, such as macOS. */
-@Tag("full")
+@Tag("release")
 class PortablePlatformIT {
     @TempDir
     Path home;

@@ -1,16 +1,20 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Presets;
+import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.plan.Plans;
-import io.fizeau.bench.coordinator.plan.Preset;
-import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.transport.Availability;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.suite.LoadModel;
 import java.io.IOException;
@@ -41,7 +45,7 @@ class PresetsTest {
 
     @Test
     void shouldPlanTheDefaultRun() {
-        RunPlan plan = plan(Presets.OVERVIEW, "", "tun");
+        SuitePlan plan = plan(Presets.OVERVIEW, "", "tun");
 
         assertThat(plan.rows())
                 .map(row -> row + ": " + row.rounds() + " x " + plan.jmh(row).measurementTime())
@@ -80,6 +84,20 @@ class PresetsTest {
                 .isEqualTo(DryRun.of(home, "run", "--seed=1").plan().replace("Preset overview", "Preset custom"));
     }
 
+    @Test
+    void shouldNotLookForALinkEmulatorUnlessASelectedSuiteUsesOne() {
+        HostCapabilities host = new HostCapabilities(
+                kind -> {
+                    throw new AssertionError("checked " + kind.name());
+                },
+                List.of(),
+                "");
+
+        assertThat(Plans.plan(Experiment.ofSuites().with(SUITES, List.of("roundtrip")), host)
+                        .link())
+                .isEmpty();
+    }
+
     static Stream<String> suites() {
         return BuiltInSuites.all().stream().map(Suite::label).distinct();
     }
@@ -93,13 +111,14 @@ class PresetsTest {
                     .map(PlannedRow::toString)
                     .doesNotHaveDuplicates();
         }
-        assertThat(plan(Presets.QUICK, suite, "tun").estimatedDuration()).isLessThan(Duration.ofMinutes(45));
+        assertThat(plan(Presets.QUICK, suite, "tun").schedule().estimatedDuration())
+                .isLessThan(Duration.ofMinutes(45));
     }
 
     /** The self-test of the warm-up and the forks of a sweep rely on this. */
     @Test
     void shouldWarmUpLikeAForkWithoutAPreset() {
-        RunPlan plan = plan(
+        SuitePlan plan = plan(
                 Presets.QUICK,
                 String.join(
                                 ",",
@@ -145,12 +164,12 @@ class PresetsTest {
         assertThat(DryRun.of(home, "run", "--preset=" + file).error()).contains(expected);
     }
 
-    /** Plans without asking whether this host has the link. */
-    private static RunPlan plan(String name, String suites, String link) {
-        ExperimentOptions options = new ExperimentOptions();
-        options.link = link;
-        SettingsYaml yaml = new SettingsYaml(options);
-        Preset preset = Presets.read(name, yaml).withDefaults(Presets.read(Presets.QUICK, yaml));
-        return Plans.plan(preset, suites, Plans.settings("", "", "", ""));
+    /** Plans for a host that has only one link emulator. */
+    private static SuitePlan plan(String name, String suites, String link) {
+        HostCapabilities host = new HostCapabilities(
+                kind -> kind.name().equals(link) ? Availability.available() : Availability.unavailable("absent"),
+                List.of(),
+                "");
+        return Plans.plan(Plans.experiment(Presets.read(name), suites, Plans.settings("", "", "", "")), host);
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the suite {@code recovery} from the command line. */
-@Tag("full")
+@Tag("release")
 @Tag("alone")
 class RecoveryRunIT {
     @TempDir

@@ -6,12 +6,14 @@ import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A command does what the user asked for, or it is rejected. */
+@Tag("ci")
 class RequestedSettingsIT {
     private static final String ROUND_TRIP = "run --suites roundtrip --transports tcp-nio ";
 

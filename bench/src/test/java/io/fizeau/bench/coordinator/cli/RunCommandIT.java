@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,8 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldWriteRunFolderWithPerForkAndMergedResults() throws IOException, InterruptedException {
+    @Tag("ci")
+    void shouldWriteTheRunFolderTheTableAndTheReport() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled,TinyBenchmark.counted", 2)) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
 
@@ -50,25 +52,25 @@ class RunCommandIT {
                     .allSatisfy(row -> assertThat(row.get("forks").asInt()).isEqualTo(2));
             assertThat(fizeau.err()).contains("left] plugged sampled");
             assertThat(fizeau.out()).contains("./fizeau show ").doesNotContain("left]");
+
+            Path report = runFolder().resolve("report.html");
+            assertThat(fizeau.out())
+                    .contains("TinyBenchmark.sampled", "conformance tests not run", "Report: " + report);
+            assertThat(report).isNotEmptyFile();
+
+            // These benchmarks have no server.
+            assertThat(json("jmh.json"))
+                    .allSatisfy(row -> assertThat(row.get("secondaryMetrics").fieldNames())
+                            .toIterable()
+                            .contains("client:gc.count")
+                            .doesNotContain("server:gc.count"));
+            assertThat(manifest.get("impairment").asText()).isEqualTo("none");
+            assertThat(manifest.get("server").get("server").asText()).startsWith("unavailable: ");
         }
     }
 
     @Test
-    void shouldRecordThePausesOfABenchmarkWithoutAServer() throws IOException, InterruptedException {
-        try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 2)) {
-            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-
-            assertThat(json("jmh.json").get(0).get("secondaryMetrics").fieldNames())
-                    .toIterable()
-                    .contains("client:gc.count")
-                    .doesNotContain("server:gc.count");
-            assertThat(json("manifest.json").get("impairment").asText()).isEqualTo("none");
-            assertThat(json("manifest.json").get("server").get("server").asText())
-                    .startsWith("unavailable: ");
-        }
-    }
-
-    @Test
+    @Tag("ci")
     void shouldRedactHostAndHomeInEveryFile() throws IOException, InterruptedException {
         String host = InetAddress.getLocalHost().getHostName();
         Pattern word = Pattern.compile("(?<![A-Za-z0-9_])" + Pattern.quote(host) + "(?![A-Za-z0-9_])");
@@ -91,26 +93,7 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldShowTheTableAndWriteTheReport() throws IOException, InterruptedException {
-        try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 1)) {
-            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-
-            Path report = runFolder().resolve("report.html");
-            assertThat(fizeau.out())
-                    .contains("TinyBenchmark.sampled", "conformance tests not run", "Report: " + report);
-            assertThat(report).isNotEmptyFile();
-        }
-    }
-
-    @Test
-    void shouldFailForInvalidRowInStrictMode() throws IOException, InterruptedException {
-        // Without the TCK, every row is invalid.
-        try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 1, "--strict")) {
-            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(3);
-        }
-    }
-
-    @Test
+    @Tag("ci")
     void shouldKeepTheOtherRowsWhenOneFails() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.broken,TinyBenchmark.counted", 3)) {
             assertThat(fizeau.exitStatus()).isEqualTo(1);
@@ -125,6 +108,7 @@ class RunCommandIT {
     }
 
     @Test
+    @Tag("ci")
     void shouldNameTheTimeLimitAndTheLogWhenAnIterationDoesNotEnd() throws IOException, InterruptedException {
         // Without -si false, JMH waits for the benchmark method before it checks its timeout.
         try (FizeauProcess fizeau = run("TinyBenchmark.stuck", 1, List.of("-to", "2s", "-si", "false"))) {
@@ -137,6 +121,7 @@ class RunCommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM"})
+    @Tag("ci")
     void shouldKeepFinishedForksAndEndItsChildrenWhenItIsInterrupted(String signal)
             throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 500)) {
@@ -155,6 +140,18 @@ class RunCommandIT {
             assertThat(count(manifest, "OK")).isGreaterThanOrEqualTo(2);
             assertThat(json("jmh.json").get(0).get("forks").asInt()).isEqualTo(count(manifest, "OK"));
             assertThat(fizeau.out()).contains("INCOMPLETE");
+        }
+    }
+
+    @Test
+    void shouldMeasureASuiteAndFailForAnInvalidRowInStrictMode() throws IOException, InterruptedException {
+        // Without the TCK, every row is invalid.
+        String command =
+                "run --suites roundtrip --transports tcp-nio --rounds 1 --skip-tck --strict -- -w 20ms -r 100ms";
+        try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(3);
+            assertThat(count(json("manifest.json"), "OK")).isEqualTo(1);
+            assertThat(fizeau.out()).contains("Round trip");
         }
     }
 

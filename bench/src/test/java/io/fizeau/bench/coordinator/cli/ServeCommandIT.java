@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("ci")
 class ServeCommandIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (\\S+:\\d+)");
 

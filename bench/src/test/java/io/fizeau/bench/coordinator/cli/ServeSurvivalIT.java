@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a server survives, or fails under, memory exhaustion and a suspension of its process. */
-@Tag("full")
+@Tag("ci")
 class ServeSurvivalIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on CPU \\d+)?, stop with");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A suite is its benchmark class and one descriptor, loaded by {@code --plugin}. */
+@Tag("ci")
 class SuiteFromAJarIT {
     @TempDir
     Path home;

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.registry.Transports;
@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs one short fork of each built-in suite, from the command line to the report. */
+@Tag("ci")
 class SuiteRunsIT {
     @TempDir
     Path home;

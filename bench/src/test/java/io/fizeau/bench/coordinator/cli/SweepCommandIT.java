@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests complete sweeps in a child process. The rates depend on the host, so only termination and the stored results
  * are checked.
  */
-@Tag("full")
+@Tag("ci")
 class SweepCommandIT {
     @TempDir
     Path home;

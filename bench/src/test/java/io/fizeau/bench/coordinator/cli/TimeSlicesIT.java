@@ -3,18 +3,15 @@ package io.fizeau.bench.coordinator.cli;
 import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.selftest.fault.FaultPlugin;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs time-sliced forks through the command line, and disturbs them from outside. */
-@Tag("full")
+@Tag("ci")
 class TimeSlicesIT {
     /** Spinning transports detect the host's stalls, and so do not mistake them for timer-driven work. */
     private static final String PAIR = "--transports=tcp-nio,tcp-nio+crc32c";
@@ -141,46 +138,6 @@ class TimeSlicesIT {
         assertThat(RunReader.manifestJson(run().files()).path("forks").findValuesAsText("startedAt"))
                 .hasSize(2)
                 .allSatisfy(time -> assertThat(Instant.parse(time)).isAfter(resumed));
-    }
-
-    @Test
-    void shouldNotHideAPauseThatATimerTriggers() throws Exception {
-        // The timer would fire during most resumes, and so outside the slices.
-        Row row = runFaulty("action=spin&us=40000&periodUs=100000", "--suites=roundtrip");
-
-        assertThat(unslicedReason(row)).startsWith("timer-driven");
-        assertThat(ForkMetrics.mergedSecondary(row.successfulForks().get(0), "service:max"))
-                .isGreaterThanOrEqualTo(40e6);
-    }
-
-    @Test
-    void shouldNotHideOverload() throws Exception {
-        Row row = runFaulty("action=sleep&us=700", "--suites=openloop", "--rates=2k");
-
-        assertThat(unslicedReason(row)).startsWith("utilization is too high");
-        assertThat(Validity.of(run(), row).has(FindingKind.RATE_NOT_REACHED)).isTrue();
-    }
-
-    private String unslicedReason(Row row) throws IOException {
-        assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
-        return row.successfulForks().get(0).entry().notes().get(Slices.UNSLICED_NOTE);
-    }
-
-    private Row runFaulty(String fault, String... options) throws Exception {
-        try (FaultPlugin plugin = new FaultPlugin()) {
-            List<String> all = new ArrayList<>(List.of(options));
-            all.addAll(List.of(
-                    "--rounds=1",
-                    "--plugin=" + plugin.directory(),
-                    "--transports=tcp-blocking,tcp-blocking+fault?" + fault));
-            try (FizeauProcess fizeau = start("1s", all.toArray(String[]::new))) {
-                assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-            }
-        }
-        return run().rows().stream()
-                .filter(row -> row.key().transport().contains("+fault"))
-                .findFirst()
-                .orElseThrow();
     }
 
     private FizeauProcess start(String time, String... options) throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Known answers for a fork's timeline: each disturbance is marked where the latency that it caused is. */
-@Tag("full")
+@Tag("release")
 class TimelineIT {
     @TempDir
     Path home;

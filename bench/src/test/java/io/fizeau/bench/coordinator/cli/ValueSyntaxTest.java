@@ -1,10 +1,13 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.core.settings.Quantity;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.document.NumberParser;
@@ -63,7 +66,7 @@ class ValueSyntaxTest {
     @ParameterizedTest
     @ValueSource(strings = {"1ms", "1500us", "600ms", "1s", "90s", "5m", "90m", "48h"})
     void shouldRoundTripDurations(String text) {
-        assertThat(OptionValues.text(OptionValues.parseTimeLimit(text))).isEqualTo(text);
+        assertThat(WARMUP.format(WARMUP.parse(List.of(text)))).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -78,8 +81,7 @@ class ValueSyntaxTest {
         for (int i = 1; i <= 10_000; i++) {
             String text = Quantity.PERCENTAGE.format(BigDecimal.valueOf(i, 2));
 
-            assertThat(OptionValues.percentText(OptionValues.parseThreshold(text)))
-                    .isEqualTo(text);
+            assertThat(THRESHOLD.format(THRESHOLD.parse(List.of(text)))).isEqualTo(text);
         }
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests runs with variants, in a separate process. */
-@Tag("full")
+@Tag("ci")
 class VariantsRunIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
 

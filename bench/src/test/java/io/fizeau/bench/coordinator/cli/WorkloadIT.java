@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Black-box tests of workloads, from the command line to the run folder. */
 @Tag("alone")
-@Tag("full")
+@Tag("release")
 class WorkloadIT {
     /** The time of 60,000 B at 10 Mbit/s. Packet headers add 4 to 5%. */
     private static final double SERIALISATION_NS = 48e6;

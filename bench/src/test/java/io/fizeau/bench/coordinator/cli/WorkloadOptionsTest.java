@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,11 +92,5 @@ class WorkloadOptionsTest {
                 .contains("(100 msg/s)")
                 .doesNotContain("resolution");
         assertThat(dryRun("run --replay HOME/ms.csv").plan()).contains("--speed 1000");
-    }
-
-    @Test
-    void shouldRedactTheFileNamesOfACommandLine() {
-        assertThat(WorkloadOptions.redact(List.of("run", "--replay", "a.csv", "--payload=b,c", "--speed", "2")))
-                .containsExactly("run", "--replay", "<file>", "--payload=<file>", "--speed", "2");
     }
 }

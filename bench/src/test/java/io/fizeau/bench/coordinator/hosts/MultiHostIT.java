@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the launcher on hosts that are network namespaces, with the real ssh and sshd. */
-@Tag("full")
+@Tag("ci")
 class MultiHostIT {
     private static final List<String> SHORT_RUN = List.of(
             "--transports",
@@ -119,6 +119,7 @@ class MultiHostIT {
     }
 
     @Test
+    @Tag("hosts")
     void shouldRejectHostsWhoseDefaultJdksDiffer() throws Exception {
         try (NamespaceHosts hosts =
                 NamespaceHosts.start(1, "sed -i 's#^SetEnv.*#& FIZEAU_JAVA=" + otherJdk() + "#' $dir/sshd1")) {
@@ -130,6 +131,7 @@ class MultiHostIT {
     }
 
     @Test
+    @Tag("hosts")
     void shouldRejectAJdkThatTheServersHostLacksBeforeMeasuring() throws Exception {
         Path jdk = otherJdk();
         try (NamespaceHosts hosts = NamespaceHosts.start(1, "mount -t tmpfs none " + jdk)) {
@@ -142,6 +144,7 @@ class MultiHostIT {
     }
 
     @Test
+    @Tag("hosts")
     void shouldRunTheServerWithTheJdkOptionsAndPluginOfTheClient(@TempDir Path directory) throws Exception {
         String java = otherJdk() + "/bin/java";
         Path plugin = PluggedLayer.writeJar(directory);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the parts of an experiment on a real Slurm cluster. One node fails, and the job detects that before Slurm does. */
-@Tag("full")
+@Tag("hosts")
 class SlurmIT {
     private static final List<String> SHORT_RUN = List.of(
             "--transports",

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the packaged jar as a user does. */
+@Tag("ci")
 class BenchmarksMainIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
     private static final String SHORT = " -f 1 -wi 0 -i 1 -r 200ms";
@@ -45,7 +46,6 @@ class BenchmarksMainIT {
     }
 
     @Test
-    @Tag("full")
     void shouldDropColumnsThatDoNotFitAndReportAFailedRow() throws IOException, InterruptedException {
         String spec = "tcp-nio?sendBuffer=262144&receiveBuffer=262144";
         try (FizeauProcess jar = start("openloop -p rate=1k -p transport=unknown," + spec + SHORT)) {
@@ -60,7 +60,6 @@ class BenchmarksMainIT {
     }
 
     @Test
-    @Tag("full")
     void shouldPrintJmhsOutputWithAProfiler() throws IOException, InterruptedException {
         try (FizeauProcess jar = start("roundtrip -p transport=inproc -prof gc" + SHORT)) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();

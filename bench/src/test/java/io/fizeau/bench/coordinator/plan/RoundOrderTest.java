@@ -2,7 +2,9 @@ package io.fizeau.bench.coordinator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +30,7 @@ class RoundOrderTest {
 
     @Test
     void shouldShuffleEachRoundAndRunEachRowOnce() {
-        RunPlan plan = plan(8, ROUNDS, ROUNDS, 7, List.of());
+        Schedule plan = plan(8, ROUNDS, ROUNDS, 7, List.of());
 
         assertThat(IntStream.range(0, ROUNDS).mapToObj(round -> rows(plan, round)))
                 .doesNotHaveDuplicates()
@@ -38,10 +40,10 @@ class RoundOrderTest {
     @ParameterizedTest
     @CsvSource({"6, 3", "6, 6", "10, 5", "7, 3", "1, 1", "20, 1"})
     void shouldRunARowInItsNumberOfRoundsStartingWithTheFirst(int rounds, int rowRounds) {
-        RunPlan plan = plan(1, rowRounds, rounds, 1, List.of());
+        Schedule plan = plan(1, rowRounds, rounds, 1, List.of());
 
         assertThat(IntStream.range(0, rounds)
-                        .filter(round -> !plan.schedule().executionOrder(round).isEmpty()))
+                        .filter(round -> !plan.executionOrder(round).isEmpty()))
                 .hasSize(rowRounds)
                 .hasSize(plan.forkCount())
                 .contains(0);
@@ -54,7 +56,7 @@ class RoundOrderTest {
         int count = variants.size();
         Set<String> firstOfRun = new HashSet<>();
         for (int seed = 0; seed < 30; seed++) {
-            RunPlan plan = plan(4, ROUNDS, ROUNDS, seed, variants);
+            Schedule plan = plan(4, ROUNDS, ROUNDS, seed, variants);
             Map<String, List<String>> firstByScenario = new HashMap<>();
             for (int round = 0; round < count; round++) {
                 List<PlannedRow> order = rows(plan, round);
@@ -77,7 +79,7 @@ class RoundOrderTest {
         assertThat(firstOfRun).containsExactlyInAnyOrderElementsOf(variants);
     }
 
-    private static RunPlan plan(int scenarios, int rowRounds, int rounds, long seed, List<String> names) {
+    private static Schedule plan(int scenarios, int rowRounds, int rounds, long seed, List<String> names) {
         List<PlannedVariant> variants = names.isEmpty()
                 ? List.of(PlannedVariant.DEFAULT)
                 : names.stream().map(PlannedVariant::named).toList();
@@ -86,13 +88,10 @@ class RoundOrderTest {
                         .mapToObj(i -> TransportRows.of(
                                 "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
                 .toList();
-        return new RunPlan(
-                rows, rounds, seed, List.of(), Map.of(), Duration.ZERO, variants, "", SlicePlan.NONE, Map.of());
+        return new Schedule(TransportRows.scenarios(rows, variants), rounds, seed, Duration.ZERO, Set.of(), Map.of());
     }
 
-    private static List<PlannedRow> rows(RunPlan plan, int round) {
-        return plan.schedule().executionOrder(round).stream()
-                .flatMap(List::stream)
-                .toList();
+    private static List<PlannedRow> rows(Schedule plan, int round) {
+        return plan.executionOrder(round).stream().flatMap(List::stream).toList();
     }
 }

@@ -4,7 +4,10 @@ import static io.fizeau.bench.coordinator.plan.Plans.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.Suites;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SuiteRowsTest {
     @Test
     void shouldApplyTcpSettingsOnlyToTcpOverAnImpairedLink() {
-        RunPlan plan = plan(
+        SuitePlan plan = plan(
                 "LossRecoveryBenchmark.closed",
                 settings("tcp-nio,aeron-udp", "", "", "none,loss=2%", "-p", "congestion=reno,bbr", "-p", "rtoMin=5ms"));
 
@@ -28,7 +31,7 @@ class SuiteRowsTest {
 
     @Test
     void shouldPlanOnlyOpenLoopForUnreliableTransport() {
-        RunPlan plan = plan("losses,goodput", settings("udp,tcp-nio", "", "", "loss=2%:delay=1ms"));
+        SuitePlan plan = plan("losses,goodput", settings("udp,tcp-nio", "", "", "loss=2%:delay=1ms"));
 
         assertThat(plan.rows())
                 .filteredOn(row -> TransportRows.transport(row).equals("udp"))
@@ -68,7 +71,7 @@ class SuiteRowsTest {
         }
     }
 
-    private static RunPlan plan(String suites, SuiteSettings selection) {
+    private static SuitePlan plan(String suites, SuiteSettings selection) {
         return Plans.plan(Plans.SIX_ROUNDS, suites, selection);
     }
 }

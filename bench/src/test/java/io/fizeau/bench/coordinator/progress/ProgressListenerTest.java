@@ -3,11 +3,10 @@ package io.fizeau.bench.coordinator.progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.suite.Metrics;
 import java.io.ByteArrayOutputStream;
@@ -16,14 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ProgressListenerTest {
     private static final PlannedRow TCP = fork("tcp-nio");
     private static final PlannedRow UDP = fork("aeron-udp");
-    private static final RunPlan PLAN =
-            new RunPlan(List.of(TCP, UDP), 3, 1, List.of(), Duration.ofSeconds(4), JmhArguments.parse(List.of()));
+    private static final Schedule SCHEDULE =
+            new Schedule(List.of(List.of(TCP, UDP)), 3, 1, Duration.ofSeconds(4), Set.of(), Map.of());
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
@@ -31,7 +31,7 @@ class ProgressListenerTest {
 
     @Test
     void shouldPrintCurrentForkAndRemainingTime() {
-        try (ProgressListener progress = new PlainProgress(out, PLAN.schedule(), nowNs::get)) {
+        try (ProgressListener progress = new PlainProgress(out, SCHEDULE, nowNs::get)) {
             progress.onForkStart(0, 0, TCP);
             nowNs.addAndGet(Duration.ofSeconds(4).toNanos());
             progress.onResult(TCP, MetricValue.of(Metrics.P50, 8_120));
@@ -49,7 +49,7 @@ class ProgressListenerTest {
 
     @Test
     void shouldRedrawInPlaceOnTerminal() {
-        try (ProgressListener progress = new LiveProgress(new Terminal(out, true, 60), PLAN.schedule())) {
+        try (ProgressListener progress = new LiveProgress(new Terminal(out, true, 60), SCHEDULE)) {
             progress.onForkStart(0, 0, TCP);
             progress.onResult(TCP, MetricValue.of(Metrics.P50, 8_120));
             progress.onMessage("a note that stays");
@@ -64,7 +64,7 @@ class ProgressListenerTest {
 
     @Test
     void shouldAdaptEstimateToMeasuredForkDurations() {
-        EtaEstimator eta = new EtaEstimator(PLAN.schedule(), nowNs::get);
+        EtaEstimator eta = new EtaEstimator(SCHEDULE, nowNs::get);
         assertThat(eta.remaining()).isEqualTo(Duration.ofSeconds(24));
         for (int i = 0; i < 5; i++) {
             eta.onForkStart();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.RunChecks;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class RunFolderTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a/b", "..", "a b", "-x"})
     void shouldRejectLabelThatIsUnsafeInFileName(String label) {
-        assertThatThrownBy(() -> RunFolder.validateLabel(label))
+        assertThatThrownBy(() -> OptionValues.validateLabel(label))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("--label");
     }

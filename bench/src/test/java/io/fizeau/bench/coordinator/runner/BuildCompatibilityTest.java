@@ -3,10 +3,11 @@ package io.fizeau.bench.coordinator.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.plan.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Plans;
-import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.source.ExternalBuild;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,11 +79,10 @@ class BuildCompatibilityTest {
         return Deployment.ofOtherBuild(
                 new PlannedVariant("base", "", build.name(), List.of(), "", List.of()),
                 plan().rows(),
-                build.buildInfo(),
                 new ForkLaunch("", List.of(), build.jar().toString(), "", build.benchmarks()));
     }
 
-    private static RunPlan plan() {
+    private static SuitePlan plan() {
         return Plans.plan(Plans.SIX_ROUNDS, "roundtrip", Plans.settings("tcp-nio", "32", "", ""));
     }
 

@@ -14,19 +14,19 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /** A builder for a fake benchmarks jar of another build. */
-final class FakeBuildJar {
+public final class FakeBuildJar {
     private static final String LIST = "META-INF/BenchmarkList";
 
     private final Map<String, String> entries = new LinkedHashMap<>();
 
-    FakeBuildJar() throws IOException {
+    public FakeBuildJar() throws IOException {
         entries.put(LIST, list());
 
         entries.put("io/fizeau/bench/runfolder/build.properties", "version=0.0.9\njmh=1.37\n");
     }
 
     /** Replaces text in the benchmark list. */
-    FakeBuildJar replace(String target, String replacement) {
+    public FakeBuildJar replace(String target, String replacement) {
         String list = entries.get(LIST);
         if (!list.contains(target)) {
             throw new IllegalArgumentException("the list has no " + target);
@@ -35,12 +35,12 @@ final class FakeBuildJar {
         return this;
     }
 
-    FakeBuildJar with(String entry, String content) {
+    public FakeBuildJar with(String entry, String content) {
         entries.put(entry, content);
         return this;
     }
 
-    Path write(Path jar) throws IOException {
+    public Path write(Path jar) throws IOException {
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream out = new JarOutputStream(file)) {
             for (Map.Entry<String, String> entry : entries.entrySet()) {

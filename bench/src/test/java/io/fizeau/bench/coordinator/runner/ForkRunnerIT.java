@@ -2,25 +2,28 @@ package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.link.UnimpairedRunLink;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.BenchmarkEntries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests forks that start from a CDS archive, which HotSpot creates only for jars. */
 @Timeout(120)
+@Tag("ci")
 class ForkRunnerIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("simulation")
+@Tag("ci")
 class OpenLoopTest {
     private static final int MESSAGES = 2_000;
     /** The deadline for tests with loss; each phase with a lost message waits this long. */

@@ -11,10 +11,12 @@ import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ci")
 class BaselineServerFailureIT {
     private static final int MORE_THAN_IN_FLIGHT = 1_000;
 

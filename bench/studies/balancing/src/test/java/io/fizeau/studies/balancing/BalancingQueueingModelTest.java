@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the policies against queueing theory in virtual time. Service times are exponential, and their mean is the
  * time unit.
  */
-@Tag("simulation")
+@Tag("ci")
 class BalancingQueueingModelTest {
     private static final double SERVICE_NS = 1e6;
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Black-box tests of the cluster suites. Every fork also checks its history, or the number of applied writes. */
 @Tag("alone")
-@Tag("full")
+@Tag("release")
 class ClusterSuitesIT {
     private static final Path PLUGIN = Path.of("../transports/plugins/aeron-cluster/target/plugin");
     private static final String ONE_FAULT = " -- -wi 1 -w 200ms -i 1 -r 100ms";

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Destroys acknowledged writes from outside, which no protocol can detect, and expects the client's history to show it. */
 @Timeout(180)
+@Tag("ci")
 class LogRollbackIT {
     @Test
     void shouldReportWritesThatARollbackOfAllLogsHasLost() throws Exception {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.cli.DryRun;
 import io.fizeau.bench.coordinator.plan.Plans;
-import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import java.nio.file.Path;
@@ -48,7 +48,8 @@ class ScalePlanIT {
 
     @Test
     void shouldSkipAnUnreliableTransportOnlyInTheSuitesThatNeedDelivery() {
-        RunPlan plan = Plans.plan(Plans.SIX_ROUNDS, "connections,roundtrip", Plans.settings("tcp-nio,udp", "", "", ""));
+        SuitePlan plan =
+                Plans.plan(Plans.SIX_ROUNDS, "connections,roundtrip", Plans.settings("tcp-nio,udp", "", "", ""));
 
         assertThat(plan.rows())
                 .filteredOn(row -> TransportRows.transport(row).equals("udp"))

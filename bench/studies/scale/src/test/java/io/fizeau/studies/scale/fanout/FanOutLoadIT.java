@@ -10,12 +10,14 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ci")
 class FanOutLoadIT {
     private static final int SUBSCRIBERS = 5;
     private static final int MESSAGES = 200;

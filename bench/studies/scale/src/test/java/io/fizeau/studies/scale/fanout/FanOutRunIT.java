@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * slow subscriber consumes half of that. The expected times follow from these rates, not from the host's speed.
  */
 @Tag("alone")
-@Tag("full")
+@Tag("release")
 class FanOutRunIT {
     /** These buffers hold about ten messages of 8 KiB. */
     private static final String SMALL_BUFFERS = "?sendBuffer=32768&receiveBuffer=32768";

@@ -1,0 +1,186 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.experiment.YamlFile;
+import io.fizeau.bench.coordinator.run.Pipeline;
+import io.fizeau.bench.coordinator.source.DispatchSettings;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.core.error.TransportException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * The commands {@code run} and {@code sweep}: turns the arguments into an {@link Experiment}, and passes it to the {@link
+ * Pipeline}. The fields are the options of one invocation; all others come from {@link ExperimentKeys}.
+ */
+@Command(mixinStandardHelpOptions = true, sortOptions = false)
+final class ExperimentCommand implements Callable<Integer> {
+    static final String WAIT_DESCRIPTION = "wait until no other measurement runs on this machine";
+
+    private final LaunchSettings settings;
+    private final ExperimentKind kind;
+
+    @Parameters(
+            paramLabel = "[JAR] [FILE] [-- JMH]",
+            hideParamSyntax = true,
+            description =
+                    "JAR ('run' only): a JMH jar to measure instead of Fizeau's suites; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
+                            + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
+    private List<String> positionalArguments = new ArrayList<>();
+
+    @Option(
+            names = "--out",
+            order = 1,
+            paramLabel = "DIR",
+            description = "the parent directory of the run folder; default: results/runs")
+    private @Nullable Path outputDirectory;
+
+    @Option(
+            names = "--dry-run",
+            order = 1,
+            description = "validate the experiment and print the plan and its estimated duration, without measuring")
+    private boolean isDryRun;
+
+    @Option(names = "--wait", order = 1, description = WAIT_DESCRIPTION)
+    private boolean shouldWait;
+
+    // The hidden options are the DispatchSettings.
+    @Option(names = "--control-socket", hidden = true)
+    private @Nullable Path controlSocket;
+
+    @Option(names = "--resolved-experiment", hidden = true)
+    private @Nullable Path resolvedExperiment;
+
+    @Option(names = "--heartbeat", hidden = true)
+    private boolean expectsHeartbeat;
+
+    @Option(names = "--part", hidden = true, split = "/")
+    private @Nullable List<Integer> part;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    private ExperimentCommand(final LaunchSettings settings, final ExperimentKind kind) {
+        this.settings = settings;
+        this.kind = kind;
+    }
+
+    static CommandSpec run(final LaunchSettings settings) {
+        return command(
+                settings,
+                ExperimentKind.SUITES,
+                "Measures transports, variants or JMH jars in interleaved rounds, and compares them with a baseline.",
+                "",
+                "Examples:",
+                "  fizeau run --transports 'aeron-udp,aeron-udp?mtu=8192'",
+                "  fizeau run --against main --suites roundtrip --fail-on-regression",
+                "  fizeau run target/benchmarks.jar --against main -- Parser",
+                "  fizeau run docs/examples/g1-or-zgc.yaml --dry-run");
+    }
+
+    static CommandSpec sweep(final LaunchSettings settings) {
+        return command(
+                settings,
+                ExperimentKind.SWEEP,
+                "Finds the highest rate that each transport or variant sustains within a latency limit.",
+                "",
+                "Exits with 1 if a transport sustains no rate.");
+    }
+
+    private static CommandSpec command(
+            final LaunchSettings settings,
+            final ExperimentKind kind,
+            final String description,
+            final String... footer) {
+        final CommandSpec command = CommandSpec.forAnnotatedObject(new ExperimentCommand(settings, kind));
+        command.name(kind.command()).usageMessage().description(description).footer(footer);
+        KeyOptions.add(command, ExperimentKeys.ofCommand(kind));
+        return command;
+    }
+
+    @Override
+    public Integer call() {
+        final List<String> arguments = spec.commandLine().getParseResult().expandedArgs();
+        final int jmhCount = arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
+        final List<String> files = positionalArguments.subList(0, positionalArguments.size() - jmhCount);
+        final List<String> jmh = positionalArguments.subList(files.size(), positionalArguments.size());
+
+        final Experiment blank = blankExperiment(
+                files.stream().filter(name -> name.endsWith(".jar")).toList());
+        final Optional<YamlFile> file =
+                yamlFile(files.stream().filter(name -> !name.endsWith(".jar")).toList());
+        final List<ExperimentKey<?>> keys = ExperimentKeys.ofCommand(kind);
+        final Set<String> givenKeys = KeyOptions.givenKeys(spec, keys);
+        final Experiment options = KeyOptions.read(spec, keys, blank).withJmh(jmh);
+        final Experiment experiment = file.map(
+                        yaml -> ExperimentYaml.read(yaml, blank, givenKeys).overriddenBy(options))
+                .orElse(options);
+
+        final RunContext context = new RunContext(
+                settings,
+                Objects.requireNonNullElse(outputDirectory, settings.runsDirectory()),
+                isDryRun,
+                shouldWait,
+                dispatch(experiment));
+        try {
+            return new Pipeline(context, new PlanPrinter(context)).run(experiment);
+        } catch (final ExperimentException e) {
+            throw TransportException.badRequest(
+                    file.map(yaml -> yaml.locate(e.key())).orElse("") + e.getMessage(), e);
+        }
+    }
+
+    private Experiment blankExperiment(final List<String> jars) {
+        if (jars.isEmpty()) {
+            return kind == ExperimentKind.SWEEP ? Experiment.ofSweep() : Experiment.ofSuites();
+        }
+        if (kind == ExperimentKind.SWEEP) {
+            throw TransportException.badRequest("'fizeau sweep' takes no jar: use 'fizeau run " + jars.get(0) + "'");
+        }
+        if (jars.size() > 1) {
+            throw TransportException.badRequest("give one jar, and name a second jar with --against");
+        }
+        return Experiment.ofJar(Path.of(jars.get(0)));
+    }
+
+    private static Optional<YamlFile> yamlFile(final List<String> names) {
+        if (names.size() > 1) {
+            throw TransportException.badRequest("unexpected argument '" + names.get(1)
+                    + "': give one experiment file, separate values with commas, and put JMH's options after '--'");
+        }
+        return names.stream().findFirst().map(name -> YamlFile.of(Path.of(name)));
+    }
+
+    private DispatchSettings dispatch(final Experiment experiment) {
+        if (part != null && experiment.jar().isEmpty()) {
+            throw TransportException.badRequest("--part has no effect without a JAR");
+        }
+        final List<Integer> numbers = Objects.requireNonNullElse(part, List.of(0, 1));
+        if (numbers.size() != 2 || numbers.get(0) < 0 || numbers.get(0) >= numbers.get(1)) {
+            throw TransportException.badRequest("--part takes I/N, with I from 0 to N - 1");
+        }
+        return new DispatchSettings(
+                Optional.ofNullable(controlSocket),
+                Optional.ofNullable(resolvedExperiment),
+                expectsHeartbeat,
+                numbers.get(0),
+                numbers.get(1));
+    }
+}

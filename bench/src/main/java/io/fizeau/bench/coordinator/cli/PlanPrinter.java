@@ -1,0 +1,278 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NODES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NO_SLICES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
+
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.doctor.Diagnostics;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.jar.JarPlan;
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.SlicePlan;
+import io.fizeau.bench.coordinator.plan.Slicing;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.progress.ProgressListeners;
+import io.fizeau.bench.coordinator.progress.SweepProgress;
+import io.fizeau.bench.coordinator.run.ProfileRunner;
+import io.fizeau.bench.coordinator.run.RunListener;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.bench.coordinator.source.PreparedVariant;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.bench.coordinator.sweep.SweepPlan;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.document.ControlCharacters;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.Variant;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Prints the plan of every kind of experiment, and selects the display of its progress. */
+record PlanPrinter(RunContext context) implements RunListener {
+    @Override
+    public void onPlan(final Plan plan, final List<PreparedVariant> variants) {
+        printSummary(plan, variants);
+        if (!context.isDryRun()) {
+            return;
+        }
+        if (plan.rows() instanceof SuitePlan rows) {
+            printSetup(plan, variants);
+            printFolder(plan.experiment());
+            printRows(plan, rows);
+        } else if (plan.rows() instanceof JarPlan rows) {
+            printFolder(plan.experiment());
+            printBenchmarks(plan.experiment(), rows);
+        }
+    }
+
+    @Override
+    public ProgressListener onStart(final Plan plan, final List<PreparedVariant> variants) {
+        printSummary(plan, variants);
+        if (plan.rows() instanceof SuitePlan) {
+            println(Diagnostics.loadSummary());
+            println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
+        }
+        final Terminal terminal = context.settings().terminal();
+        return plan.isSweep()
+                ? new SweepProgress(terminal.onStandardError())
+                : ProgressListeners.create(terminal, plan.schedule());
+    }
+
+    private void printSummary(final Plan plan, final List<PreparedVariant> variants) {
+        if (plan.rows() instanceof SuitePlan rows) {
+            WorkloadText.describe(rows.workload(), !plan.experiment().isDefault(SPEED))
+                    .forEach(this::println);
+        }
+        if (plan.isSweep()) {
+            printSweep(plan);
+        } else {
+            printRounds(plan);
+        }
+        printVariants(plan, variants);
+        LabeledText.byReason("Not measured", plan.rows().skipped().entrySet().stream())
+                .forEach(entry -> println(entry.label() + ": " + entry.text()));
+        if (plan.rows() instanceof SuitePlan rows) {
+            rows.notes().forEach(note -> println("Note: " + note));
+        }
+    }
+
+    private void printSweep(final Plan plan) {
+        final SweepPlan sweep = SweepPlan.of(plan);
+        final String limits =
+                sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
+        println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")
+                + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
+                + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
+                + ", " + NumberFormats.pluralize(sweep.rounds(), "fork") + " of " + SWEEP_TIME.format(sweep.stepTime())
+                + " near the limit, about " + NumberFormats.estimate(sweep.estimatedDuration())
+                + "; seed " + plan.schedule().seed());
+    }
+
+    private void printRounds(final Plan plan) {
+        final Experiment experiment = plan.experiment();
+        final Schedule schedule = plan.schedule();
+        final String size = experiment.jar().isPresent()
+                ? NumberFormats.pluralize(schedule.scenarios().size(), "benchmark")
+                : "Preset " + experiment.preset().name() + ": "
+                        + NumberFormats.pluralize(schedule.rows().size(), "row");
+        println(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round") + fewerRounds(schedule)
+                + ", " + NumberFormats.pluralize(schedule.forkCount(), "fork")
+                + ", about " + NumberFormats.estimate(schedule.estimatedDuration()) + "; seed " + schedule.seed());
+        if (!plan.policy().isSliced()) {
+            println("Method: " + SlicePlan.NONE.description()
+                    + (experiment.get(NO_SLICES) ? " (--no-slices)" : " (for the tail percentile of --metric)"));
+        } else if (plan.rows() instanceof SuitePlan rows) {
+            println("Method: " + rows.slices().description());
+        }
+        plan.policy().timeLimit().ifPresent(limit -> printStopping(experiment, schedule, limit));
+        printOptions(experiment, schedule);
+        if (experiment.has(SLURM) && !experiment.isReplicated()) {
+            final int parts = experiment.get(SLURM);
+            println("Slurm: " + NumberFormats.pluralize(parts, "node") + ", about "
+                    + NumberFormats.estimate(schedule.estimatedDuration().dividedBy(parts)) + " each");
+        }
+        if (plan.rows() instanceof SuitePlan rows) {
+            WorkloadText.coverageNotes(rows).forEach(this::println);
+        }
+    }
+
+    /** Names the suites that run in only some of the rounds; empty if there are none. */
+    private static String fewerRounds(final Schedule schedule) {
+        final List<String> suites = schedule.rows().stream()
+                .filter(row -> row.rounds() < schedule.rounds())
+                .map(row -> Suites.forPlanning(row.benchmark()).label() + ": " + row.rounds())
+                .distinct()
+                .toList();
+        return suites.isEmpty() ? "" : " (" + String.join(", ", suites) + ')';
+    }
+
+    private void printStopping(final Experiment experiment, final Schedule schedule, final Duration limit) {
+        final String goal = experiment.has(PRECISION)
+                ? "a precision of " + PRECISION.format(experiment.get(PRECISION))
+                : "a verdict";
+        final String bound = limit.compareTo(schedule.estimatedDuration()) < 0
+                ? "but the first " + schedule.rounds() + " rounds already exceed --time-limit"
+                : "for at most " + NumberFormats.estimate(limit) + " in total";
+        println("Then: more rounds until " + goal + ", " + bound);
+    }
+
+    private void printOptions(final Experiment experiment, final Schedule schedule) {
+        final int profiledForks = ProfileRunner.ROUNDS * schedule.rows().size();
+        final String profiling = "flame graphs from " + profiledForks + " extra forks, about "
+                + NumberFormats.estimate(schedule.forkTime().multipliedBy(profiledForks));
+        final String options = Document.joinNonEmpty(
+                "; ",
+                experiment.get(FLAMEGRAPH) ? profiling : "",
+                experiment.isDefault(METRIC) ? "" : "metrics " + String.join(", ", experiment.get(METRIC)),
+                experiment.has(THRESHOLD) ? "threshold " + THRESHOLD.format(experiment.get(THRESHOLD)) : "",
+                experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",
+                experiment.get(STRICT) ? "invalid rows fail the run" : "");
+        if (!options.isEmpty()) {
+            println("Options: " + options);
+        }
+    }
+
+    private void printVariants(final Plan plan, final List<PreparedVariant> variants) {
+        final PlannedVariant first = variants.get(0).definition();
+        final String baseline =
+                plan.rows().baseline().isEmpty() ? first.name() : plan.rows().baseline();
+        if (!first.isNamed()) {
+            if (!first.equals(PlannedVariant.DEFAULT)) {
+                println("Client and server: " + describe(variants.get(0)));
+            }
+            if (!baseline.isEmpty()) {
+                println("Baseline: " + baseline);
+            }
+            return;
+        }
+        for (final PreparedVariant variant : variants) {
+            final String name = variant.definition().name();
+            println("Variant " + name + (!plan.isSweep() && name.equals(baseline) ? " (baseline): " : ": ")
+                    + describe(variant));
+        }
+        final Map<List<Object>, String> namesByContent = new HashMap<>();
+        for (final PreparedVariant prepared : variants) {
+            final PlannedVariant variant = prepared.definition();
+            final String twin = namesByContent.putIfAbsent(
+                    List.of(prepared.codeId(), variant.transport(), variant.java(), variant.jvmArgs()), variant.name());
+            if (twin != null) {
+                println(
+                        "Note: " + twin + " and " + variant.name()
+                                + " have identical code and settings. This is an A/A test, in which every difference is noise.");
+            }
+        }
+    }
+
+    private static String describe(final PreparedVariant prepared) {
+        final PlannedVariant variant = prepared.definition();
+        return Document.joinNonEmpty(
+                ", ",
+                Variant.readable(variant.transport()),
+                prepared.build(),
+                variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
+                variant.java(),
+                String.join(" ", variant.quotedJvmArgs()));
+    }
+
+    private void printSetup(final Plan plan, final List<PreparedVariant> variants) {
+        final Experiment experiment = plan.experiment();
+        final String manifest = plan.host().serverManifest();
+        final String hosts = experiment.has(SLURM)
+                ? experiment.get(SLURM) + " Slurm parts of " + experiment.get(NODES) + " nodes"
+                : String.join(", ", experiment.get(HOSTS)) + (experiment.usesSrun() ? " by srun" : " by ssh");
+        println("Server: " + (experiment.isRemote() ? "a process; hosts: " + hosts : experiment.get(SERVER))
+                + (manifest.isEmpty() ? "" : " on " + ControlCharacters.escape(RemoteManifest.hostName(manifest))));
+        plan.rows()
+                .link()
+                .ifPresent(link -> println(
+                        "Link emulator: " + link.name() + (experiment.get(PCAP) ? ", with packet capture" : "")));
+        for (final PreparedVariant variant : variants) {
+            if (!variant.jvmCommand().isEmpty()) {
+                println(Document.joinNonEmpty(" ", "JVM", variant.definition().name()) + ": "
+                        + String.join(" ", variant.jvmCommand()));
+            }
+        }
+        println("Conformance tests: "
+                + (experiment.get(SKIP_TCK) ? "skipped" : "once for each transport and build; not in the estimate"));
+    }
+
+    private void printFolder(final Experiment experiment) {
+        println("Run folder: " + context.outputDirectory().resolve("TIME-" + experiment.label())
+                + (experiment.get(REDACT) ? ", redacted" : ""));
+    }
+
+    private void printRows(final Plan plan, final SuitePlan rows) {
+        if (!plan.isSweep()) {
+            rows.rows().stream().map(row -> describeForks(rows, row)).distinct().forEach(this::println);
+        }
+        println("Rows:");
+        for (final PlannedRow row : rows.rows()) {
+            println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
+        }
+    }
+
+    private static String describeForks(final SuitePlan rows, final PlannedRow row) {
+        final Suite suite = Suites.forPlanning(row.benchmark());
+        final Slicing slicing = rows.slices().slicedRows().get(row);
+        return "Each fork of " + suite.label() + ": "
+                + (slicing == null ? rows.jmh(row).describe(suite) : slicing.describe());
+    }
+
+    private void printBenchmarks(final Experiment experiment, final JarPlan rows) {
+        println("Benchmarks:");
+        final List<String> lines = rows.describeBenchmarks();
+        for (int i = 0; i < lines.size(); i++) {
+            println("  " + (experiment.has(SLURM) ? "part " + i % experiment.get(SLURM) + ": " : "") + lines.get(i));
+        }
+    }
+
+    private void println(final String line) {
+        context.out().println(line);
+    }
+}

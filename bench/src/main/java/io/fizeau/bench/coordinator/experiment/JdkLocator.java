@@ -1,0 +1,76 @@
+package io.fizeau.bench.coordinator.experiment;
+
+import io.fizeau.core.error.TransportException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the {@code java} executable for a path or a feature version. */
+public final class JdkLocator {
+    private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d+)");
+
+    private JdkLocator() {}
+
+    /** Returns whether a value is a feature version such as {@code 25}, and not a path. */
+    static boolean isVersion(final String value) {
+        return value.matches("\\d{1,3}");
+    }
+
+    /**
+     * Returns the absolute path of an executable, which need not exist on this host.
+     *
+     * @param value an executable, a JDK's directory, or the feature version of an installed JDK. If it is empty, an
+     *     empty string is returned.
+     * @throws TransportException if no JDK of the version is installed.
+     */
+    public static String executable(final String value) {
+        if (value.isEmpty()) {
+            return value;
+        }
+        final Path path =
+                isVersion(value) ? home(value) : Path.of(value).toAbsolutePath().normalize();
+        return (Files.isDirectory(path) ? path.resolve("bin/java") : path).toString();
+    }
+
+    private static Path home(final String version) {
+        final String userHome = System.getProperty("user.home");
+        final List<Path> homes = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
+        for (final String parent : List.of(
+                "/usr/lib/jvm",
+                "/Library/Java/JavaVirtualMachines",
+                userHome + "/.sdkman/candidates/java",
+                userHome + "/.jdks")) {
+            Stream.ofNullable(new File(parent).listFiles())
+                    .flatMap(Stream::of)
+                    .map(File::toPath)
+                    .sorted()
+                    .forEach(jdk -> homes.addAll(List.of(jdk, jdk.resolve("Contents/Home"))));
+        }
+        final Map<String, Path> homesByVersion = new TreeMap<>();
+        homes.forEach(home -> version(home).ifPresent(homeVersion -> homesByVersion.putIfAbsent(homeVersion, home)));
+        final Path home = homesByVersion.get(version);
+        if (home == null) {
+            throw TransportException.badRequest("no JDK " + version + " was found (installed: "
+                    + String.join(", ", homesByVersion.keySet()) + "): install it, or give its path");
+        }
+        return home;
+    }
+
+    private static Optional<String> version(final Path home) {
+        try {
+            final Matcher matcher = VERSION.matcher(Files.readString(home.resolve("release")));
+            return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+        } catch (final IOException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,282 @@
+package io.fizeau.bench.coordinator.experiment;
+
+import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.core.error.TransportException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+/**
+ * The JMH options of a fork, parsed by JMH. Options that would override the rounds, rows or output files of the run are
+ * rejected. Immutable.
+ *
+ * @param options the parsed JMH options.
+ * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
+ */
+public record JmhArguments(Options options, Duration warmup) {
+    /**
+     * The supported options, each of which takes one value. Any other option would either change the meaning of a
+     * metric or have no effect.
+     */
+    private static final List<String> SUPPORTED_OPTIONS = List.of(
+            "-p",
+            "-i",
+            "-r",
+            "-wi",
+            "-w",
+            "-to",
+            "-prof",
+            "-gc",
+            "-si",
+            "-jvm",
+            "-jvmArgs",
+            "-jvmArgsAppend",
+            "-jvmArgsPrepend");
+
+    private static final String JVM_ARGS = "-jvmArgs";
+
+    /** Maps some unsupported options to a hint about what to use instead. */
+    private static final Map<String, String> HINTS_BY_OPTION = Map.of(
+            "-f", "each round is one fork: use --rounds",
+            "-o", "JMH's output is in jmh.log in the run folder",
+            "-rf", "the run folder has jmh.json",
+            "-e", "use --suites",
+            "-t", "each benchmark has one loop: use -p clientThreads or -p connections",
+            "-l", "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
+
+    /** The warm-up and measurement time of a fork for which no preset sets them, such as a sweep's. */
+    private static final Duration DEFAULT_TIME = Duration.ofSeconds(1);
+
+    private static final int DEFAULT_WARM_UP_ITERATIONS = 4;
+
+    /** The limit of the adaptive warm-up, as a multiple of the fixed warm-up. */
+    private static final long WARM_UP_LIMIT_FACTOR = 10;
+
+    /**
+     * The typical duration of the adaptive warm-up, including the waits for the JIT compilers. It is used to estimate
+     * run times.
+     */
+    public static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
+
+    /** Parses JMH's options for a fork without a preset. */
+    public static JmhArguments parse(final List<String> arguments) {
+        return parse(arguments, Duration.ZERO);
+    }
+
+    /**
+     * Parses JMH's options. Profilers and JVM options accumulate. Any other option or parameter replaces its
+     * earlier value, so that the command line overrides a file, and a file a preset.
+     *
+     * @param warmup the fixed part of the warm-up; zero if no preset sets it.
+     * @throws TransportException if an option is not supported, or JMH rejects its value.
+     */
+    public static JmhArguments parse(final List<String> arguments, final Duration warmup) {
+        final List<String> normalized = filter(arguments, key -> !key.startsWith(JVM_ARGS));
+        try {
+            return new JmhArguments(
+                    new CommandLineOptions(normalized.toArray(new String[0])), warmup.isZero() ? DEFAULT_TIME : warmup);
+        } catch (final CommandLineOptionException e) {
+            throw TransportException.badRequest(
+                    "JMH cannot parse '" + String.join(" ", normalized) + "': " + firstLine(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
+    static List<String> normalize(final List<String> arguments) {
+        return filter(arguments, key -> true);
+    }
+
+    /**
+     * Checks the arguments of one source, such as the command line, and returns them.
+     *
+     * @throws TransportException if an option would replace an earlier one, or is not supported.
+     */
+    public static List<String> requireNoRepetition(final List<String> arguments) {
+        byKey(arguments);
+        final Set<String> keys = new HashSet<>();
+        for (int i = 0; i < arguments.size(); i += 2) {
+            final String key =
+                    byKey(arguments.subList(i, i + 2)).keySet().iterator().next();
+            if (!keys.add(key)) {
+                throw TransportException.badRequest("JMH's " + key + " is given twice: "
+                        + (arguments.get(i).equals("-p") ? "separate its values with commas" : "remove one"));
+            }
+        }
+        return arguments;
+    }
+
+    /** Returns the values of the {@code -jvmArgs*} options, for {@link JvmOptions#parse}. */
+    public static List<String> jvmArgs(final List<String> arguments) {
+        return byKey(arguments).values().stream()
+                .filter(pair -> pair.get(0).startsWith(JVM_ARGS))
+                .map(pair -> pair.get(1))
+                .toList();
+    }
+
+    /** Returns the arguments without the {@code -jvm} and {@code -jvmArgs*} options. */
+    public static List<String> withoutJvmOptions(final List<String> arguments) {
+        return filter(arguments, key -> !key.startsWith("-jvm"));
+    }
+
+    /** Returns the arguments without the options and parameters that other arguments override. */
+    public static List<String> withoutOverridden(final List<String> arguments, final List<String> overriding) {
+        final Set<String> overridingKeys = byKey(overriding).keySet();
+        return filter(arguments, key -> !overridingKeys.contains(key));
+    }
+
+    /** Returns one option with its value, such as {@code -wi 2}; empty if the arguments do not contain it. */
+    public static List<String> only(final List<String> arguments, final String option) {
+        return filter(arguments, option::equals);
+    }
+
+    /** Returns the arguments without the options that fix the warm-up. */
+    static List<String> withoutWarmUp(final List<String> arguments) {
+        return filter(arguments, key -> !key.equals("-w") && !key.equals("-wi"));
+    }
+
+    /** Returns whether the arguments contain an option, such as {@code -w}. */
+    public static boolean contains(final List<String> arguments, final String option) {
+        return byKey(arguments).containsKey(option);
+    }
+
+    /** Returns the values of each benchmark parameter that the arguments set with {@code -p}. */
+    public static Map<String, List<String>> params(final List<String> arguments) {
+        final Map<String, List<String>> params = new LinkedHashMap<>();
+        for (final List<String> pair : byKey(arguments).values()) {
+            final String[] nameAndValues = pair.get(1).split("=", 2);
+            if (pair.get(0).equals("-p") && nameAndValues.length == 2) {
+                params.put(nameAndValues[0], List.of(nameAndValues[1].split(",", -1)));
+            }
+        }
+        return params;
+    }
+
+    private static List<String> filter(final List<String> arguments, final Predicate<String> isIncluded) {
+        final Map<String, List<String>> pairs = byKey(arguments);
+        pairs.keySet().removeIf(isIncluded.negate());
+        return pairs.values().stream().flatMap(List::stream).toList();
+    }
+
+    /**
+     * Validates the arguments, and returns each option with its last value. The key is the option, followed by the name
+     * of a parameter, or by a value that accumulates. Only an option's exact name followed by a separate value is accepted, so that no
+     * other spelling bypasses validation.
+     */
+    private static Map<String, List<String>> byKey(final List<String> arguments) {
+        final Map<String, List<String>> pairs = new LinkedHashMap<>();
+        for (int i = 0; i < arguments.size(); i += 2) {
+            final String option = arguments.get(i);
+            if (!option.startsWith("-")) {
+                throw TransportException.badRequest(
+                        "unexpected '" + option + "' among JMH's options: select benchmarks with --suites");
+            }
+            if (!SUPPORTED_OPTIONS.contains(option)) {
+                throw TransportException.badRequest("JMH's " + option + " is not supported: "
+                        + HINTS_BY_OPTION.getOrDefault(
+                                option,
+                                "use " + String.join(", ", SUPPORTED_OPTIONS) + ", each with a separate value"));
+            }
+            if (i + 1 == arguments.size()) {
+                throw TransportException.badRequest("JMH's " + option + " needs a value");
+            }
+            final String value = arguments.get(i + 1);
+            final String key = switch (option) {
+                case "-p" -> option + ' ' + paramName(value);
+                case "-prof", JVM_ARGS, "-jvmArgsAppend", "-jvmArgsPrepend" -> option + ' ' + value;
+                default -> option;
+            };
+            pairs.put(key, List.of(option, value));
+        }
+        return pairs;
+    }
+
+    private static String paramName(final String assignment) {
+        final String name = assignment.split("=", 2)[0];
+        final String option = Params.OPTION_BY_PARAM.get(name);
+        if (option != null) {
+            throw TransportException.badRequest("-p " + name + "=... is not supported: use " + option);
+        }
+        return name;
+    }
+
+    /** Returns the estimated time of the iterations of a suite's fork: warm-up, JIT compilation and measurement. */
+    public Duration forkTime(final Suite suite) {
+        return toDuration(warmupTime(suite))
+                .multipliedBy(warmupIterations(suite))
+                .plus(warmupIterations(suite) > 1 || !warmUpLimit().isZero() ? JIT_WARM_UP_ESTIMATE : Duration.ZERO)
+                .plus(toDuration(measurementTime()).multipliedBy(measurementIterations()));
+    }
+
+    /**
+     * Returns the number of warm-up iterations: the user's value, or the default for the suite. Each iteration starts
+     * after the JIT has compiled the hot code of the previous one, so several short iterations leave less to compile
+     * than one long one. An emulated link needs one long iteration, in which TCP's sending rate converges.
+     */
+    public int warmupIterations(final Suite suite) {
+        final boolean canSplit =
+                !options.getWarmupTime().hasValue() && !suite.linkUse().isRequired();
+        return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
+    }
+
+    /** Returns the duration of each warm-up iteration. */
+    public TimeValue warmupTime(final Suite suite) {
+        final int iterations = options.getWarmupIterations().hasValue() ? 1 : warmupIterations(suite);
+        return options.getWarmupTime().orElse(TimeValue.milliseconds(warmup.toMillis() / iterations));
+    }
+
+    /** Returns the number of warm-up and measurement iterations of a suite's fork. */
+    public int iterations(final Suite suite) {
+        return warmupIterations(suite) + measurementIterations();
+    }
+
+    /** Returns the time limit of the adaptive warm-up; zero if {@code -wi} or {@code -w} fixes the warm-up. */
+    public Duration warmUpLimit() {
+        return options.getWarmupIterations().hasValue()
+                        || options.getWarmupTime().hasValue()
+                ? Duration.ZERO
+                : warmup.multipliedBy(WARM_UP_LIMIT_FACTOR);
+    }
+
+    /** Returns the number of measurement iterations of a fork. */
+    public int measurementIterations() {
+        return options.getMeasurementIterations().orElse(1);
+    }
+
+    /** Returns the duration of each measurement iteration. */
+    public TimeValue measurementTime() {
+        return options.getMeasurementTime().orElse(TimeValue.seconds(DEFAULT_TIME.toSeconds()));
+    }
+
+    /** Returns the duration of the longest iteration of a suite's fork. */
+    public Duration maxIterationTime(final Suite suite) {
+        return Collections.max(List.of(toDuration(warmupTime(suite)), toDuration(measurementTime())));
+    }
+
+    /** Returns the warm-up and the measurement of a suite's fork, as text. */
+    public String describe(final Suite suite) {
+        final Duration limit = warmUpLimit();
+        return warmupIterations(suite) + " x " + warmupTime(suite) + " warm-up"
+                + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
+                + measurementIterations() + " x " + measurementTime() + " measurement";
+    }
+
+    private static Duration toDuration(final TimeValue value) {
+        return Duration.ofNanos(value.convertTo(TimeUnit.NANOSECONDS));
+    }
+
+    private static String firstLine(final @Nullable String text) {
+        return text == null ? "invalid arguments" : text.lines().findFirst().orElse("invalid arguments");
+    }
+}

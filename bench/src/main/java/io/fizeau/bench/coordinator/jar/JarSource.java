@@ -1,0 +1,234 @@
+package io.fizeau.bench.coordinator.jar;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BUILD_COMMAND;
+
+import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.RowCatalog;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.ForkJvm;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunMetadata;
+import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import io.fizeau.bench.coordinator.source.BenchmarkSource;
+import io.fizeau.bench.coordinator.source.CodeHash;
+import io.fizeau.bench.coordinator.source.ForkProfiler;
+import io.fizeau.bench.coordinator.source.MavenArtifacts;
+import io.fizeau.bench.coordinator.source.PreparedVariant;
+import io.fizeau.bench.coordinator.source.Revision;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.JarRows;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The benchmarks of a user's JMH jar. Each variant has its own jar, JMH and JVM. Used by one thread. */
+public final class JarSource implements BenchmarkSource {
+    private final RunContext context;
+    private final Path jar;
+    private final Experiment experiment;
+    private final AgentWorkspace workspace;
+    private final List<JarCatalog> catalogs = new ArrayList<>();
+
+    /** Checks the variants of a jar's experiment. Their jars are located by {@link #catalog}. */
+    public JarSource(final Experiment requested, final RunContext context) {
+        this.context = context;
+        this.jar = requested.jar().orElseThrow();
+        JarCatalog.requireJmhJar(jar);
+        this.experiment = requested
+                .without(AGAINST)
+                .withVariants(variants(requested))
+                .mapVariants(PlannedVariant::withJdkLocated);
+        BUILD_COMMAND.rejectIf(
+                !experiment.isDefault(BUILD_COMMAND)
+                        && experiment.variants().stream().noneMatch(JarSource::isRevision),
+                "has no effect without a git revision as the baseline");
+        try {
+            this.workspace = new AgentWorkspace();
+        } catch (final IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    private List<PlannedVariant> variants(final Experiment requested) {
+        final List<String> baselines = requested.get(AGAINST);
+        if (baselines.size() != 1 && requested.declaredVariants().size() < 2) {
+            throw new ExperimentException(
+                    AGAINST.name(),
+                    "a jar needs either one --against (another jar, a git revision, GROUP:ARTIFACT:VERSION or self), or an"
+                            + " experiment file with at least two variants");
+        }
+        final List<PlannedVariant> variants = new ArrayList<>();
+        for (final PlannedVariant variant : baselines.isEmpty()
+                ? requested.declaredVariants()
+                : PlannedVariant.against(baselines.get(0), List.of())) {
+            if (!variant.transport().isEmpty() || !variant.plugins().isEmpty()) {
+                throw new ExperimentException(
+                        variant.key("transport"), "a variant of a jar has only 'build', 'java' and 'jvmArgs'");
+            }
+            variants.add(variant.build().isEmpty() ? variant.withBuild(jar.toString()) : variant);
+        }
+        return variants;
+    }
+
+    private static boolean isRevision(final PlannedVariant variant) {
+        return !variant.build().endsWith(".jar") && !MavenArtifacts.isCoordinates(variant.build());
+    }
+
+    @Override
+    public Experiment experiment() {
+        return experiment;
+    }
+
+    /** Finds, builds or downloads the code of each variant, and lets its own JMH list the benchmarks. */
+    @Override
+    public RowCatalog catalog() {
+        try {
+            for (final PlannedVariant variant : experiment.variants()) {
+                catalogs.add(JarCatalog.read(locate(variant), workspace));
+            }
+        } catch (final IOException e) {
+            throw unchecked(e);
+        } catch (final InterruptedException e) {
+            throw TransportException.interrupted(e);
+        }
+        return (planned, policy, host) -> new JarPlan(catalogs, planned, policy, context.dispatch());
+    }
+
+    /** A dry run uses the given jar in place of a revision that is not built. */
+    private JarVariant locate(final PlannedVariant variant) throws IOException {
+        final String build = variant.build();
+        if (MavenArtifacts.isCoordinates(build)) {
+            return new JarVariant(variant, jar, MavenArtifacts.resolve(build, List.of(), context.settings()), "");
+        }
+        if (!isRevision(variant)) {
+            return new JarVariant(variant, Path.of(build), List.of(), "");
+        }
+        final Revision revision = Revision.ofJar(build, jar, experiment.get(BUILD_COMMAND), context.revisionCache());
+        final Supplier<Path> builder =
+                () -> revision.buildJar(context.settings().terminal());
+        if (revision.isBuilt()) {
+            return new JarVariant(variant, builder.get(), List.of(), revision.commit());
+        }
+        // The build would disturb another measurement.
+        return new JarVariant(
+                variant, context.isDryRun() ? jar : context.withLock(builder), List.of(), revision.commit());
+    }
+
+    @Override
+    public List<PreparedVariant> prepare(final Plan plan) {
+        for (final PlannedRow row : plan.schedule().rows()) {
+            final JarFork fork = ((JarPlan) plan.rows()).fork(row);
+            ForkJvm.checkStart(
+                    fork.benchmark().java(fork.variant()), fork.benchmark().jvmArgs(fork.variant()));
+        }
+        final List<PreparedVariant> variants = new ArrayList<>();
+        for (final JarCatalog catalog : catalogs) {
+            final PlannedVariant definition = catalog.variant().definition();
+            variants.add(new PreparedVariant(
+                    definition,
+                    definition.build() + ", JMH " + catalog.jmhVersion(),
+                    codeHash(catalog.variant()),
+                    List.of()));
+        }
+        return variants;
+    }
+
+    private String codeHash(final JarVariant variant) {
+        final boolean isPlaceholder =
+                isRevision(variant.definition()) && variant.jar().equals(jar);
+        return isPlaceholder ? variant.commit() : CodeHash.of(List.of(variant.classPath()));
+    }
+
+    @Override
+    public Experiment repeatable(final Plan plan) {
+        final Map<String, String> builds = new HashMap<>();
+        for (final JarCatalog catalog : catalogs) {
+            final JarVariant variant = catalog.variant();
+            if (!MavenArtifacts.isCoordinates(variant.definition().build())) {
+                builds.put(
+                        variant.name(),
+                        variant.commit().isEmpty()
+                                ? variant.jar().toAbsolutePath().toString()
+                                : variant.commit());
+            }
+        }
+        return plan.experiment()
+                .mapVariants(variant -> variant.withBuild(builds.getOrDefault(variant.name(), variant.build())));
+    }
+
+    @Override
+    public Testbed open(final Plan plan) {
+        final JarPlan rows = (JarPlan) plan.rows();
+        return new Testbed() {
+            @Override
+            public RunMetadata collectMetadata(final ProgressListener progress, final GracefulShutdown shutdown) {
+                return new RunMetadata(
+                        experiment.label(),
+                        Instant.now(),
+                        "",
+                        JarRows.TOPOLOGY,
+                        "none",
+                        context.settings().commandLine(),
+                        BuildInfo.read(context.settings().home()),
+                        HostManifest.read(),
+                        List.of(),
+                        List.of(),
+                        catalogs.stream().map(JarSource.this::entry).toList(),
+                        plan.checks());
+            }
+
+            @Override
+            public Map<String, JarLauncher> launchers(final RunFolder folder, final ProgressListener progress) {
+                final JarLauncher launcher = new JarLauncher(rows, workspace, folder);
+                return experiment.variants().stream()
+                        .collect(Collectors.toMap(PlannedVariant::name, variant -> launcher));
+            }
+
+            @Override
+            public ForkProfiler profiler(final RunFolder folder) {
+                return new JarProfiler(rows, new JarLauncher(rows, workspace, folder), workspace);
+            }
+        };
+    }
+
+    private VariantEntry entry(final JarCatalog catalog) {
+        final JarVariant variant = catalog.variant();
+        try {
+            final BuildInfo build = new BuildInfo(
+                    "", variant.commit(), "", BuildInfo.sha256(variant.jar()), Map.of("jmh", catalog.jmhVersion()));
+            return VariantEntry.of(variant.definition(), codeHash(variant), build, List.of());
+        } catch (final IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            workspace.close();
+        } catch (final IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    private static UncheckedIOException unchecked(final IOException e) {
+        return new UncheckedIOException(String.valueOf(e.getMessage()), e);
+    }
+}

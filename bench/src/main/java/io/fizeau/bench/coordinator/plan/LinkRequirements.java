@@ -1,0 +1,152 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.Links;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The network emulation that the rows of a plan require. Immutable.
+ *
+ * @param rows all rows of the plan.
+ * @param isCaptured whether the run stores the packets of its links.
+ */
+public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
+    /** A user-space forwarding thread reaches about 0.4 Gbit/s. Kernel emulators reach more. */
+    private static final long MAX_USER_SPACE_BITS_PER_SECOND = 300_000_000;
+
+    /** Copies the list. */
+    public LinkRequirements {
+        rows = List.copyOf(rows);
+    }
+
+    /** Returns the impairment and the TCP settings of a row, before the round's seed is applied. */
+    public TrialImpairment trialImpairment(final PlannedRow row) {
+        return TrialImpairment.of(row.params(), Impairment.NONE);
+    }
+
+    /** Returns the impairment of a row, before the round's seed is applied. */
+    public Impairment impairment(final PlannedRow row) {
+        return trialImpairment(row).impairment();
+    }
+
+    /**
+     * Returns whether a row is measured over an emulated link. This includes the unimpaired row of a benchmark that
+     * takes the impairment as a parameter.
+     */
+    public boolean usesLink(final PlannedRow row) {
+        return TrialImpairment.hasImpairmentParameter(row.params())
+                || trialImpairment(row).needsLink()
+                || Suites.forPlanning(row.benchmark()).needsLink(row.params());
+    }
+
+    /** Returns whether any row needs an emulated link. */
+    public boolean needsLink() {
+        return rows.stream().anyMatch(this::usesLink);
+    }
+
+    /** Returns the distinct impairments, in row order. */
+    public Set<Impairment> impairments() {
+        return rows.stream()
+                .filter(this::usesLink)
+                .map(this::impairment)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns the impairments and the link name for the manifest, or {@code none} if there is no link. */
+    public String describe(final Optional<LinkKind> link) {
+        return link.map(kind -> String.join(
+                                ", ",
+                                impairments().stream().map(Impairment::text).toList())
+                        + " over " + kind.name())
+                .orElse(Impairment.NONE.text());
+    }
+
+    /**
+     * Selects the named link, or else the first available one that supports all rows.
+     *
+     * @param name the link that the user selected, or empty.
+     * @return the link kind; empty if no row needs a link.
+     * @throws TransportException if no link qualifies. The message gives the reason for each.
+     */
+    public Optional<LinkKind> choose(final String name, final HostCapabilities host) {
+        if (!needsLink()) {
+            if (isCaptured) {
+                throw TransportException.badRequest(
+                        "--pcap captures the emulated link, and this run has none: add --impair, such as --impair delay=1ms");
+            }
+            if (!name.isEmpty()) {
+                throw TransportException.badRequest(
+                        "--link " + name + " requires --impair, such as --impair" + " loss=1%:delay=2ms");
+            }
+            return Optional.empty();
+        }
+        if (isCaptured && rows.stream().anyMatch(TransportRows::isCluster)) {
+            throw TransportException.badRequest("--pcap captures one client and one server, not a cluster");
+        }
+        final List<String> reasons = new ArrayList<>();
+        for (final LinkKind kind : name.isEmpty() ? linksByPreference() : List.of(Links.named(name))) {
+            final Optional<String> reason = unsupportedReason(kind, host);
+            if (reason.isEmpty()) {
+                return Optional.of(kind);
+            }
+            reasons.add(kind.name() + ": " + reason.get());
+        }
+        throw TransportException.badRequest(
+                name.isEmpty()
+                        ? "no link supports this impairment on this host: " + String.join("; ", reasons)
+                        : "--link " + reasons.get(0) + " (fizeau doctor lists the links)");
+    }
+
+    private List<LinkKind> linksByPreference() {
+        final boolean isHighRate = impairments().stream()
+                .flatMap(impairment -> Stream.of(LinkDirection.values()).map(impairment::direction))
+                .anyMatch(direction -> direction.rateBitsPerSecond() > MAX_USER_SPACE_BITS_PER_SECOND);
+        return isHighRate
+                ? Links.all().stream()
+                        .sorted(Comparator.comparing(LinkKind::hasUserSpaceRelay))
+                        .toList()
+                : Links.all();
+    }
+
+    private Optional<String> unsupportedReason(final LinkKind kind, final HostCapabilities host) {
+        if (!kind.connectsClusters() && rows.stream().anyMatch(row -> TransportRows.isCluster(row) && usesLink(row))) {
+            return Optional.of("it cannot connect the nodes of a cluster");
+        }
+        if (isCaptured && !kind.forwardsIpPackets()) {
+            return Optional.of("it cannot capture packets for --pcap");
+        }
+        for (final PlannedRow row : rows) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            if (!suite.supportsLink(kind)) {
+                return Optional.of("it does not support suite " + suite.label());
+            }
+        }
+        final Optional<String> rowReason = rows.stream()
+                .filter(this::usesLink)
+                .map(row -> Map.entry(impairment(row), TransportRows.transport(row)))
+                .distinct()
+                .flatMap(use -> kind.unsupportedReason(use.getKey(), use.getValue()).stream())
+                .findFirst();
+        if (rowReason.isPresent()) {
+            return rowReason;
+        }
+        final Availability availability = host.linkAvailability().apply(kind);
+        return availability.isAvailable() ? Optional.empty() : Optional.of(availability.reason());
+    }
+}

@@ -1,0 +1,47 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.ServerLocation;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.engine.SequentialStop;
+import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.run.RunChecks;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A validated experiment, with everything that is decided before its first fork. Immutable.
+ *
+ * @param experiment the experiment, with the decisions that a repetition of it must not make differently.
+ * @param checks the metrics and gates that decide the verdicts and the exit status.
+ */
+public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy policy, RowPlan rows, RunChecks checks) {
+    /** Returns whether a rate search chooses the forks, instead of the schedule. */
+    public boolean isSweep() {
+        return experiment.kind() == ExperimentKind.SWEEP;
+    }
+
+    /** Returns the rows and their order. A sweep has no planned rounds, because their number depends on its results. */
+    public Schedule schedule() {
+        final Schedule schedule = rows.schedule();
+        return isSweep()
+                ? new Schedule(schedule.scenarios(), 0, schedule.seed(), schedule.forkTime(), Set.of(), Map.of())
+                : schedule;
+    }
+
+    /** Returns where the server runs. */
+    public ServerLocation server() {
+        return new ServerLocation(experiment.get(SERVER), host.hostManifests());
+    }
+
+    /** Creates the stopping state for one execution; empty if the rounds are fixed. */
+    public Optional<SequentialStop> newSequentialStop() {
+        return policy.timeLimit()
+                .map(limit -> new SequentialStop(new SequentialStoppingRule(experiment.get(PRECISION), checks), limit));
+    }
+}

@@ -1,0 +1,102 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.run.RunChecks;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans every kind of experiment. Only the selection of the rows differs between them. Stateless. */
+public final class Planner {
+    private Planner() {}
+
+    /**
+     * Returns the plan, which depends only on the arguments.
+     *
+     * @param experiment passes {@link ExperimentValidation}, and has variants in place of {@code against}.
+     * @throws ExperimentException or {@link TransportException} if it cannot be measured, or a key would have no effect.
+     */
+    public static Plan plan(final Experiment experiment, final RowCatalog catalog, final HostCapabilities host) {
+        final RoundPolicy policy = RoundPolicy.of(experiment, host);
+        final RowPlan rows = catalog.plan(experiment, policy, host);
+        return new Plan(
+                withDecisions(PerLinkResolver.resolveAll(experiment, host), policy, rows),
+                host,
+                policy,
+                rows,
+                checks(experiment, rows));
+    }
+
+    private static RunChecks checks(final Experiment experiment, final RowPlan rows) {
+        for (final ExperimentKey<?> key : List.of(PRECISION, FAIL_ON_REGRESSION, BASELINE, METRIC, THRESHOLD)) {
+            key.rejectIf(
+                    !experiment.isDefault(key) && !rows.hasComparison(),
+                    "needs something to compare: select two transports, or use --against or variants");
+        }
+        for (final String id : experiment.get(METRIC)) {
+            METRIC.rejectIf(
+                    !rows.comparableMetrics().contains(id),
+                    id + " is not one of " + String.join(", ", rows.comparableMetrics()));
+        }
+        if (experiment.get(FAIL_ON_REGRESSION)) {
+            if (rows.schedule().rows().stream().anyMatch(row -> row.rounds() < Verdict.MIN_ROUNDS)) {
+                throw new ExperimentException(
+                        ROUNDS.name(),
+                        "--fail-on-regression needs at least " + Verdict.MIN_ROUNDS
+                                + " rounds for a verdict; --fail-on-regression=false turns off the regression gate that an experiment file sets");
+            }
+            FAIL_ON_REGRESSION.rejectIf(
+                    !rows.uncompared().isEmpty(),
+                    "cannot compare " + String.join(", ", rows.uncompared())
+                            + ", whose mode, threads or parameters changed: after '--', set them with -bm, -t or -p, or exclude it with -e");
+        }
+        return new RunChecks(
+                experiment.get(METRIC),
+                experiment.get(THRESHOLD),
+                experiment.get(FAIL_ON_REGRESSION),
+                experiment.get(STRICT));
+    }
+
+    private static Experiment withDecisions(final Experiment experiment, final RoundPolicy policy, final RowPlan rows) {
+        // The rows may depend on the emulator.
+        Experiment decided =
+                rows.link().map(link -> experiment.with(LINK, link.name())).orElse(experiment);
+        if (experiment.kind() == ExperimentKind.SUITES) {
+            decided = decided.with(PRESET, Optional.of(experiment.selectedPreset()));
+            // A Slurm part does not know of its job, and would stop sequentially unless its rounds are fixed.
+            if (experiment.isReplicated() && policy.rounds() > 0) {
+                decided = decided.with(ROUNDS, policy.rounds());
+            }
+        } else if (experiment.kind() == ExperimentKind.SWEEP) {
+            for (final ExperimentKey<?> key :
+                    List.of(SWEEP_FROM, SWEEP_ARRIVALS, SWEEP_PRECISION, SWEEP_ROUNDS, SWEEP_TIME)) {
+                decided = pinned(decided, key);
+            }
+        }
+        return decided;
+    }
+
+    private static <T> Experiment pinned(final Experiment experiment, final ExperimentKey<T> key) {
+        return experiment.with(key, experiment.get(key));
+    }
+}

@@ -1,0 +1,42 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.transports.link.LinkKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rows that a {@link RowCatalog} selected. Its implementations add the settings of their forks. Immutable. */
+public interface RowPlan {
+    /** Returns the rows and their order. */
+    Schedule schedule();
+
+    /** Returns the selected baseline, as the rows spell it; empty for the first variant or value. */
+    String baseline();
+
+    /** Maps each transport or benchmark that is not measured, or only in part, to the reason. */
+    Map<String, String> skipped();
+
+    /** Returns whether any row is compared with another. */
+    boolean hasComparison();
+
+    /** Returns the IDs that {@code --metric} can select. */
+    Set<String> comparableMetrics();
+
+    /** Returns the benchmarks that all variants have, but in forms that cannot be compared. */
+    default Set<String> uncompared() {
+        return Set.of();
+    }
+
+    /** Returns the transports of all rows. */
+    default List<ConfiguredTransport> transports() {
+        return List.of();
+    }
+
+    /** Returns the link emulator; empty if no row needs one. */
+    default Optional<LinkKind> link() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,87 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.transports.link.LinkKind;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rows of Fizeau's suites, and the settings of their forks. Immutable.
+ *
+ * @param rows the rows of the schedule, by variant and transport.
+ * @param jmhByBenchmark the JMH options of the forks of each benchmark.
+ * @param notes a sentence for each setting that applies to less than the user may expect.
+ */
+public record SuitePlan(
+        List<PlannedRow> rows,
+        Schedule schedule,
+        String baseline,
+        Map<String, String> skipped,
+        Set<String> comparableMetrics,
+        List<ConfiguredTransport> transports,
+        Optional<LinkKind> link,
+        PlannedWorkload workload,
+        SlicePlan slices,
+        Map<String, JmhArguments> jmhByBenchmark,
+        List<String> notes)
+        implements RowPlan {
+    /** Copies the collections. */
+    public SuitePlan {
+        rows = List.copyOf(rows);
+        skipped = Collections.unmodifiableMap(new LinkedHashMap<>(skipped));
+        comparableMetrics = Collections.unmodifiableSet(new LinkedHashSet<>(comparableMetrics));
+        transports = List.copyOf(transports);
+        jmhByBenchmark = Map.copyOf(jmhByBenchmark);
+        notes = List.copyOf(notes);
+    }
+
+    /** Returns the JMH options of a row's forks. */
+    public JmhArguments jmh(final PlannedRow row) {
+        return Objects.requireNonNull(jmhByBenchmark.get(row.benchmark()), row.benchmark());
+    }
+
+    /** Returns the rows of a variant. */
+    public List<PlannedRow> rows(final PlannedVariant variant) {
+        return rows.stream().filter(row -> row.variant().equals(variant.name())).toList();
+    }
+
+    /** Returns whether a benchmark has rows for two variants, or for two values of its compared parameter. */
+    @Override
+    public boolean hasComparison() {
+        final Map<String, Set<String>> values = new HashMap<>();
+        for (final PlannedRow row : rows) {
+            final String param = hasVariants()
+                    ? Params.VARIANT
+                    : Suites.forPlanning(row.benchmark()).descriptor().comparedParameter();
+            values.computeIfAbsent(row.benchmark(), any -> new HashSet<>())
+                    .add(row.params().getOrDefault(param, ""));
+        }
+        return hasEffectComparison() || values.values().stream().anyMatch(comparedValues -> comparedValues.size() > 1);
+    }
+
+    /** Returns whether a row is compared with the same row without one of its parameters. */
+    private boolean hasEffectComparison() {
+        return !hasVariants()
+                && rows.stream()
+                        .anyMatch(row ->
+                                Suites.forPlanning(row.benchmark()).descriptor().hasEffect(row.params()));
+    }
+
+    private boolean hasVariants() {
+        return !rows.get(0).variant().isEmpty();
+    }
+}

@@ -1,0 +1,329 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.SuiteSettings;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.fork.load.ResponseTracker;
+import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.transports.link.LinkKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Expands an experiment into rows: the cross product of its variants, benchmarks, transports and parameters. The plan
+ * depends only on the experiment, the build and the available transports, so a run can be reproduced from its stored
+ * experiment. Immutable.
+ */
+public final class SuitePlanner implements RowCatalog {
+    /** The estimated time of a fork outside its iterations: two JVM starts and the verification passes. */
+    public static final Duration FORK_OVERHEAD = Duration.ofMillis(2_200);
+
+    /**
+     * The typical duration of the adaptive warm-up of a time-sliced closed-loop or streaming fork, including the
+     * switches between slices.
+     */
+    private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
+
+    /** The time up to which a fork is extended to cover a whole trace. */
+    private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
+
+    private static final double MS_PER_SECOND = 1e3;
+
+    private final BenchmarkCatalog catalog;
+    private final Function<PlannedVariant, Transports> registries;
+    private final PlannedWorkload workload;
+
+    /**
+     * Creates a planner.
+     *
+     * @param registries returns the transports and layers of a variant, including those of its plug-ins.
+     */
+    public SuitePlanner(
+            final BenchmarkCatalog catalog,
+            final Function<PlannedVariant, Transports> registries,
+            final PlannedWorkload workload) {
+        this.catalog = catalog;
+        this.registries = registries;
+        this.workload = workload;
+    }
+
+    /** Returns a plan with at least one row for every selected suite, transport and variant. */
+    @Override
+    public SuitePlan plan(final Experiment experiment, final RoundPolicy policy, final HostCapabilities host) {
+        final PerLinkResolver links = new PerLinkResolver(experiment, host);
+        final SuiteRequest request = SuiteRequest.of(experiment, policy, host, workload, links);
+        final List<SelectedBenchmark> benchmarks = selectBenchmarks(request, links);
+        final PlanValidation validation = new PlanValidation(request, benchmarks);
+        validation.checkSupport();
+
+        final Map<String, Transports> registryByVariant = new HashMap<>();
+        request.variants().forEach(variant -> registryByVariant.put(variant.name(), registries.apply(variant)));
+        final Function<PlannedRow, Transports> registry =
+                row -> Objects.requireNonNull(registryByVariant.get(row.variant()));
+        final Map<String, String> skipped = new LinkedHashMap<>();
+        final Map<String, ConfiguredTransport> transports = new LinkedHashMap<>();
+        final List<PlannedRow> rows = rows(validation, skipped, transports);
+        validation.checkEffects(
+                rows, skipped, transports.values().stream().anyMatch(ConfiguredTransport::isClientOnly));
+        validation.checkScenarios(rows);
+
+        final Map<String, JmhArguments> jmhByBenchmark = new HashMap<>();
+        benchmarks.forEach(benchmark -> jmhByBenchmark.put(benchmark.benchmark(), jmh(benchmark)));
+        final Function<PlannedRow, JmhArguments> jmh =
+                row -> Objects.requireNonNull(jmhByBenchmark.get(row.benchmark()));
+        final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
+        final SlicePlan slices = SlicePlan.of(request, scenarios, jmh, registry);
+        final Schedule schedule = new Schedule(
+                scenarios,
+                rows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
+                experiment.get(SEED),
+                meanForkTime(rows, jmh, slices),
+                slices.slicedRows().keySet(),
+                slices.exclusionReasons());
+
+        final Optional<LinkKind> link = request.usesHosts() ? Optional.empty() : link(experiment, rows, host);
+        for (final PlannedRow row : rows) {
+            validation.checkParams(row, registry.apply(row));
+            if (experiment.get(FLAMEGRAPH)) {
+                validation.checkProfiling(row, jmh.apply(row));
+            }
+        }
+        return new SuitePlan(
+                rows,
+                schedule,
+                validation.baseline(rows),
+                skipped,
+                validation.comparableMetrics(rows, experiment.get(METRIC)),
+                List.copyOf(transports.values()),
+                link,
+                workload,
+                slices,
+                jmhByBenchmark,
+                Stream.concat(links.notes().stream(), validation.partialOptionWarnings().stream())
+                        .toList());
+    }
+
+    /**
+     * Returns the rows of all variants.
+     *
+     * @param skipped receives the reason for each spec that lacks rows.
+     * @param transports receives the transports of the rows, by spec.
+     */
+    private List<PlannedRow> rows(
+            final PlanValidation validation,
+            final Map<String, String> skipped,
+            final Map<String, ConfiguredTransport> transports) {
+        final SuiteRequest request = validation.request();
+        final WorkloadValidation workloadValidation = new WorkloadValidation(request);
+        validation.benchmarks().forEach(workloadValidation::checkOptions);
+        final Set<PlannedRow> rows = new LinkedHashSet<>();
+        for (final PlannedVariant variant : request.variants()) {
+            final RowFactory factory = new RowFactory(request, variant, registries.apply(variant), skipped);
+            validation.benchmarks().stream()
+                    .filter(benchmark -> !benchmark.has(Params.TRANSPORT))
+                    .forEach(benchmark -> rows.addAll(factory.rows(benchmark)));
+            final Map<PlannedRow, ConfiguredTransport> variantRows = transportRows(factory, validation.benchmarks());
+            PlanValidation.checkProperties(variant, variantRows.values());
+            variantRows.forEach((row, transport) -> {
+                workloadValidation.checkSamples(row, transport, factory.registry());
+                validation.checkServer(row, transport);
+                rows.add(row);
+                transports.putIfAbsent(transport.spec().text(), transport);
+            });
+        }
+        return List.copyOf(rows);
+    }
+
+    private static Optional<LinkKind> link(
+            final Experiment experiment, final List<PlannedRow> rows, final HostCapabilities host) {
+        return ExperimentException.attributeTo(
+                experiment.isDefault(LINK) ? IMPAIR.name() : LINK.name(),
+                () -> new LinkRequirements(rows, experiment.get(PCAP)).choose(experiment.get(LINK), host));
+    }
+
+    /** Returns the maximum rate of an iteration, limited by the response tracker's capacity and the clock resolution. */
+    public static double maxRatePerSecond(final Duration iterationTime) {
+        final long seconds = Math.max(1, (iterationTime.toMillis() + 999) / 1_000);
+        return Math.min(Arrivals.MAX_RATE_PER_SECOND, Math.floor((double) ResponseTracker.MAX_MESSAGES / seconds));
+    }
+
+    private List<SelectedBenchmark> selectBenchmarks(final SuiteRequest request, final PerLinkResolver links) {
+        for (final SuiteSettings settings : request.preset().settings()) {
+            if (!settings.isShared()) {
+                ExperimentException.attributeTo("preset", () -> catalog.find(settings.suite()));
+            }
+            for (final String param : JmhArguments.params(settings.jmh()).keySet()) {
+                if (!catalog.hasParam(param)) {
+                    throw new ExperimentException("preset", "the preset sets -p " + param + ", which no benchmark has");
+                }
+            }
+        }
+        final Map<String, SelectedBenchmark> benchmarks = new LinkedHashMap<>();
+        final List<List<SelectedBenchmark>> unsupportedSuites = new ArrayList<>();
+        for (final String name : request.suitesOrDefaults()) {
+            final List<SelectedBenchmark> suiteBenchmarks =
+                    ExperimentException.attributeTo("suites", () -> catalog.find(name)).stream()
+                            .map(benchmark -> select(request, links, name, benchmark))
+                            .toList();
+            // For example, a trace excludes the closed loop of a suite that also has an open loop.
+            final List<SelectedBenchmark> supported = suiteBenchmarks.stream()
+                    .filter(benchmark -> benchmark.workload().isSupportedBy(benchmark))
+                    .toList();
+            supported.forEach(benchmark -> benchmarks.putIfAbsent(benchmark.benchmark(), benchmark));
+            if (supported.isEmpty()) {
+                unsupportedSuites.add(suiteBenchmarks);
+            }
+        }
+        // Skips the preset's suites that do not support the workload.
+        if (!unsupportedSuites.isEmpty() && (!request.suites().isEmpty() || benchmarks.isEmpty())) {
+            throw WorkloadValidation.unsupported(unsupportedSuites.get(0));
+        }
+        return List.copyOf(benchmarks.values());
+    }
+
+    private SelectedBenchmark select(
+            final SuiteRequest request, final PerLinkResolver links, final String suiteName, final String benchmark) {
+        final SuiteSettings settings = SuiteSettings.merge(
+                request.allSettings().filter(each -> each.appliesTo(benchmark)).map(links::resolve));
+        return new SelectedBenchmark(
+                suiteName,
+                benchmark,
+                Suites.forPlanning(benchmark),
+                catalog.params(benchmark),
+                request.selections().stream()
+                        .filter(selection -> selection.appliesTo(benchmark))
+                        .toList(),
+                settings,
+                request.workload().withDistributionsOf(settings.sizes()));
+    }
+
+    /** Returns a benchmark's JMH options. The preset's measurement time is extended to cover a trace. */
+    private static JmhArguments jmh(final SelectedBenchmark benchmark) {
+        final SuiteSettings settings = benchmark.settings();
+        final JmhArguments jmh =
+                ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(settings.jmh(), settings.warmup()));
+        long replayMs = 0;
+        for (final PlannedSizes sizes : benchmark.workload().sizes()) {
+            for (final String rate : settings.rates()) {
+                replayMs = Math.max(replayMs, sizes.replayTime(rate).toMillis());
+            }
+        }
+        replayMs = Math.min(replayMs, MAX_DEFAULT_REPLAY_TIME.toMillis());
+        if (replayMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS)
+                || benchmark.selections().stream().anyMatch(each -> JmhArguments.contains(each.jmh(), "-r"))) {
+            return jmh;
+        }
+        final List<String> arguments = new ArrayList<>(settings.jmh());
+        arguments.addAll(List.of("-r", replayMs + "ms"));
+        return JmhArguments.parse(arguments, settings.warmup());
+    }
+
+    /**
+     * Returns the rows of the benchmarks that have a transport, ordered by transport. A default transport may have no
+     * row, but one that the user selected must have one.
+     */
+    private static Map<PlannedRow, ConfiguredTransport> transportRows(
+            final RowFactory factory, final List<SelectedBenchmark> benchmarks) {
+        final Map<String, Map<PlannedRow, ConfiguredTransport>> rowsBySpec = new LinkedHashMap<>();
+        final Map<String, Set<String>> selectedSpecsByKey = new LinkedHashMap<>();
+        final Map<String, Set<String>> measuredSpecsByKey = new HashMap<>();
+        for (final SelectedBenchmark benchmark : benchmarks) {
+            final Optional<String> selectionKey = factory.transportKey(benchmark);
+            final String key = selectionKey.orElse("preset");
+            final Map<String, ConfiguredTransport> transports = factory.transports(benchmark, key);
+            if (selectionKey.isPresent()) {
+                selectedSpecsByKey
+                        .computeIfAbsent(key, any -> new LinkedHashSet<>())
+                        .addAll(transports.keySet());
+            }
+            final Set<String> measuredSpecs = measuredSpecsByKey.computeIfAbsent(key, any -> new HashSet<>());
+            transports.forEach((spec, transport) -> {
+                final Map<PlannedRow, ConfiguredTransport> rows = ExperimentException.attributeTo(
+                        key, () -> factory.rows(benchmark, transport, transports.values()));
+                rowsBySpec.computeIfAbsent(spec, any -> new LinkedHashMap<>()).putAll(rows);
+                for (final ConfiguredTransport measured : rows.values()) {
+                    measuredSpecs.addAll(List.of(spec, measured.spec().text()));
+                }
+            });
+        }
+        selectedSpecsByKey.forEach((key, specs) -> {
+            for (final String spec : specs) {
+                if (!measuredSpecsByKey.getOrDefault(key, Set.of()).contains(spec)) {
+                    throw new ExperimentException(
+                            key,
+                            spec + " cannot be measured: "
+                                    + factory.skipped().getOrDefault(spec, "no selected suite has a row for it"));
+                }
+            }
+        });
+        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
+        rowsBySpec.values().forEach(rows::putAll);
+        return rows;
+    }
+
+    private static Duration meanForkTime(
+            final List<PlannedRow> rows, final Function<PlannedRow, JmhArguments> jmh, final SlicePlan slices) {
+        Duration duration = Duration.ZERO;
+        for (final PlannedRow row : rows) {
+            final Slicing slicing = slices.slicedRows().get(row);
+            final Duration forkTime =
+                    slicing == null ? iterationTime(row, jmh.apply(row)) : slicedTime(row, jmh.apply(row), slicing);
+            duration = duration.plus(forkTime.plus(FORK_OVERHEAD).multipliedBy(row.rounds()));
+        }
+        return duration.dividedBy(rows.stream().mapToLong(PlannedRow::rounds).sum());
+    }
+
+    private static Duration slicedTime(final PlannedRow row, final JmhArguments jmh, final Slicing slicing) {
+        final Duration adaptiveWarmUpTime =
+                row.params().containsKey(Params.RATE) ? JmhArguments.JIT_WARM_UP_ESTIMATE : SLICED_WARM_UP_ESTIMATE;
+        return slicing.sliceTime()
+                .multipliedBy(slicing.slices())
+                .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
+                .plus(jmh.warmUpLimit().isZero() ? Duration.ZERO : adaptiveWarmUpTime);
+    }
+
+    private static Duration iterationTime(final PlannedRow row, final JmhArguments jmh) {
+        final Suite suite = Suites.forPlanning(row.benchmark());
+        final Duration extension = suite.minIterationTime(row.params())
+                .minusMillis(jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS));
+        final Duration plannedDuration = jmh.forkTime(suite)
+                .plus(extension.isNegative() ? Duration.ZERO : extension.multipliedBy(jmh.measurementIterations()));
+        final String rate = row.params().get(Params.RATE);
+        if (rate == null) {
+            return plannedDuration;
+        }
+        // An iteration cannot end before its first message is sent.
+        final double ratePerSecond = Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
+        final Duration minDuration = Duration.ofMillis((long) (jmh.iterations(suite) * MS_PER_SECOND / ratePerSecond));
+        return plannedDuration.compareTo(minDuration) > 0 ? plannedDuration : minDuration;
+    }
+}

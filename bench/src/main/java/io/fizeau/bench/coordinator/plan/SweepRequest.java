@@ -1,0 +1,69 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SUITES;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.suite.LoadModel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Translates the keys of a sweep into the settings of its first step. All methods throw {@link ExperimentException}. */
+record SweepRequest(Experiment experiment) {
+    private static final List<String> ITERATION_OPTIONS = List.of("-wi", "-w", "-i", "-r");
+
+    /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */
+    String suite() {
+        final List<String> suites = experiment.get(SWEEP_SUITES);
+        final List<String> labels = Suites.labels(suite ->
+                suite.descriptor().loop() == LoadModel.OPEN && !suite.linkUse().isRequired());
+        SWEEP_SUITES.rejectIf(
+                suites.size() > 1 || !labels.containsAll(suites),
+                String.join(",", suites) + " cannot be swept: select one of " + String.join(", ", labels));
+        return suites.isEmpty() ? TransportSuites.OPEN_LOOP.label() : suites.get(0);
+    }
+
+    String initialRate() {
+        final String text = experiment.get(SWEEP_FROM);
+        final double ratePerSecond;
+        try {
+            ratePerSecond = Arrivals.parseRate(text);
+        } catch (final TransportException e) {
+            throw new ExperimentException(SWEEP_FROM.name(), "--from: " + e.getMessage());
+        }
+        final double maxPerSecond = SuitePlanner.maxRatePerSecond(Duration.ofSeconds(1));
+        SWEEP_FROM.rejectIf(
+                !(ratePerSecond > 0) || ratePerSecond > maxPerSecond,
+                text + " is out of range: it must be more than 0 and at most " + NumberFormats.plain(maxPerSecond)
+                        + " messages per second");
+        ExperimentException.check(
+                SWEEP_ARRIVALS.name(), () -> Arrivals.parse(experiment.get(SWEEP_ARRIVALS), ratePerSecond, 0));
+        return text;
+    }
+
+    List<String> jmh() {
+        final List<String> arguments = new ArrayList<>(experiment.jmh());
+        for (final String argument : arguments) {
+            if (ITERATION_OPTIONS.contains(argument) || argument.startsWith("arrivals=")) {
+                throw new ExperimentException(
+                        ExperimentYaml.JMH,
+                        "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
+            }
+        }
+        // A trace has its own send times.
+        if (experiment.isDefault(REPLAY) || !experiment.isDefault(SWEEP_ARRIVALS)) {
+            arguments.addAll(List.of("-p", "arrivals=" + experiment.get(SWEEP_ARRIVALS)));
+        }
+        return arguments;
+    }
+}

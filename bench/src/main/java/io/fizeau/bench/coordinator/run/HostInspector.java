@@ -1,0 +1,45 @@
+package io.fizeau.bench.coordinator.run;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER_MANIFEST;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.plan.HostCapabilities;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.bench.coordinator.source.DispatchSettings;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.transports.link.LinkClient;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Collects the {@link HostCapabilities} of a run. Thread-safe. */
+final class HostInspector {
+    /** Each check of an emulator creates network namespaces, so a process makes it only once. */
+    private static final Map<String, Availability> AVAILABILITY_BY_LINK = new ConcurrentHashMap<>();
+
+    private HostInspector() {}
+
+    static HostCapabilities inspect(final Experiment experiment, final DispatchSettings dispatch) {
+        final String file = experiment.get(SERVER_MANIFEST);
+        return new HostCapabilities(
+                HostInspector::availability,
+                dispatch.controlSocket()
+                        .map(socket -> new LinkClient(socket).hosts())
+                        .orElse(List.of()),
+                file.isEmpty()
+                        ? ""
+                        : ExperimentException.attributeTo(
+                                SERVER_MANIFEST.name(), () -> RemoteManifest.read(Path.of(file))));
+    }
+
+    private static Availability availability(final LinkKind link) {
+        // The process that created the namespace has already checked.
+        return NetworkNamespace.isInside()
+                ? Availability.available()
+                : AVAILABILITY_BY_LINK.computeIfAbsent(link.name(), name -> link.availability());
+    }
+}

@@ -1,0 +1,192 @@
+package io.fizeau.bench.coordinator.run;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NODES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SBATCH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.hosts.SlurmJob;
+import io.fizeau.bench.coordinator.jar.JarSource;
+import io.fizeau.bench.coordinator.plan.HostCapabilities;
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.Planner;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunMetadata;
+import io.fizeau.bench.coordinator.runfolder.RunRecorder;
+import io.fizeau.bench.coordinator.runfolder.RunRedaction;
+import io.fizeau.bench.coordinator.runfolder.RunReports;
+import io.fizeau.bench.coordinator.runner.SuiteSource;
+import io.fizeau.bench.coordinator.source.BenchmarkSource;
+import io.fizeau.bench.coordinator.source.PreparedVariant;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.coordinator.sweep.SweepPlan;
+import io.fizeau.bench.coordinator.sweep.SweepRunner;
+import io.fizeau.bench.engine.Engine;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.RunOutcome;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.transports.link.HeartbeatInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Takes an experiment of any kind to its report. {@link #run} is the whole sequence. Used by one thread. */
+public final class Pipeline {
+    private final RunContext context;
+    private final RunListener listener;
+    private final UnaryOperator<BenchmarkSource> decorator;
+
+    /** Creates a pipeline that starts real forks. */
+    public Pipeline(final RunContext context, final RunListener listener) {
+        this(context, listener, UnaryOperator.identity());
+    }
+
+    /** Creates a pipeline whose source is wrapped, so that a test can replace the forks. */
+    Pipeline(final RunContext context, final RunListener listener, final UnaryOperator<BenchmarkSource> decorator) {
+        this.context = context;
+        this.listener = listener;
+        this.decorator = decorator;
+    }
+
+    /**
+     * Runs an experiment, prints its results, and returns the {@link ExitStatus}. Nothing is measured before all of it is
+     * validated. A plug-in suite or a link emulator in a network namespace needs a new JVM, which repeats the context's command line.
+     *
+     * @throws ExperimentException or {@link TransportException} if the experiment is invalid, or this host cannot run it.
+     */
+    public int run(final Experiment experiment) {
+        ExperimentValidation.check(experiment);
+        RunFolder.checkWritable(context.outputDirectory());
+        final HostCapabilities host = HostInspector.inspect(experiment, context.dispatch());
+        final List<String> commandLine = context.settings().commandLine();
+        try (BenchmarkSource source = resolve(experiment, host)) {
+            if (!source.missingClassPath().isEmpty()) {
+                return Relaunch.withClassPath(source.missingClassPath(), commandLine);
+            }
+            if (context.dispatch().expectsHeartbeat()) {
+                HeartbeatInputStream.exitWithParent();
+            }
+
+            final Plan plan = Planner.plan(source.experiment(), source.catalog(), host);
+            final List<PreparedVariant> variants = source.prepare(plan);
+            if (context.isDryRun()) {
+                return printPlan(plan, variants);
+            }
+            if (experiment.isRemote()) {
+                return dispatch(plan, source, variants);
+            }
+            if (Relaunch.needsNamespace(plan)) {
+                return Relaunch.inNamespace(experiment, plan, commandLine);
+            }
+
+            return context.withLock(() -> {
+                try (GracefulShutdown shutdown = new GracefulShutdown();
+                        Testbed testbed = source.open(plan)) {
+                    final RunFolder folder;
+                    RunOutcome outcome;
+                    try (ProgressListener progress = listener.onStart(plan, variants)) {
+                        final RunMetadata metadata = testbed.collectMetadata(progress, shutdown);
+                        if (shutdown.isRequested()) {
+                            return ExitStatus.INTERRUPTED;
+                        }
+                        folder = createFolder(plan, source, metadata.startedAt());
+                        final RunRecorder recorder = RunRecorder.of(folder, plan, metadata);
+
+                        if (plan.isSweep()) {
+                            outcome = new SweepRunner(SweepPlan.of(plan), testbed, progress, shutdown)
+                                    .run(folder, recorder);
+                        } else {
+                            final var launchers = testbed.launchers(folder, progress);
+                            outcome = new Engine(plan.schedule(), launchers, recorder, progress, shutdown::isRequested)
+                                    .run(plan.newSequentialStop(), listener::onResult);
+                        }
+                        if (experiment.get(FLAMEGRAPH) && outcome.isComplete()) {
+                            outcome = new ProfileRunner(plan.schedule(), testbed.profiler(folder))
+                                    .run(recorder.measuredRows(), outcome, folder, progress, shutdown);
+                        }
+                    }
+                    listener.onEnd(folder, outcome);
+                    return RunReports.report(context.out(), folder.path(), outcome);
+                }
+            });
+        }
+    }
+
+    private BenchmarkSource resolve(final Experiment experiment, final HostCapabilities host) {
+        final Experiment seeded = experiment.has(SEED) ? experiment : experiment.with(SEED, System.currentTimeMillis());
+        return decorator.apply(
+                seeded.jar().isPresent() ? new JarSource(seeded, context) : new SuiteSource(seeded, host, context));
+    }
+
+    private int printPlan(final Plan plan, final List<PreparedVariant> variants) {
+        listener.onPlan(plan, variants);
+        if (plan.experiment().has(SLURM)) {
+            context.out().print(slurmJob(plan.experiment()).script());
+        }
+        return ExitStatus.OK;
+    }
+
+    /** Hands a plan to other hosts or to Slurm. */
+    private int dispatch(final Plan plan, final BenchmarkSource source, final List<PreparedVariant> variants) {
+        final Experiment experiment = source.repeatable(plan);
+        final String storedYaml = RunRedaction.of(plan).redactText(storedYaml(experiment));
+        if (!experiment.has(SLURM)) {
+            return source.runOnHosts(plan, storedYaml);
+        }
+        listener.onPlan(plan, variants);
+        slurmJob(experiment).submit(storedYaml, ExperimentYaml.write(experiment.dispatched()), context.out());
+        return ExitStatus.OK;
+    }
+
+    private SlurmJob slurmJob(final Experiment experiment) {
+        final Path folder = context.outputDirectory().resolve(RunFolder.name(Instant.now(), experiment.label()));
+        return new SlurmJob(
+                experiment.kind().command(),
+                experiment.jar().map(Path::toAbsolutePath),
+                experiment.label(),
+                experiment.get(SLURM),
+                experiment.jar().isPresent() ? 1 : experiment.get(NODES),
+                experiment.get(SBATCH),
+                experiment.get(SEED),
+                folder.toAbsolutePath(),
+                context.settings().home());
+    }
+
+    private RunFolder createFolder(final Plan plan, final BenchmarkSource source, final Instant startedAt) {
+        final RunFolder folder = RunFolder.create(
+                context.outputDirectory(), startedAt, plan.experiment().label(), RunRedaction.of(plan));
+        final Optional<Path> file = context.dispatch().storedExperiment();
+        try {
+            folder.writeExperiment(
+                    file.isPresent() ? Files.readString(file.get()) : storedYaml(source.repeatable(plan)));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read " + file.orElseThrow() + ": " + e.getMessage(), e);
+        }
+        if (!plan.host().serverManifest().isEmpty()) {
+            folder.writeRemoteManifest(plan.host().serverManifest());
+        }
+        return folder;
+    }
+
+    private static String storedYaml(final Experiment experiment) {
+        final String jar =
+                experiment.jar().map(file -> file.toAbsolutePath() + " ").orElse("");
+        return "# Repeat this run with: fizeau " + experiment.kind().command() + ' ' + jar + RunFolder.EXPERIMENT_FILE
+                + '\n'
+                + ExperimentYaml.write(experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment);
+    }
+}

@@ -1,0 +1,193 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.transports.link.namespace.SystemCommand;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.profile.ProfilerException;
+import org.openjdk.jmh.profile.ProfilerFactory;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
+
+/**
+ * Checks the JVM of the forks and reads its final flags. A separate JVM with the same arguments is queried, so that no
+ * fork is disturbed.
+ */
+public final class ForkJvm {
+    /** A line of -XX:+PrintFlagsFinal: type, name, value, kind, origin. */
+    private static final Pattern FLAG_PATTERN =
+            Pattern.compile("\\s*\\S+\\s+(\\w+)\\s*=\\s*(.*?)\\s+\\{[^}]*}\\s*\\{([^}]*)}\\s*");
+
+    private static final Set<String> ALWAYS_RECORDED_FLAGS = Set.of(
+            "MaxHeapSize", "InitialHeapSize", "MaxDirectMemorySize", "AlwaysPreTouch", "UseTransparentHugePages");
+
+    /** The commands that have started a JVM for this process, so that each is tried only once. */
+    private static final Set<List<String>> STARTED_COMMANDS = ConcurrentHashMap.newKeySet();
+
+    /** The JVM reads this variable after its command line, and the other option variables before it. */
+    private static final String OVERRIDING_VARIABLE = "_JAVA_OPTIONS";
+
+    private static final Pattern SIZE_OPTION = Pattern.compile("(?:-xm[sxn]|-xx:\\w+=)(\\d+)([kmgt])");
+    private static final double MIN_SIZE_FRACTION = 0.9;
+
+    private ForkJvm() {}
+
+    /** Throws a {@link TransportException} if one of the user's JMH profilers is not available. */
+    public static void checkProfilers(final JmhArguments jmh) {
+        for (final ProfilerConfig profiler : jmh.options().getProfilers()) {
+            try {
+                ProfilerFactory.getProfilerOrException(profiler);
+            } catch (final ProfilerException e) {
+                throw TransportException.badRequest(
+                        "-prof " + profiler.getKlass() + " cannot be used here: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** Starts a JVM unless that was done before, and throws a {@link TransportException} if it fails, or ignores an option. */
+    public static void checkStart(final String java, final List<String> options) {
+        final List<String> command =
+                Stream.concat(Stream.of(java), options.stream()).toList();
+        if (!STARTED_COMMANDS.contains(command)) {
+            requireStart(command);
+            STARTED_COMMANDS.add(command);
+        }
+    }
+
+    /** Starts a JVM, and checks that it runs with the options of its command line. */
+    private static void requireStart(final List<String> jvmCommand) {
+        final List<String> options = jvmCommand.subList(1, jvmCommand.size());
+        final Map<String, FinalFlag> flags = finalFlags(jvmCommand, true);
+        final String overridingOptions = System.getenv(OVERRIDING_VARIABLE);
+        if (overridingOptions != null) {
+            finalFlags(jvmCommand, false).forEach((name, flag) -> {
+                if (flag.isFromCommandLine()
+                        && !flag.value().equals(flags.getOrDefault(name, flag).value())) {
+                    throw overridden(name + '=' + flag.value());
+                }
+            });
+            for (final String word : JvmOptions.split(overridingOptions)) {
+                for (final String option : options) {
+                    if (!option.equals(word) && JvmOptions.setting(option).equals(JvmOptions.setting(word))) {
+                        throw overridden(option);
+                    }
+                }
+            }
+        }
+        for (final String option : options) {
+            final FinalFlag flag = flags.get(JvmOptions.setting(option));
+            if (flag != null && isIgnored(option, flag.value())) {
+                throw TransportException.badRequest("the JVM " + jvmCommand.get(0) + " ignores " + option
+                        + " on this host or with these options: remove it");
+            }
+        }
+    }
+
+    /** The JVM aligns a size, so only a smaller value than requested counts. */
+    private static boolean isIgnored(final String option, final String effectiveValue) {
+        final Matcher size = SIZE_OPTION.matcher(option.toLowerCase(Locale.ROOT));
+        if (size.matches() && effectiveValue.matches("\\d+")) {
+            final double requested =
+                    Double.parseDouble(size.group(1)) * Math.pow(1024, "kmgt".indexOf(size.group(2)) + 1);
+            return Double.parseDouble(effectiveValue) < MIN_SIZE_FRACTION * requested;
+        }
+        return option.startsWith("-XX:+") && effectiveValue.equals("false");
+    }
+
+    private static TransportException overridden(final String setting) {
+        return TransportException.badRequest(OVERRIDING_VARIABLE + "='" + System.getenv(OVERRIDING_VARIABLE)
+                + "' overrides " + setting + " of client and server: unset it, and use --jvm-args");
+    }
+
+    private static Map<String, FinalFlag> finalFlags(final List<String> jvmCommand, final boolean inheritsOverrides) {
+        final ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(jvmCommand)).redirectErrorStream(true);
+        builder.command().addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
+        if (!inheritsOverrides) {
+            builder.environment().remove(OVERRIDING_VARIABLE);
+        }
+        String reason;
+        try {
+            final Process process = builder.start();
+            process.getOutputStream().close();
+            final List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            if (process.waitFor() == 0) {
+                return parseFlags(lines);
+            }
+            reason = lines.stream()
+                    .filter(line -> BenchmarkJvm.isDiagnosticLine(line) && !line.equals("[Global flags]"))
+                    .filter(FLAG_PATTERN.asMatchPredicate().negate())
+                    .limit(2)
+                    .collect(Collectors.joining(": "));
+        } catch (final IOException e) {
+            reason = String.valueOf(e.getMessage());
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            reason = "interrupted";
+        }
+        throw TransportException.badRequest("the JVM " + jvmCommand.get(0) + " does not start: " + reason
+                + BenchmarkJvm.describeEnvironmentOptions());
+    }
+
+    private static Map<String, FinalFlag> parseFlags(final List<String> lines) {
+        final Map<String, FinalFlag> flags = new LinkedHashMap<>();
+        lines.stream()
+                .map(FLAG_PATTERN::matcher)
+                .filter(Matcher::matches)
+                .forEach(flag -> flags.put(flag.group(1), new FinalFlag(flag.group(2), flag.group(3))));
+        flags.remove("PrintFlagsFinal");
+        return flags;
+    }
+
+    static Map<String, String> describe(final BenchmarkParams params) {
+        final Map<String, String> metadata = new LinkedHashMap<>();
+        metadata.put("executable", params.getJvm());
+        metadata.put("arguments", String.join(" ", JmhJson.normalize(params).getJvmArgs()));
+        metadata.put("javaVersion", params.getJdkVersion());
+        metadata.put("vmName", params.getVmName());
+        metadata.put("vmVersion", params.getVmVersion());
+        final List<String> command = new ArrayList<>(List.of(params.getJvm()));
+        command.addAll(JmhJson.normalize(params).getJvmArgs());
+        command.addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
+        try {
+            addFlags(metadata, SystemCommand.run(command, "").output().lines().toList());
+        } catch (final TransportException e) {
+            metadata.put("flags", HostFiles.UNAVAILABLE + e.getMessage());
+        }
+        return Collections.unmodifiableMap(metadata);
+    }
+
+    /** Adds the garbage collector, the heap settings and all non-default flags. */
+    static void addFlags(final Map<String, String> metadata, final List<String> lines) {
+        parseFlags(lines).forEach((name, flag) -> {
+            if (ALWAYS_RECORDED_FLAGS.contains(name) || !flag.origin().startsWith("default")) {
+                metadata.put("flag." + name, flag.value());
+            }
+        });
+        JvmManifest.addCollector(metadata);
+    }
+
+    private record FinalFlag(String value, String origin) {
+        boolean isFromCommandLine() {
+            return origin.startsWith("command line");
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.RowPlan;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.RunWriter;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * Records the results of a run in its folder. The files are updated after every fork, so no finished measurement is
+ * lost even if the process is killed. After a write error, reserved disk space is released so that the last fork and
+ * the manifest can still be written. {@link #writeError()} then returns the error, and the run should stop. Used by one
+ * thread.
+ */
+public final class RunRecorder implements RunWriter {
+    private static final String RUNNING_REASON = "still running, or killed";
+
+    private final RunFolder folder;
+    private final Schedule schedule;
+    private final String baseline;
+    private final RunMetadata metadata;
+    private final List<SuiteDescriptor> descriptors;
+    private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
+    private final List<ManifestForkEntry> forks = new ArrayList<>();
+    private final List<SkippedEntry> skipped = new ArrayList<>();
+    /** The metadata of the client's and the server's JVM, by variant. */
+    private final Map<String, Map<String, String>> clientJvmByVariant = new HashMap<>();
+
+    private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
+
+    private int plannedRounds;
+    private int finishedRounds;
+    private @Nullable StoppingStatus stoppingStatus;
+    private String writeError = ""; // Set by tryWrite.
+    private @Nullable SweepEntry sweep; // Set by the run's thread.
+
+    /**
+     * Creates a recorder, and writes the initial manifest.
+     *
+     * @param baseline the selected baseline; empty for the first variant or value.
+     * @param omissions maps what is not measured to the reason.
+     */
+    public RunRecorder(
+            final RunFolder folder,
+            final Schedule schedule,
+            final String baseline,
+            final Map<String, String> omissions,
+            final RunMetadata metadata) {
+        this.folder = folder;
+        this.schedule = schedule;
+        this.baseline = baseline;
+        this.metadata = metadata;
+        this.descriptors = metadata.topology().equals(JarRows.TOPOLOGY)
+                ? List.of()
+                : Suites.descriptors(
+                        schedule.rows().stream().map(PlannedRow::benchmark).toList());
+        this.plannedRounds = schedule.rounds();
+        omissions.forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
+        metadata.hostManifests().stream()
+                .skip(1)
+                .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
+        tryWrite(this::writeInterimManifest);
+        tryWrite(folder::reserveSpace);
+    }
+
+    /** Creates the recorder of a plan, and writes the initial manifest. */
+    public static RunRecorder of(final RunFolder folder, final Plan plan, final RunMetadata metadata) {
+        final RowPlan rows = plan.rows();
+        final RunRecorder recorder =
+                new RunRecorder(folder, plan.schedule(), rows.baseline(), rows.skipped(), metadata);
+        // These entries keep a later gate from passing.
+        for (final String benchmark : rows.uncompared()) {
+            recorder.skipped.add(new SkippedEntry(benchmark, "its mode, threads or parameters changed", true));
+        }
+        return recorder;
+    }
+
+    /** Returns the rows that have at least one stored result. */
+    public Set<PlannedRow> measuredRows() {
+        return Set.copyOf(results.keySet());
+    }
+
+    @Override
+    public String writeError() {
+        return writeError;
+    }
+
+    @Override
+    public Path path() {
+        return folder.path();
+    }
+
+    @Override
+    public int forkCount() {
+        return forks.size();
+    }
+
+    @Override
+    public void discardFork(final int index) {
+        tryWrite(() -> folder.discardFork(index));
+    }
+
+    @Override
+    public void renumberFork(final int index, final int newIndex) {
+        tryWrite(() -> folder.renumberFork(index, newIndex));
+    }
+
+    @Override
+    public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
+        final int index = forks.size();
+        final RunResult result = outcome.result();
+        if (result != null) {
+            clientJvmByVariant.computeIfAbsent(row.variant(), variant -> ForkJvm.describe(result.getParams()));
+        }
+        final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
+        if (!outcome.serverMetadata().isEmpty()) {
+            serverJvmByVariant.put(row.variant(), outcome.serverMetadata());
+        }
+        forks.add(new ManifestForkEntry(
+                index,
+                round,
+                orderInRound,
+                isStored ? RunFolder.forkFile(index) : "",
+                row.benchmark(),
+                row.params(),
+                isStored ? "OK" : "FAILED",
+                outcome.isOk() && !isStored ? "its results are lost: " + writeError : outcome.reason(),
+                outcome.startedAt().toString(),
+                outcome.endedAt().toString(),
+                outcome.notes(),
+                outcome.findings()));
+        tryWrite(this::writeInterimManifest);
+        tryWrite(() -> folder.redactHistograms(index));
+        if (result != null && isStored && writeError.isEmpty()) {
+            final List<BenchmarkResult> rowForks = results.computeIfAbsent(row, any -> new ArrayList<>());
+            for (final BenchmarkResult fork : result.getBenchmarkResults()) {
+                final boolean isSliced = fork.getIterationResults().stream()
+                        .anyMatch(iteration -> iteration.getSecondaryResults().containsKey(Slices.DURATION));
+                rowForks.add(isSliced ? JmhJson.mergeIterations(fork) : fork);
+            }
+            tryWrite(() -> folder.writeMerged(row, mergedParams(row), rowForks));
+        }
+    }
+
+    /** Returns the parameters that JMH's result lacks. That of a user's jar lacks only the variant. */
+    private Map<String, String> mergedParams(final PlannedRow row) {
+        return metadata.topology().equals(JarRows.TOPOLOGY) ? Map.of("fizeau.variant", row.variant()) : row.params();
+    }
+
+    /**
+     * Runs a write and returns whether it succeeded. After the first error, releases the reserved space and retries
+     * once.
+     */
+    private boolean tryWrite(final Runnable write) {
+        try {
+            write.run();
+            return true;
+        } catch (final UncheckedIOException e) {
+            if (!writeError.isEmpty()) {
+                return false;
+            }
+            writeError = String.valueOf(e.getMessage());
+            folder.releaseSpace();
+            return tryWrite(write);
+        }
+    }
+
+    @Override
+    public void abandon(final PlannedRow row, final String reason) {
+        skipped.add(new SkippedEntry(row.name(), row.scenarioLabel() + " failed repeatedly: " + reason));
+    }
+
+    /** Records the current state of a sweep. The state is written to the manifest with the next fork. */
+    public void onSweep(final SweepEntry state) {
+        sweep = state;
+    }
+
+    @Override
+    public void onStoppingStatus(final StoppingStatus state, final int rounds) {
+        stoppingStatus = state;
+        plannedRounds = rounds;
+    }
+
+    @Override
+    public void onRoundEnd() {
+        finishedRounds++;
+    }
+
+    @Override
+    public void finish(final boolean isComplete, final String reason) {
+        folder.releaseSpace();
+        tryWrite(() -> writeManifest(isComplete, reason));
+    }
+
+    private Map<String, String> clientJvm(final String variant) {
+        return clientJvmByVariant.getOrDefault(variant, Map.of());
+    }
+
+    private Map<String, String> serverJvm(final String variant) {
+        if (metadata.topology().equals(JarRows.TOPOLOGY)) {
+            return Map.of();
+        }
+        return serverJvmByVariant.getOrDefault(
+                variant, Map.of("server", "unavailable: no server process reported its metadata"));
+    }
+
+    private void writeInterimManifest() {
+        writeManifest(false, RUNNING_REASON);
+    }
+
+    private void writeManifest(final boolean isComplete, final String reason) {
+        final String firstVariant =
+                metadata.variants().isEmpty() ? "" : metadata.variants().get(0).name();
+        folder.writeManifest(new RunManifest(
+                RunManifest.SCHEMA,
+                metadata.label(),
+                isComplete,
+                reason,
+                metadata.startedAt().toString(),
+                Instant.now().toString(),
+                metadata.preset(),
+                metadata.topology(),
+                metadata.commandLine(),
+                metadata.build(),
+                metadata.host(),
+                clientJvm(firstVariant),
+                serverJvm(firstVariant),
+                metadata.impairment(),
+                new RoundsEntry(plannedRounds, finishedRounds, schedule.seed()),
+                metadata.transports(),
+                List.copyOf(skipped),
+                RemoteManifest.entries(metadata.hostManifests()),
+                List.copyOf(forks),
+                stoppingStatus,
+                sweep,
+                baseline,
+                metadata.checks(),
+                metadata.variants().stream()
+                        .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
+                        .toList(),
+                schedule.valueOrder(),
+                descriptors));
+    }
+}

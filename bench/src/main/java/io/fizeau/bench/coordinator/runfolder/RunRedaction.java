@@ -1,0 +1,83 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
+
+import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ServerLocation;
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.core.host.HostFiles;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What {@code --redact} removes from a run folder. Stateless. */
+public final class RunRedaction {
+    private static final String REDACTED = "<file>";
+
+    private RunRedaction() {}
+
+    /** Returns the redaction that a plan selects. */
+    public static Redaction of(final Plan plan) {
+        if (!plan.experiment().get(REDACT)) {
+            return Redaction.NONE;
+        }
+        final List<String> names = new ArrayList<>(List.of(
+                HostManifest.read().getOrDefault("hostName", ""),
+                HostFiles.ofThisHost().readText("/proc/sys/kernel/hostname")));
+        plan.experiment().get(HOSTS).forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
+        return of(names, plan.server(), plan.host().serverManifest(), UserIdentity.read());
+    }
+
+    /**
+     * Returns the redaction of all hosts and accounts of a run.
+     *
+     * @param serverManifest the manifest of a server that the user started; empty if there is none.
+     */
+    static Redaction of(
+            final List<String> hostNames,
+            final ServerLocation server,
+            final String serverManifest,
+            final UserIdentity user) {
+        final List<String> names = new ArrayList<>(hostNames);
+        names.addAll(server.hostNames());
+        final List<UserIdentity> users = new ArrayList<>(List.of(user));
+        Stream.concat(server.hosts().stream(), Stream.of(serverManifest))
+                .filter(manifest -> !manifest.isEmpty())
+                .forEach(manifest -> {
+                    names.addAll(RemoteManifest.namesAndAddresses(manifest));
+                    users.add(RemoteManifest.user(manifest));
+                });
+        // Each name also occurs without its domain; an IP address has none.
+        names.addAll(names.stream()
+                .filter(name -> !name.matches("[0-9.]*") && name.indexOf(':') < 0)
+                .map(name -> name.split("\\.", 2)[0])
+                .toList());
+        return Redaction.of(names.stream().filter(HostFiles::isAvailable).toList(), users.toArray(UserIdentity[]::new));
+    }
+
+    /** Returns an experiment without the names of the trace and the samples. */
+    public static Experiment withoutFileNames(final Experiment experiment) {
+        final Experiment redacted = experiment.isDefault(REPLAY) ? experiment : experiment.with(REPLAY, REDACTED);
+        return experiment.isDefault(PAYLOAD)
+                ? redacted
+                : redacted.with(
+                        PAYLOAD, Collections.nCopies(experiment.get(PAYLOAD).size(), REDACTED));
+    }
+
+    /** Returns a command line without the names of the trace and the samples. */
+    public static List<String> withoutFileNames(final List<String> commandLine) {
+        final List<String> arguments = new ArrayList<>(commandLine);
+        for (int i = 0; i < arguments.size(); i++) {
+            final boolean isValue = i > 0 && commandLine.get(i - 1).matches("--(replay|payload)");
+            arguments.set(
+                    i, isValue ? REDACTED : arguments.get(i).replaceFirst("^(--(replay|payload)=).*", "$1" + REDACTED));
+        }
+        return arguments;
+    }
+}

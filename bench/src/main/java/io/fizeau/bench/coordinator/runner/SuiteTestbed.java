@@ -1,0 +1,219 @@
+package io.fizeau.bench.coordinator.runner;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
+
+import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.link.EmulatedRunLink;
+import io.fizeau.bench.coordinator.link.RunLink;
+import io.fizeau.bench.coordinator.link.UnimpairedRunLink;
+import io.fizeau.bench.coordinator.plan.LinkRequirements;
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunMetadata;
+import io.fizeau.bench.coordinator.runfolder.RunRedaction;
+import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import io.fizeau.bench.coordinator.source.ForkProfiler;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.transports.link.Link;
+import io.fizeau.transports.link.LinkControlServer;
+import io.fizeau.transports.link.LinkKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The link, the workload files and the fork runners of a plan of suites. Used by one thread. */
+final class SuiteTestbed implements Testbed {
+    /** The minimum number of forks for which a CDS archive saves more time than it takes to create. */
+    private static final int MIN_FORKS_FOR_CDS = 10;
+
+    private static final List<Suite> CDS_TRAINING_SUITES =
+            List.of(TransportSuites.ROUND_TRIP, TransportSuites.OPEN_LOOP, TransportSuites.RECOVERY);
+
+    private final Plan plan;
+    private final SuitePlan rows;
+    private final VariantSet variants;
+    private final Map<String, Deployment> deployments;
+    private final RunContext context;
+    private final LinkRequirements linkRequirements;
+    private final RunLink link;
+    private final WorkloadFiles workloadFiles = new WorkloadFiles();
+    private final Map<String, ForkRunner> runners = new HashMap<>();
+
+    SuiteTestbed(
+            final Plan plan,
+            final VariantSet variants,
+            final Map<String, Deployment> deployments,
+            final RunContext context) {
+        this.plan = plan;
+        this.rows = (SuitePlan) plan.rows();
+        this.variants = variants;
+        this.deployments = deployments;
+        this.context = context;
+        this.linkRequirements =
+                new LinkRequirements(rows.rows(), plan.experiment().get(PCAP));
+        try {
+            rows.workload().trace().ifPresent(workloadFiles::add);
+            rows.workload().samples().ifPresent(workloadFiles::add);
+            this.link = rows.link().map(this::openLink).orElseGet(this::unimpairedLink);
+        } catch (final RuntimeException e) {
+            workloadFiles.close();
+            throw e;
+        }
+    }
+
+    private RunLink openLink(final LinkKind kind) {
+        final Link openedLink = kind.open();
+        try {
+            return new EmulatedRunLink(
+                    linkRequirements, kind, openedLink, error -> System.err.println("fizeau: link error: " + error));
+        } catch (final RuntimeException | Error e) {
+            openedLink.close();
+            throw e;
+        }
+    }
+
+    private RunLink unimpairedLink() {
+        return new UnimpairedRunLink(context.dispatch().controlSocket().stream()
+                .map(socket -> "-D" + LinkControlServer.PROPERTY + '=' + socket)
+                .toList());
+    }
+
+    @Override
+    public RunMetadata collectMetadata(final ProgressListener progress, final GracefulShutdown shutdown) {
+        final Experiment experiment = plan.experiment();
+        final Instant startedAt = Instant.now();
+        final BuildInfo ownBuild = BuildInfo.read(context.settings().home());
+        final List<VariantEntry> entries = new ArrayList<>();
+        final Map<String, MeasuredTransportEntry> transports = new LinkedHashMap<>();
+        for (final PlannedVariant variant : experiment.variants()) {
+            final Deployment deployment = deployment(variant.name());
+            final BuildInfo build = variants.buildInfo(variant, ownBuild);
+            final List<MeasuredTransportEntry> variantTransports = deployment.transportEntries(
+                    build,
+                    context.settings().cacheDirectory().resolve("tck"),
+                    experiment.get(SKIP_TCK),
+                    variants.userPluginNames(variant),
+                    progress,
+                    shutdown);
+            variantTransports.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
+            if (variant.isNamed()) {
+                entries.add(VariantEntry.of(variant, deployment.launch().codeHash(), build, variantTransports));
+            }
+        }
+        return new RunMetadata(
+                experiment.label(),
+                startedAt,
+                plan.isSweep() ? "sweep" : experiment.preset().name(),
+                isLoopback() ? "LOOPBACK" : "NETWORK",
+                linkRequirements.describe(rows.link()),
+                storedCommandLine(),
+                entries.isEmpty() ? ownBuild : entries.get(0).build(),
+                HostManifest.read(),
+                List.copyOf(transports.values()),
+                plan.server().hosts(),
+                entries,
+                plan.checks());
+    }
+
+    private List<String> storedCommandLine() {
+        final List<String> commandLine = context.settings().commandLine();
+        if (context.dispatch().controlSocket().isPresent()) {
+            return List.of(commandLine.get(0), RunFolder.EXPERIMENT_FILE);
+        }
+        return plan.experiment().get(REDACT) ? RunRedaction.withoutFileNames(commandLine) : commandLine;
+    }
+
+    /** Returns whether client and server share a host, even if it has two names. */
+    private boolean isLoopback() {
+        final List<String> hosts = plan.server().hosts();
+        return hosts.isEmpty()
+                ? plan.server().isOnThisHost()
+                : RemoteManifest.valueAt(hosts.get(0), "/address")
+                        .equals(RemoteManifest.valueAt(hosts.get(1), "/address"));
+    }
+
+    @Override
+    public Map<String, ForkRunner> launchers(final RunFolder folder, final ProgressListener progress) {
+        deployments.keySet().forEach(variant -> runners.put(variant, newRunner(variant, rows::jmh, folder)));
+        // Not every build, JDK and collector supports an archive, and all variants must start under the same
+        // conditions.
+        final ForkRunner onlyRunner = runners.get(PlannedVariant.DEFAULT.name());
+        if (onlyRunner != null && plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS) {
+            cdsTrainingRow().ifPresent(row -> {
+                progress.onStep("creating a class data archive, so that forks start faster");
+                onlyRunner.archiveClasses(row);
+            });
+        }
+        return runners;
+    }
+
+    /** Returns the last suitable row, because an in-process transport, which loads no server classes, is usually first. */
+    private Optional<PlannedRow> cdsTrainingRow() {
+        return rows.rows().stream()
+                .filter(row -> Suites.of(row.benchmark())
+                        .filter(CDS_TRAINING_SUITES::contains)
+                        .isPresent())
+                .reduce((first, second) -> second);
+    }
+
+    @Override
+    public ForkProfiler profiler(final RunFolder folder) {
+        return (row, round) -> {
+            try (ForkRunner runner = newRunner(row.variant(), rows::jmh, folder)) {
+                return runner.profile(row, round);
+            }
+        };
+    }
+
+    @Override
+    public ForkOutcome runStep(
+            final RunFolder folder, final PlannedRow row, final Duration time, final int index, final int round) {
+        final List<String> arguments = new ArrayList<>(plan.experiment().jmh());
+        arguments.addAll(List.of("-i", "1", "-r", time.toMillis() + "ms"));
+        final JmhArguments jmh = JmhArguments.parse(arguments);
+        try (ForkRunner runner = newRunner(row.variant(), any -> jmh, folder)) {
+            return runner.run(row, index, round);
+        }
+    }
+
+    private ForkRunner newRunner(
+            final String variant, final Function<PlannedRow, JmhArguments> jmh, final RunFolder folder) {
+        return new ForkRunner(jmh, folder, link, deployment(variant).launch().with(workloadFiles));
+    }
+
+    private Deployment deployment(final String variant) {
+        return Objects.requireNonNull(deployments.get(variant), variant);
+    }
+
+    @Override
+    public void close() {
+        try (workloadFiles;
+                link) {
+            runners.values().forEach(ForkRunner::close);
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package io.fizeau.bench.coordinator.selftest.fault;
-
-/** The way in which an injected fault delays the sending thread. */
-public enum FaultAction {
-    /** A send spins on the clock. */
-    SPIN,
-    /** A send parks its thread. */
-    SLEEP
-}

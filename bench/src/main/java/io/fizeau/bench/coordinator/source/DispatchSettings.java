@@ -1,0 +1,23 @@
+package io.fizeau.bench.coordinator.source;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The settings of a process that measures for a multi-host run or a Slurm job. Immutable.
+ *
+ * @param controlSocket the socket through which the coordinator starts servers.
+ * @param storedExperiment the experiment as the coordinator resolved it. The run folder stores it instead of this process's own.
+ * @param expectsHeartbeat whether this process ends when the heartbeat on its standard input does.
+ * @param part the zero-based number of this Slurm part of a jar.
+ * @param partCount the number of parts among which the jar's benchmarks are divided.
+ */
+public record DispatchSettings(
+        Optional<Path> controlSocket,
+        Optional<Path> storedExperiment,
+        boolean expectsHeartbeat,
+        int part,
+        int partCount) {
+    /** The settings of a process that the user started. */
+    public static final DispatchSettings NONE = new DispatchSettings(Optional.empty(), Optional.empty(), false, 0, 1);
+}

@@ -1,0 +1,95 @@
+package io.fizeau.bench.coordinator.source;
+
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log of one fork's JMH output. It also extracts the timeouts and exit details that JMH reports only as text. Used
+ * by one thread.
+ */
+public final class JmhLog extends PrintStream {
+    /** Large enough for the whole output of a sliced fork, so that the output of a group's forks is not interleaved. */
+    private static final int LOG_BUFFER_BYTES = 256 << 10;
+
+    private volatile boolean isTimedOut; // Set by print.
+    private String exitStatus = ""; // Set by println.
+    private final List<String> lastLines = new ArrayList<>();
+
+    JmhLog(final OutputStream target, final boolean autoFlush) {
+        super(target, autoFlush, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void print(final @Nullable String text) {
+        isTimedOut |= text != null && text.startsWith("(benchmark timed out");
+        super.print(text);
+    }
+
+    @Override
+    public void println(final @Nullable String line) {
+        super.println(line);
+        if (line == null) {
+            return;
+        }
+        if (line.startsWith("<forked VM failed with exit code ")) {
+            exitStatus = line.replaceAll("\\D+", "");
+        } else if (!exitStatus.isEmpty()
+                && !line.startsWith("<")
+                && !line.startsWith("Benchmark had encountered error")
+                && BenchmarkJvm.isDiagnosticLine(line)) {
+            // After the exit code, JMH prints the last lines of the fork's standard output and standard error.
+            lastLines.add(line.strip());
+        }
+    }
+
+    /**
+     * Returns why the JVM failed to start or crashed: the first error line and the next line, which names the cause.
+     */
+    public String exitReason() {
+        int firstErrorIndex = 0;
+        while (firstErrorIndex < lastLines.size()
+                && !lastLines.get(firstErrorIndex).matches("(?i).*\\berror\\b.*")) {
+            firstErrorIndex++;
+        }
+        final List<String> errorLines = firstErrorIndex < lastLines.size()
+                ? lastLines.subList(firstErrorIndex, Math.min(lastLines.size(), firstErrorIndex + 2))
+                : lastLines.subList(Math.max(0, lastLines.size() - 1), lastLines.size());
+        return "the fork's JVM ended with exit status " + exitStatus + ": "
+                + (errorLines.isEmpty()
+                        ? "no output"
+                        : String.join(": ", errorLines) + BenchmarkJvm.describeEnvironmentOptions());
+    }
+
+    /** Opens the log of a run for appending. */
+    public static JmhLog open(final RunFolder folder, final boolean autoFlush) {
+        try {
+            final OutputStream file =
+                    Files.newOutputStream(folder.jmhLog(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            return new JmhLog(folder.redaction().filter(new BufferedOutputStream(file, LOG_BUFFER_BYTES)), autoFlush);
+        } catch (final IOException e) {
+            // The fork runs without a log, because results matter more. If the disk is full, writing the results fails
+            // too, and that error is reported.
+            return new JmhLog(OutputStream.nullOutputStream(), false);
+        }
+    }
+
+    /** Returns whether JMH reported that the fork's JVM exited without a result. */
+    public boolean hasForkExited() {
+        return !exitStatus.isEmpty();
+    }
+
+    /** Returns whether JMH interrupted an iteration at its timeout. */
+    public boolean isTimedOut() {
+        return isTimedOut;
+    }
+}

@@ -1,0 +1,46 @@
+package io.fizeau.bench.coordinator.source;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The settings of one invocation, which are not part of the experiment and are not stored with it. Immutable.
+ *
+ * @param outputDirectory the parent of the run folder.
+ * @param isDryRun whether to stop after planning.
+ * @param shouldWait whether to wait for another measurement on this machine, instead of failing.
+ * @param dispatch what the coordinator of a multi-host run or a Slurm job passed to this process.
+ */
+public record RunContext(
+        LaunchSettings settings,
+        Path outputDirectory,
+        boolean isDryRun,
+        boolean shouldWait,
+        DispatchSettings dispatch) {
+    private static final int LOG_INTERVAL_SECONDS = 30;
+
+    /** Creates the context of a run that measures now, and was not dispatched. */
+    public RunContext(final LaunchSettings settings, final Path outputDirectory) {
+        this(settings, outputDirectory, false, false, DispatchSettings.NONE);
+    }
+
+    /** Returns the destination of user-facing output. */
+    public PrintStream out() {
+        return settings.terminal().out();
+    }
+
+    /** Returns the cache of the jars that were built from git revisions. */
+    public Path revisionCache() {
+        return settings.cacheDirectory().resolve("against");
+    }
+
+    /** Runs a task while holding the machine-wide {@link JmhLock}, and returns its result. */
+    public <T> T withLock(final Supplier<T> task) {
+        final LongConsumer onWaiting = seconds -> settings.terminal()
+                .showElapsed("waiting for another measurement to end", seconds, LOG_INTERVAL_SECONDS);
+        return JmhLock.withLock(shouldWait ? onWaiting : null, task);
+    }
+}

@@ -1,0 +1,215 @@
+package io.fizeau.bench.coordinator.run;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.cli.JmhJar;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.YamlFile;
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.RowCatalog;
+import io.fizeau.bench.coordinator.progress.SweepProgress;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunMetadata;
+import io.fizeau.bench.coordinator.source.BenchmarkSource;
+import io.fizeau.bench.coordinator.source.DispatchSettings;
+import io.fizeau.bench.coordinator.source.ForkProfiler;
+import io.fizeau.bench.coordinator.source.PreparedVariant;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.engine.FakeForks;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.RunOutcome;
+import io.fizeau.results.cli.ExitStatus;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs an experiment of each kind from code to the printed table. Only the forks are fakes. */
+class PipelineIT {
+    private static final double CAPACITY_PER_SECOND = 30_000;
+
+    private final FakeForks forks = new FakeForks();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final List<Plan> plans = new ArrayList<>();
+    private final List<Path> folders = new ArrayList<>();
+
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldCompareTransports() {
+        forks.timeNs = row -> row.name().equals("udp") ? 3_000 : 1_000;
+        Experiment experiment = Experiment.ofSuites()
+                .with(SUITES, List.of("batch"))
+                .with(TRANSPORTS, List.of("tcp-nio", "udp"))
+                .with(ROUNDS, 4);
+
+        assertThat(run(experiment, ExitStatus.OK))
+                .containsPattern("tcp-nio +1.00 us .*baseline")
+                .containsPattern("udp +3.00 us .*3.0x slower");
+        assertRepeatable(Experiment.ofSuites());
+    }
+
+    @Test
+    void shouldFailTheGateOfAJar() throws IOException {
+        Path jar = JmhJar.write(
+                home.resolve("demo.jar"), "@Benchmark @BenchmarkMode(Mode.AverageTime) public void work() {}");
+        forks.timeNs = row -> row.variant().equals("base") ? 100 : 200;
+        Experiment experiment = Experiment.ofJar(jar)
+                .with(AGAINST, List.of("self"))
+                .with(FAIL_ON_REGRESSION, true)
+                .withJmh(List.of("-jvmArgs", "-Da=1", "work"));
+
+        assertThat(run(experiment, ExitStatus.FAILED))
+                .containsPattern("Demo.work .*100 ns +200 ns +2.0x slower")
+                .contains("REGRESSED");
+        assertRepeatable(Experiment.ofJar(jar));
+    }
+
+    @Test
+    void shouldBracketTheCapacityInASweep() {
+        Experiment experiment = Experiment.ofSweep()
+                .with(TRANSPORTS, List.of("tcp-nio"))
+                .with(SWEEP_FROM, "10k")
+                .with(SWEEP_PRECISION, 0.2)
+                .with(SWEEP_ROUNDS, 1)
+                .with(SKIP_TCK, true);
+
+        assertThat(run(experiment, ExitStatus.OK)).contains("28.28k/s was sustained by all forks, 33.63k/s failed");
+        assertRepeatable(Experiment.ofSweep());
+    }
+
+    private void assertRepeatable(Experiment blank) {
+        assertThat(folders.get(0).resolve("report.html")).isNotEmptyFile();
+        Experiment stored =
+                ExperimentYaml.read(YamlFile.of(folders.get(0).resolve(RunFolder.EXPERIMENT_FILE)), blank, Set.of());
+
+        assertThat(pipeline(true).run(stored)).isZero();
+
+        Function<Plan, List<Object>> content = plan -> List.of(
+                plan.schedule(),
+                plan.policy(),
+                plan.checks(),
+                plan.experiment().variants(),
+                ExperimentYaml.write(plan.experiment()));
+        assertThat(content.apply(plans.get(1))).isEqualTo(content.apply(plans.get(0)));
+    }
+
+    private String run(Experiment experiment, int expectedStatus) {
+        int status = pipeline(false).run(experiment);
+        String text = output.toString(StandardCharsets.UTF_8);
+        assertThat(status).as(text).isEqualTo(expectedStatus);
+        return text;
+    }
+
+    private Pipeline pipeline(boolean isDryRun) {
+        Terminal terminal = new Terminal(new PrintStream(output, true, StandardCharsets.UTF_8), false, 120);
+        RunContext context = new RunContext(
+                new LaunchSettings(home, terminal, List.of()), home, isDryRun, false, DispatchSettings.NONE);
+        RunListener listener = new RunListener() {
+            @Override
+            public void onPlan(Plan plan, List<PreparedVariant> variants) {
+                plans.add(plan);
+            }
+
+            @Override
+            public ProgressListener onStart(Plan plan, List<PreparedVariant> variants) {
+                plans.add(plan);
+                return new SweepProgress(terminal.onStandardError());
+            }
+
+            @Override
+            public void onEnd(RunFolder folder, RunOutcome outcome) {
+                folders.add(folder.path());
+            }
+        };
+        return new Pipeline(context, listener, source -> new WithFakeForks(source, forks));
+    }
+
+    private record WithFakeForks(BenchmarkSource real, FakeForks forks) implements BenchmarkSource {
+        @Override
+        public Experiment experiment() {
+            return real.experiment();
+        }
+
+        @Override
+        public RowCatalog catalog() {
+            return real.catalog();
+        }
+
+        @Override
+        public List<PreparedVariant> prepare(Plan plan) {
+            return real.prepare(plan);
+        }
+
+        @Override
+        public Experiment repeatable(Plan plan) {
+            return real.repeatable(plan);
+        }
+
+        @Override
+        public Testbed open(Plan plan) {
+            return new FakeTestbed(real.open(plan), plan, forks);
+        }
+
+        @Override
+        public void close() {
+            real.close();
+        }
+    }
+
+    private record FakeTestbed(Testbed real, Plan plan, FakeForks forks) implements Testbed {
+        @Override
+        public RunMetadata collectMetadata(ProgressListener progress, GracefulShutdown shutdown) {
+            return real.collectMetadata(progress, shutdown);
+        }
+
+        @Override
+        public Map<String, FakeForks> launchers(RunFolder folder, ProgressListener progress) {
+            return plan.experiment().variants().stream()
+                    .collect(Collectors.toMap(PlannedVariant::name, variant -> forks));
+        }
+
+        @Override
+        public ForkProfiler profiler(RunFolder folder) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ForkOutcome runStep(RunFolder folder, PlannedRow row, Duration time, int index, int round) {
+            return forks.runOpenLoop(row, time, CAPACITY_PER_SECOND);
+        }
+
+        @Override
+        public void close() {
+            real.close();
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.fizeau.bench.coordinator.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.runfolder.GitCommand;
+import io.fizeau.bench.coordinator.runner.FakeBuildJar;
+import io.fizeau.core.error.TransportException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests revisions of a repository whose build is a one-line shell script. */
+class RevisionTest {
+    @TempDir
+    Path directory;
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Terminal terminal = new Terminal(new PrintStream(output, true, StandardCharsets.UTF_8), false, 80);
+    private Path tree;
+    private Path cache;
+
+    @BeforeEach
+    void createRepository() throws IOException, InterruptedException {
+        tree = Files.createDirectory(directory.resolve("tree"));
+        cache = directory.resolve("cache");
+        new FakeBuildJar().write(directory.resolve("made.jar"));
+        git("init", "-q");
+        commit("empty", "README.md", "nothing to build");
+        Files.createDirectory(tree.resolve("bench"));
+        Files.writeString(tree.resolve("bench/pom.xml"), "");
+        commit("broken", "mvnw", "echo '[INFO] hm'; echo '[ERROR] no such symbol'; exit 1\n");
+        commit(
+                "sound",
+                "mvnw",
+                "mkdir bench/target; cp '" + directory.resolve("made.jar") + "' bench/target/benchmarks.jar\n");
+    }
+
+    @Test
+    void shouldBuildCommitOnceRegardlessOfWorkingTree() throws IOException, InterruptedException {
+        Files.writeString(tree.resolve("mvnw"), "exit 9\n");
+        Path cacheDirectory = cache.resolve(GitCommand.run(tree, "rev-parse", "HEAD"));
+
+        ExternalBuild build = Revision.find("HEAD", tree, cache).build(terminal);
+
+        assertThat(build.buildInfo().gitCommit()).isEqualTo(GitCommand.run(tree, "rev-parse", "HEAD"));
+        assertThat(build.buildInfo().gitDirty()).isEqualTo("false");
+        assertThat(build.jar())
+                .isEqualTo(cache.resolve(build.buildInfo().gitCommit()).resolve("benchmarks.jar"));
+        assertOnlyJarAndLog(cacheDirectory);
+        assertThat(text()).contains("Building HEAD (");
+        output.reset();
+
+        assertThat(Revision.find("HEAD^{commit}", tree, cache).build(terminal)).satisfies(again -> {
+            assertThat(again.buildInfo()).isEqualTo(build.buildInfo());
+            assertThat(text()).isEmpty();
+        });
+        assertOnlyJarAndLog(cacheDirectory);
+    }
+
+    @Test
+    @Timeout(120)
+    void shouldCleanUpWhenProcessIsTerminated() throws IOException, InterruptedException {
+        Path started = directory.resolve("started");
+        commit("slow", "mvnw", "touch '" + started + "'; while :; do sleep 0.1; done\n");
+        Process building = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        BuildMain.class.getName(),
+                        tree.toString(),
+                        cache.toString())
+                .redirectOutput(directory.resolve("out.txt").toFile())
+                .redirectError(directory.resolve("err.txt").toFile())
+                .start();
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(started));
+            List<ProcessHandle> maven = building.descendants().toList();
+            building.destroy();
+            building.waitFor();
+
+            assertThat(maven).isNotEmpty();
+            // An orphaned process remains a zombie until it is reaped.
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(maven).noneMatch(ProcessHandle::isAlive));
+            try (Stream<Path> remaining = Files.list(cache.resolve(GitCommand.run(tree, "rev-parse", "HEAD")))) {
+                assertThat(remaining.map(file -> file.getFileName().toString())).containsExactly("build.log");
+            }
+        } finally {
+            building.descendants().forEach(ProcessHandle::destroyForcibly);
+            building.destroyForcibly();
+        }
+    }
+
+    @Test
+    void shouldReportWhyBuildFailed() throws IOException {
+        assertThatThrownBy(() -> Revision.find("HEAD~1", tree, cache).build(terminal))
+                .isInstanceOf(TransportException.class)
+                .message()
+                .startsWith("--against HEAD~1 (")
+                .contains("cannot be built: no such symbol; the full log is in ", "build.log")
+                .hasLineCount(1);
+        assertThatThrownBy(() -> Revision.find("HEAD~2", tree, cache).build(terminal))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContainingAll("cannot be built", "mvnw");
+        try (Stream<Path> all = Files.walk(cache)) {
+            assertThat(all).isNotEmpty().noneMatch(file -> file.endsWith("benchmarks.jar") || file.endsWith("mvnw"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pom.xml, mvnw, ''", "build.gradle.kts, gradlew, ''", "README.md, build.sh, cd perf && sh build.sh"})
+    void shouldBuildTheProjectOfAUsersJar(String project, String script, String command)
+            throws IOException, InterruptedException {
+        Path jar = Files.createDirectories(tree.resolve("perf/out")).resolve("perf-2.0-SNAPSHOT-jmh.jar");
+        commit("project", "perf/" + project, "");
+        commit("script", "perf/" + script, "mkdir out; echo old > out/perf-1.9-jmh.jar; echo thin > out/perf-1.9.jar");
+        Files.writeString(jar, "new");
+
+        assertThat(Revision.ofJar("HEAD", jar, command, cache).buildJar(terminal))
+                .hasContent("old");
+        assertThat(jar).hasContent("new");
+        assertThatThrownBy(() -> Revision.ofJar("HEAD~2", jar, "", cache).buildJar(terminal))
+                .hasMessageContaining("--build-command");
+    }
+
+    @Test
+    void shouldRejectUnknownRevision() {
+        for (String name : new String[] {"nosuch", "--help", "HEAD:README.md", ""}) {
+            assertThatThrownBy(() -> Revision.find(name, tree, cache))
+                    .as(name)
+                    .isInstanceOf(TransportException.class)
+                    .message()
+                    .contains("is neither an existing jar nor a revision of this repository")
+                    .hasLineCount(1);
+        }
+        assertThatThrownBy(() -> Revision.find("HEAD", directory, cache))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContaining("is not a git working tree");
+    }
+
+    private static void assertOnlyJarAndLog(Path cacheDirectory) throws IOException {
+        try (Stream<Path> remaining = Files.list(cacheDirectory)) {
+            assertThat(remaining.map(file -> file.getFileName().toString()))
+                    .containsExactlyInAnyOrder("benchmarks.jar", "build.log");
+        }
+    }
+
+    private void commit(String message, String file, String content) throws IOException, InterruptedException {
+        Files.writeString(tree.resolve(file), content);
+        git("add", "-A");
+        git(
+                "-c",
+                "user.name=t",
+                "-c",
+                "user.email=t@example.org",
+                "-c",
+                "commit.gpgsign=false",
+                "commit",
+                "-qm",
+                message);
+    }
+
+    private void git(String... arguments) throws IOException, InterruptedException {
+        GitCommand.run(tree, arguments);
+    }
+
+    private String text() {
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    /** A main class that builds a revision in a separate process. */
+    static final class BuildMain {
+        private BuildMain() {}
+
+        public static void main(String[] arguments) {
+            Revision.find("HEAD", Path.of(arguments[0]), Path.of(arguments[1]))
+                    .build(new Terminal(System.out, false, 80));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.fizeau.validation.fault;
+
+import io.fizeau.core.layer.DecodeResult;
+import io.fizeau.core.layer.Transform;
+import io.fizeau.core.layer.TransformLayer;
+import io.fizeau.core.layer.TransformSource;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Guarantees;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/** A layer that pauses the client's sends. It is not a built-in layer: {@link FaultPlugin} installs it. Stateless. */
+public final class FaultLayer implements TransformLayer {
+    private static final Option<FaultAction> ACTION =
+            Option.choice("action", FaultAction.class, FaultAction.SPIN, "how the sender is delayed");
+    private static final Option<Integer> PAUSE_US =
+            Option.integer("us", 0, 0, 1_000_000, "the duration of a pause in microseconds");
+    private static final Option<Integer> PERIOD_US = Option.integer(
+            "periodUs",
+            0,
+            0,
+            100_000_000,
+            "the time in microseconds from the start of one pause until the next send that pauses; 0 pauses every send");
+
+    /** Creates the layer; called by the service loader. */
+    public FaultLayer() {}
+
+    @Override
+    public String name() {
+        return "fault";
+    }
+
+    @Override
+    public String description() {
+        return "pauses the client's sends";
+    }
+
+    @Override
+    public List<Option<?>> options() {
+        return List.of(ACTION, PAUSE_US, PERIOD_US);
+    }
+
+    @Override
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
+        return 0;
+    }
+
+    @Override
+    public TransformSource source(final Settings settings, final Guarantees below) {
+        final Settings noFaults = Settings.of(name(), options(), Map.of());
+        return isConnecting -> new Injector(isConnecting ? settings : noFaults);
+    }
+
+    private static final class Injector implements Transform {
+        private final FaultAction action;
+        private final long pauseNs;
+        private final long periodNs;
+        private long lastPauseStartNs = System.nanoTime(); // written by the sending thread
+
+        Injector(final Settings settings) {
+            action = settings.get(ACTION);
+            pauseNs = settings.get(PAUSE_US) * 1_000L;
+            periodNs = settings.get(PERIOD_US) * 1_000L;
+        }
+
+        @Override
+        public int encode(
+                final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {
+            if (pauseNs > 0 && System.nanoTime() - lastPauseStartNs >= periodNs) {
+                pause();
+            }
+            target.putBytes(0, message, offset, length);
+            return length;
+        }
+
+        @Override
+        public DecodeResult decode(
+                final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
+            message.wrap(encoded, offset, length);
+            return DecodeResult.MESSAGE;
+        }
+
+        private void pause() {
+            lastPauseStartNs = System.nanoTime();
+            for (long elapsedNs = 0; elapsedNs < pauseNs; elapsedNs = System.nanoTime() - lastPauseStartNs) {
+                if (action == FaultAction.SLEEP) {
+                    LockSupport.parkNanos(pauseNs - elapsedNs);
+                }
+            }
+        }
+    }
+}

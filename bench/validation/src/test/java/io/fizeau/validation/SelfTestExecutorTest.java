@@ -1,0 +1,61 @@
+package io.fizeau.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SelfTestExecutorTest {
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, 200, 1, FAILED",
+        "TAIL, 105, 1, OK",
+        "TAIL, 200, 0.0005, FAILED",
+        "TAIL, 200, 0.02, HOST_TOO_NOISY",
+        "TAIL, 50, 1, FAILED",
+        "TAIL, NaN, 1, FAILED",
+        "LONG_LATENCY, 130, 0.05, HOST_TOO_NOISY",
+        "LONG_LATENCY, 220, 0.05, FAILED",
+        "LONG_LATENCY, 50, 1, FAILED",
+        "MEAN_LATENCY, 150, 0.02, HOST_TOO_NOISY",
+        "MEAN_LATENCY, 500, 0.02, FAILED",
+        "MEAN_LATENCY, 50, 1, FAILED",
+        "ROBUST, 200, 0.1, FAILED",
+        "ROBUST, 50, 0.3, HOST_TOO_NOISY",
+        "PROPORTIONAL, 85, 0.1, HOST_TOO_NOISY",
+        "PROPORTIONAL, 50, 0.1, FAILED"
+    })
+    void shouldBlameTheHostOnlyForAMissThatItsStallsExplain(
+            StallSensitivity sensitivity, double measured, double stalledFraction, SelfTestVerdict verdict) {
+        assertThat(SelfTestExecutor.decide(() -> List.of(outcome(sensitivity, measured)), () -> stalledFraction))
+                .extracting(SelfTestOutcome::verdict)
+                .containsExactly(verdict);
+    }
+
+    @Test
+    void shouldRepeatAnExperimentWhoseNoiseMayHaveEndedAndKeepTheFirstValue() {
+        SelfTestOutcome outcome = decideOnAQuietHost(200, 100);
+
+        assertThat(outcome.verdict()).isEqualTo(SelfTestVerdict.OK);
+        assertThat(outcome.measured()).isEqualTo("100 ms (first attempt: 200 ms)");
+    }
+
+    @Test
+    void shouldNotRepeatAMissThatNoiseCannotExplain() {
+        assertThat(decideOnAQuietHost(50, 100).verdict()).isEqualTo(SelfTestVerdict.FAILED);
+    }
+
+    private static SelfTestOutcome decideOnAQuietHost(Integer... attempts) {
+        Iterator<Integer> measured = Stream.of(attempts).iterator();
+        return SelfTestExecutor.decide(() -> List.of(outcome(StallSensitivity.TAIL, measured.next())), () -> 0)
+                .get(0);
+    }
+
+    private static SelfTestOutcome outcome(StallSensitivity sensitivity, double measured) {
+        return Expectation.within(100, 10, "ms").withSensitivity(sensitivity).evaluate("test", "p99", measured, "");
+    }
+}
