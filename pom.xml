@@ -35,7 +35,6 @@
 
     <!-- Agrona accesses jdk.internal.misc. The profile native-access sets native.access on JDK 24 and later. -->
     <native.access/>
-    <classes>classes</classes>
     <netty.allowed>false</netty.allowed>
     <!-- The profile jcstress-sources overrides this in modules that have stress tests. -->
     <jcstress.skip>true</jcstress.skip>
@@ -54,8 +53,10 @@
     -->
     <test.forks>2</test.forks>
     <!-- JUnit tag expressions that select the tests. CONTRIBUTING.md explains the tags. -->
-    <test.tags.default>!full &amp; (essential | !essential-only)</test.tags.default>
-    <test.tags>${test.tags.default}</test.tags>
+    <test.tags.ci>!(release | known-answer | hosts | alone) &amp; (essential | !tck | !ci)</test.tags.ci>
+    <test.tags.verify>${test.tags.ci} &amp; !ci &amp; (essential | !tck)</test.tags.verify>
+    <test.tags>${test.tags.verify}</test.tags>
+    <test.tags.surefire>${test.tags}</test.tags.surefire>
 
     <!-- Versions that are used more than once, or recorded in the run manifest. -->
     <protobuf.version>4.36.2</protobuf.version>
@@ -341,8 +342,6 @@
   </dependencyManagement>
 
   <build>
-    <outputDirectory>${project.build.directory}/${classes}</outputDirectory>
-    <testOutputDirectory>${project.build.directory}/test-${classes}</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <!-- Pins the plugins of the default lifecycle, whose versions otherwise depend on the Maven version. -->
@@ -373,7 +372,7 @@
               <FIZEAU_AERON_FALLBACK_DIR>${java.io.tmpdir}</FIZEAU_AERON_FALLBACK_DIR>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
-            <groups>${test.tags}</groups>
+            <groups>${test.tags.surefire}</groups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -540,14 +539,12 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <!-- A separate output directory. Otherwise a later full build would skip compilation, and thus its checks. -->
-        <classes>classes-fast</classes>
         <!-- core overrides this, because bench needs the TCK from the test sources of core. -->
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
 
-    <!-- `-Dfast=tests`: compiles without checks and runs the unit tests, except the simulations. -->
+    <!-- `-Dfast=tests`: compiles without checks and runs the unit tests. -->
     <profile>
       <id>fast-tests</id>
       <activation>
@@ -559,7 +556,6 @@
       <properties>
         <skipTests>false</skipTests>
         <maven.test.skip>false</maven.test.skip>
-        <test.tags>!full &amp; !simulation</test.tags>
       </properties>
     </profile>
 
@@ -567,21 +563,45 @@
     <profile>
       <id>full</id>
       <properties>
-        <test.tags>full | !full</test.tags>
+        <test.tags>any() | none()</test.tags>
       </properties>
     </profile>
 
-    <!-- `-Prest`: what -Pfull adds, for use after a plain `verify`. -->
+    <!-- A test that `-Dtest` names runs whatever its tags are. Otherwise such a command could pass without running it. -->
     <profile>
-      <id>rest</id>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <test.tags>!(${test.tags.default})</test.tags>
-        <checkstyle.skip>true</checkstyle.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <test.tags.surefire>any() | none()</test.tags.surefire>
       </properties>
     </profile>
 
-    <!-- Static analysis, style checks and integration tests. Active unless -Dfast is given. -->
+    <!-- `-Pci`: the tests that .ci/run adds to a plain `verify`. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.tags>${test.tags.ci} &amp; !(${test.tags.verify})</test.tags>
+      </properties>
+    </profile>
+
+    <!-- `-Drelease.tags=EXPRESSION`: those of the remaining tests that match. .ci/release runs them all. -->
+    <profile>
+      <id>release-tests</id>
+      <activation>
+        <property>
+          <name>release.tags</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>!(${test.tags.ci}) &amp; (${release.tags})</test.tags>
+      </properties>
+    </profile>
+
+    <!-- The dependency rules, the integration tests and `spotless:apply`. Active unless -Dfast is given. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -589,11 +609,6 @@
           <name>!fast</name>
         </property>
       </activation>
-      <properties>
-        <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
-        <lint>-Xlint:all,-processing</lint>
-        <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -637,6 +652,116 @@
                       <message>Fizeau is Netty-free: exclude io.netty or choose another library.</message>
                     </bannedDependencies>
                   </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>overlapping</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>(${test.tags}) &amp; !alone</groups>
+                </configuration>
+              </execution>
+              <!-- Timing-sensitive or resource-intensive tests run serially: @Tag("alone"). -->
+              <execution>
+                <id>alone</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>(${test.tags}) &amp; alone</groups>
+                  <forkCount>1</forkCount>
+                  <!-- A class may have tagged and untagged tests, and therefore two reports. -->
+                  <reportNameSuffix>alone</reportNameSuffix>
+                </configuration>
+              </execution>
+              <execution>
+                <id>results</id>
+                <goals>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <lineEndings>UNIX</lineEndings>
+              <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                  <include>studies/*/src/*/java/**/*.java</include>
+                  <include>validation/src/*/java/**/*.java</include>
+                </includes>
+                <palantirJavaFormat>
+                  <version>2.103.0</version>
+                </palantirJavaFormat>
+              </java>
+              <formats>
+                <!-- Relative to each module, so no file is read twice. -->
+                <format>
+                  <includes>
+                    <include>pom.xml</include>
+                    <include>*.md</include>
+                    <include>*.yml</include>
+                    <include>config/**/*.xml</include>
+                    <include>docs/**/*.md</include>
+                    <include>.github/**/*.yml</include>
+                    <include>src/**/*.md</include>
+                    <include>src/**/*.yml</include>
+                  </includes>
+                  <trimTrailingWhitespace/>
+                  <endWithNewline/>
+                </format>
+              </formats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- `-Plint`: compiler warnings, Error Prone, NullAway, Checkstyle and the format. .ci/run selects it. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
+        <lint>-Xlint:all,-processing</lint>
+        <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
+      </properties>
+      <build>
+        <plugins>
+          <!-- The compiler would skip the classes of an earlier build, and thus their checks. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recompile</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**</include>
+                        <include>generated-*sources/*annotations/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
                 </configuration>
               </execution>
             </executions>
@@ -691,41 +816,6 @@
 
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>overlapping</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>(${test.tags}) &amp; !alone</groups>
-                </configuration>
-              </execution>
-              <!-- Timing-sensitive or resource-intensive tests run serially: @Tag("alone"). -->
-              <execution>
-                <id>alone</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>(${test.tags}) &amp; alone</groups>
-                  <forkCount>1</forkCount>
-                  <!-- A class may have tagged and untagged tests, and therefore two reports. -->
-                  <reportNameSuffix>alone</reportNameSuffix>
-                </configuration>
-              </execution>
-              <execution>
-                <id>results</id>
-                <goals>
-                  <goal>verify</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-checkstyle-plugin</artifactId>
             <executions>
               <execution>
@@ -746,6 +836,7 @@
               <sourceDirectories>
                 <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
                 <sourceDirectory>${project.basedir}/studies</sourceDirectory>
+                <sourceDirectory>${project.basedir}/validation</sourceDirectory>
               </sourceDirectories>
               <testSourceDirectories>
                 <testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>
@@ -766,35 +857,6 @@
                 </goals>
               </execution>
             </executions>
-            <configuration>
-              <lineEndings>UNIX</lineEndings>
-              <java>
-                <includes>
-                  <include>src/*/java/**/*.java</include>
-                  <include>studies/*/src/*/java/**/*.java</include>
-                </includes>
-                <palantirJavaFormat>
-                  <version>2.103.0</version>
-                </palantirJavaFormat>
-              </java>
-              <formats>
-                <!-- Relative to each module, so no file is read twice. -->
-                <format>
-                  <includes>
-                    <include>pom.xml</include>
-                    <include>*.md</include>
-                    <include>*.yml</include>
-                    <include>config/**/*.xml</include>
-                    <include>docs/**/*.md</include>
-                    <include>.github/**/*.yml</include>
-                    <include>src/**/*.md</include>
-                    <include>src/**/*.yml</include>
-                  </includes>
-                  <trimTrailingWhitespace/>
-                  <endWithNewline/>
-                </format>
-              </formats>
-            </configuration>
           </plugin>
         </plugins>
       </build>

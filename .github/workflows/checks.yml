@@ -6,6 +6,7 @@ on:
   pull_request:
   release:
     types: [published]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -26,6 +27,25 @@ jobs:
       # Runs as root, because the tests create network namespaces. The script installs its prerequisites.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
+  release-checks:
+    if: github.event_name == 'release' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [known-answers, tck, hosts, libraries, commands, examples, jdk25, jcstress, source-roots, reproducible, archive, notebooks]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/release ${{ matrix.step }}
+
   macos:
     runs-on: macos-15
     timeout-minutes: 30
@@ -42,7 +62,7 @@ jobs:
 
   archive:
     if: github.event_name == 'release'
-    needs: checks
+    needs: [checks, release-checks]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

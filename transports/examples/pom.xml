@@ -23,11 +23,6 @@
     <module>websocket</module>
   </modules>
 
-  <properties>
-    <!-- Fizeau loads a plug-in from target/classes, so -Dfast must not change the directory. -->
-    <classes>classes</classes>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.fizeau</groupId>

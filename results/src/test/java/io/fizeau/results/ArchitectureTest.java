@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final JavaClasses RESULTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/test-classes-fast/"))
             .importPackages("io.fizeau.results");
 
     @Test

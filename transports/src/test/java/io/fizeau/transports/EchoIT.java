@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A smoke test of each transport and threading mode: echoes a stream of messages, then closes. */
 @Timeout(90)
-@Tag("full")
+@Tag("ci")
 class EchoIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK on a stateful transform, with both in-place and copying decodes. */
-@Tag("essential-only")
+@Tag("ci")
 final class NumberedLayerConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK with blocking sends and polls, to verify that it never blocks on a message that will not arrive. */
-@Tag("full")
+@Tag("release")
 final class BlockingMemoryConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Verifies that the fault-free transport passes, so that failures of its faulty variants are due to their faults. */
-@Tag("essential-only")
+@Tag("ci")
 final class MemoryConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verifies the TCK itself: each injected fault fails its test, and each test has a fault that it detects. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("full")
+@Tag("release")
 final class TckFaultDetectionIT {
     /** Short, because most faults are detected by a timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -36,6 +36,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the behaviour that every suite derives from its descriptor. New suites are covered automatically. */
+@Tag("ci")
 class EverySuiteTest {
     private static final String TEN_TIMES_WORSE = "(9\\.\\d|10)x (slower|worse)";
     private static final SuiteDescriptor PLUG_IN = SuiteDescriptor.builder("locks", "LockBenchmark.contended", "Locks")

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded mutations of the reference runs. {@code -Dfizeau.mutations=N} tests the seeds below N. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("full")
+@Tag("ci")
 class MutatedRunsIT {
     private static final List<String> VALUES = List.of(
             "null",

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Malformed and hostile runs against every command that reads a run. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("full")
+@Tag("ci")
 class UntrustedRunsIT {
     private static final String PRIVATE = "a file of the reader";
     private static final String MARKUP = "</script><img src=x onerror=alert(1)>\033[31m\n=1+1";

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the report of every reference run, so that a suite is covered as soon as it has one. */
+@Tag("ci")
 class ReferenceReportsTest {
     @ParameterizedTest
     @MethodSource("io.fizeau.results.StoredRuns#all")

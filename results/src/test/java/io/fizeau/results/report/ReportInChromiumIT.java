@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reports in a real browser. Skipped if Chromium is not installed. */
 @Timeout(300)
-@Tag("full")
+@Tag("release")
 class ReportInChromiumIT {
     private static final String FIRST_PLOT = "fizeau.plots.find(plot => plot.chart.x.scale === 'percentile')";
 

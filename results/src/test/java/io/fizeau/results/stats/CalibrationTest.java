@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Checks error rates, coverage and power on simulated runs with known ground truth. The seed is fixed, so a failure
  * indicates a code change. The bounds are several standard errors wide (0.5% at 2000 trials near 5%).
  */
-@Tag("simulation")
+@Tag("ci")
 class CalibrationTest {
     private static final long SEED = 20_260_101;
     private static final int TRIALS = 2000;

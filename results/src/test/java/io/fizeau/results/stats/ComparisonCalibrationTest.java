@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * forks per side, it expects 5 +- 0.7% uncorrected false positives, at least 95% power for a 10% effect, and 93 to 97%
  * coverage. The seed is fixed, so a failure indicates a code change.
  */
-@Tag("simulation")
+@Tag("ci")
 class ComparisonCalibrationTest {
     private static final long SEED = 20_261_126;
     private static final int TRIALS = 10_000;

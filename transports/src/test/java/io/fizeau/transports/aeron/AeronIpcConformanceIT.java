@@ -1,9 +1,7 @@
 package io.fizeau.transports.aeron;
 
 import io.fizeau.core.tck.TransportConformance;
-import org.junit.jupiter.api.Tag;
 
-@Tag("essential-only")
 final class AeronIpcConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

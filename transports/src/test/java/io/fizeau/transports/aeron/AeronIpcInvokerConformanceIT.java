@@ -3,7 +3,7 @@ package io.fizeau.transports.aeron;
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("release")
 final class AeronIpcInvokerConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Aeron-specific tests: many clients on one endpoint, addresses in use, invalid datagrams and stale directories. */
 @Timeout(90)
-@Tag("full")
+@Tag("ci")
 class AeronLifecycleIT {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int CLIENTS = 100;

@@ -4,7 +4,7 @@ import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("release")
 final class AeronUdpExternalDriverConformanceIT extends TransportConformance {
     private final ExternalDriver driver = new ExternalDriver();
 

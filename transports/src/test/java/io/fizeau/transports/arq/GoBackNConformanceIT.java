@@ -3,7 +3,7 @@ package io.fizeau.transports.arq;
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
-@Tag("essential-only")
+@Tag("ci")
 final class GoBackNConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

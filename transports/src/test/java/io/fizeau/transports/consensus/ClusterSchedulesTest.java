@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs random schedules with loss, duplication, reordering, partitions, crashes, slow nodes and clock jumps. A
  * failure prints its seed; {@code -Dtest=ClusterSchedulesTest -Dconsensus.seed=N} replays it.
  */
-@Tag("simulation")
+@Tag("ci")
 class ClusterSchedulesTest {
     private static final String CONSENSUS_PACKAGE = "io.fizeau.transports.consensus.";
     private static final int SCHEDULES = 1_000; // of each protocol
@@ -32,7 +32,7 @@ class ClusterSchedulesTest {
 
     @ParameterizedTest
     @EnumSource(ConsensusProtocol.class)
-    @Tag("full")
+    @Tag("release")
     void shouldBeSafeAndLiveUnderFurtherSchedules(ConsensusProtocol protocol) {
         assertSafeAndLive(protocol, LongStream.range(SCHEDULES, FULL_SCHEDULES));
     }
@@ -172,7 +172,7 @@ class ClusterSchedulesTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    @Tag("full")
+    @Tag("release")
     void shouldDetectMutant(ConsensusMutant mutant) throws ReflectiveOperationException {
         BiFunction<String, Long, String> runner = load(mutant.source());
 
@@ -185,7 +185,7 @@ class ClusterSchedulesTest {
     /** A fault of the mutants' class loader would count as a detection of every mutant. */
     @ParameterizedTest
     @EnumSource(ConsensusProtocol.class)
-    @Tag("full")
+    @Tag("release")
     void shouldPassAMutantThatChangesNothing(ConsensusProtocol protocol) throws ReflectiveOperationException {
         String text = "class ReplicatedLog";
         BiFunction<String, Long, String> runner =

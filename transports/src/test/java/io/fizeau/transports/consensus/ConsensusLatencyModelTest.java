@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares commit and election latency with the analytical model, exactly, in virtual time. */
-@Tag("simulation")
+@Tag("ci")
 class ConsensusLatencyModelTest {
     private static final long ONE_WAY_NS = 500_000;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster with a healthy quorum commits, and its followers catch up. */
-@Tag("simulation")
+@Tag("ci")
 class LivenessTest {
     @ParameterizedTest
     @EnumSource

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Verifies that the HTTP/2 server rejects hostile peers without affecting valid clients. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HostileHttp2IT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;

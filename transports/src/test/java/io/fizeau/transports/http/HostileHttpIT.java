@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * clients.
  */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HostileHttpIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that a client closes the connection and reports an error when the server sends invalid responses. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HostileServerIT {
     private static final int READ_TIMEOUT_MS = 3_000;
     private static final String SESSION_ID = "AAAAAAAAAAAAAAAAAAAAAA";

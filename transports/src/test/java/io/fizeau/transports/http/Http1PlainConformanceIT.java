@@ -3,7 +3,7 @@ package io.fizeau.transports.http;
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("release")
 class Http1PlainConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

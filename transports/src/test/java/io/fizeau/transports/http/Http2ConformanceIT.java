@@ -3,7 +3,7 @@ package io.fizeau.transports.http;
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
-@Tag("essential-only")
+@Tag("ci")
 class Http2ConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

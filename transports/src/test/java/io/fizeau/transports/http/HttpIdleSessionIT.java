@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Verifies that an idle session sends heartbeats even if every poll of its node finds work for other sessions. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HttpIdleSessionIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String SPEC = "http1?liveness=3s";

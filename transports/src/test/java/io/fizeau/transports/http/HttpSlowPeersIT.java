@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Verifies that {@code requestTimeout} also applies to connections that have already sent a valid request. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HttpSlowPeersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration THRICE_REQUEST_TIMEOUT = Duration.ofSeconds(3);

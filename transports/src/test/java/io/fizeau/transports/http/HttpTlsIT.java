@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that HTTP over TLS accepts trusted peers, and rejects, counts and reports all others. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HttpTlsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Path KEYS = TestKeys.directory();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Verifies that responses do not accumulate for a peer that does not read them. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HttpUnreadResponsesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;

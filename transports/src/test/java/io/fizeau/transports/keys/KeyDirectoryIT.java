@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class KeyDirectoryIT {
     @TempDir
     private Path tempDirectory;

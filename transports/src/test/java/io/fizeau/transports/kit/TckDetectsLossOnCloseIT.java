@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * network.
  */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("full")
+@Tag("ci")
 final class TckDetectsLossOnCloseIT {
     @Test
     void shouldFailTransportThatLosesMessagesOnGracefulClose() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that the TCK fails a transport that does not detect a killed peer. This needs a second process. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
-@Tag("full")
+@Tag("release")
 final class TckDetectsMissedPeerDeathIT {
     private static final String KILL_TEST = "shouldNoticeThatThePeerWasKilled";
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that the AEAD layers reject, count and report on-path attacks over reliable and unreliable transports. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 final class AeadAttacksIT {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);

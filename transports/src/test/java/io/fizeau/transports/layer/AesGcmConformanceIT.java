@@ -5,7 +5,7 @@ import io.fizeau.transports.keys.TestKeys;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for AES-GCM over a reliable, ordered transport. */
-@Tag("essential-only")
+@Tag("ci")
 final class AesGcmConformanceIT extends TransportConformance {
     /** Each handshake takes about 0.1 s in a cold JVM. */
     @Override

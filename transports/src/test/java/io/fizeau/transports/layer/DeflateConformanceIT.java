@@ -4,7 +4,7 @@ import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for the Deflate layer. */
-@Tag("essential-only")
+@Tag("ci")
 final class DeflateConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -4,7 +4,7 @@ import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for compressed batches over a caller-driven transport. */
-@Tag("essential-only")
+@Tag("ci")
 final class Lz4BatchConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

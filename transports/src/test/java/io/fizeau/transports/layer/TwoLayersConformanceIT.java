@@ -5,7 +5,7 @@ import io.fizeau.transports.keys.TestKeys;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for two stacked layers over a blocking transport. */
-@Tag("full")
+@Tag("release")
 final class TwoLayersConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

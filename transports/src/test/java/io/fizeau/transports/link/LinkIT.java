@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the real links, each in its own JVM and, where needed, its own namespace. */
 @Timeout(240)
-@Tag("full")
+@Tag("release")
 class LinkIT {
     private static final int DATAGRAMS = 20_000;
     private static final int LOST_AT_ONE_PERCENT = 212;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class NamespaceIT {
     @BeforeEach
     void assume() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Tests closing connections from other threads while the selecting thread holds the selector lock almost continuously.
  */
-@Tag("full")
+@Tag("ci")
 class ConcurrentCloseIT {
     /** Unix domain sockets, because TCP keeps closed ports in TIME_WAIT for a minute. */
     private static final String SPEC = "uds?wait=select&threading=internal";

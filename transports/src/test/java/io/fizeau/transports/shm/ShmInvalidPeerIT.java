@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(60)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "shm needs Linux")
-@Tag("full")
+@Tag("ci")
 class ShmInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int OTHER_UID = 54_321;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the transport has finished writing what a callback sent.
  */
 @Timeout(30)
-@Tag("full")
+@Tag("ci")
 class ConcurrentSendIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MESSAGES = 20_000;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a peer that violates a TCP transport's protocol loses only its own connection. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class TcpInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_MESSAGE = SocketOptions.MAX_MESSAGE.defaultValue();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
-@Tag("full")
+@Tag("ci")
 class ManyConnectionsIT {
     private static final int CONNECTIONS = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(40);

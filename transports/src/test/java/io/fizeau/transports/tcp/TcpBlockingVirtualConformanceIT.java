@@ -4,7 +4,7 @@ import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
 /** Skipped where the JDK has no virtual threads. */
-@Tag("full")
+@Tag("release")
 final class TcpBlockingVirtualConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -3,7 +3,7 @@ package io.fizeau.transports.tcp;
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("release")
 final class TcpNioCrc32cConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

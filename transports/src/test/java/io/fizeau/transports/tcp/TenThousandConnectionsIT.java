@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("alone")
 @Timeout(180)
-@Tag("full")
+@Tag("release")
 class TenThousandConnectionsIT {
     private static final int CONNECTIONS = 10_000;
     private static final int ROUNDS = 3;

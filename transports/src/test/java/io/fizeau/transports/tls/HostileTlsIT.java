@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * other peers.
  */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class HostileTlsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Path TRUSTED_KEYS = TestKeys.directory();

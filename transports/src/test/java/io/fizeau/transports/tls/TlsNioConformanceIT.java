@@ -4,7 +4,7 @@ import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.transports.keys.TestKeys;
 import org.junit.jupiter.api.Tag;
 
-@Tag("essential-only")
+@Tag("ci")
 final class TlsNioConformanceIT extends TransportConformance {
     /** Each handshake takes about 0.1 s in a cold JVM. */
     @Override

@@ -5,7 +5,7 @@ import io.fizeau.transports.keys.TestKeys;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK with Conscrypt's engine and mutual TLS. */
-@Tag("full")
+@Tag("release")
 final class TlsNioConscryptConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

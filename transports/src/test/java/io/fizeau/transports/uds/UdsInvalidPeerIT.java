@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a peer that violates the protocol loses only its own connection. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class UdsInvalidPeerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = SocketOptions.MAX_MESSAGE.defaultValue();

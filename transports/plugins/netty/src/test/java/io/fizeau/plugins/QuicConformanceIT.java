@@ -3,7 +3,7 @@ package io.fizeau.plugins;
 import io.fizeau.core.tck.TransportConformance;
 import org.junit.jupiter.api.Tag;
 
-@Tag("essential-only")
+@Tag("ci")
 final class QuicConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
  * Measures the curves of docs/studies/reliability.md and checks that they match the committed files and tables exactly;
  * the runs are seeded. With {@code -Dfizeau.curves=docs/studies/reliability} it regenerates the files instead.
  */
-@Tag("full")
-@Tag("simulation")
+@Tag("release")
 final class CurvesTest {
     private static Curve check(final Curve curve) {
         ReliabilityDoc.checkFile(curve.name() + ".csv", curve.csv());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * 8491 segments per second. Each carries 1428 bytes (97.0%) of user data. Datagrams are dropped before the bottleneck
  * and use none of its capacity, so throughput can exceed rate * (1 - p), the bound for loss after the bottleneck.
  */
-@Tag("simulation")
+@Tag("ci")
 final class FlowTest {
     private static final int DATAGRAM_BYTES = 1_472;
     private static final double RATE = 100e6;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Injects forged datagrams into client and server at random times. The system property {@code fizeau.schedule.seed}
  * selects a single seed, and {@code fizeau.fuzz.runs} sets the number of runs.
  */
-@Tag("simulation")
+@Tag("ci")
 class FuzzTest {
     private static final int DEFAULT_RUNS = 500;
     private static final long RUN_NS = 20_000_000_000L;

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mutation tests: the scenarios and schedules of this package must detect each injected fault. */
-@Tag("full")
-@Tag("simulation")
+@Tag("release")
 class MutantsTest {
     private static final int SCHEDULES = 300;
 

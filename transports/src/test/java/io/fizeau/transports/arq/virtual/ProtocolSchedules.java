@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * Invariants that each protocol must keep under every seeded schedule. The system property {@code fizeau.schedules}
  * sets the number of schedules of {@code -Pfull}, and {@code fizeau.schedule.seed} selects a single one.
  */
-@Tag("simulation")
+@Tag("ci")
 abstract class ProtocolSchedules {
     private static final int SCHEDULES = 2_000;
     private static final int FULL_SCHEDULES = 10_000;
@@ -37,7 +37,7 @@ abstract class ProtocolSchedules {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldKeepDeliveryGuaranteeUnderFurtherSchedules() {
         runSchedules(SCHEDULES, Integer.getInteger("fizeau.schedules", FULL_SCHEDULES));
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every ARQ protocol adapts to a step in the RTT. The step itself loses no datagram. */
-@Tag("simulation")
+@Tag("ci")
 class RttStepTest {
     private static final int MESSAGE_BYTES = 100;
     private static final int ROUND_TRIPS = 30;

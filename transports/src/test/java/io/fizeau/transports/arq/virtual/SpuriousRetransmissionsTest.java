@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the sender counts spurious retransmissions exactly. */
-@Tag("simulation")
+@Tag("ci")
 class SpuriousRetransmissionsTest {
     private static final int MESSAGES = 5_000;
     private static final int MESSAGE_BYTES = 1_000;

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
-@Tag("full")
+@Tag("ci")
 class DatagramNodeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that invalid, forged and replayed datagrams are counted and do not affect an open connection. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class InvalidDatagramsIT {
     private static final int PROTOCOL_OFFSET = 1;
     private static final byte UNKNOWN_PROTOCOL = 99;

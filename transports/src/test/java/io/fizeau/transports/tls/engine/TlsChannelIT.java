@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests a single-threaded channel against the JDK's SSLSocket. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class TlsChannelIT {
     private static final TlsContexts CONTEXTS = TlsContexts.of(Settings.of(
             "channel",

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests handshakes between two engines on one thread. */
 @Timeout(60)
-@Tag("full")
+@Tag("ci")
 class TlsContextsIT {
     private static final int BUFFER_BYTES = 64 << 10;
 
