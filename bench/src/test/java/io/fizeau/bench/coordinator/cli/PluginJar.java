@@ -26,7 +26,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /** Packs a test class as a plug-in jar. */
-final class PluginJar {
+public final class PluginJar {
     private static final String SERVICE = "META-INF/services/" + Transport.class.getName();
 
     private PluginJar() {}
@@ -130,7 +130,7 @@ final class PluginJar {
     }
 
     /** Packs a layer with its nested classes. */
-    static Path ofLayer(Path directory, Class<? extends Layer> layer) throws IOException {
+    public static Path ofLayer(Path directory, Class<? extends Layer> layer) throws IOException {
         return write(
                 directory.resolve(layer.getSimpleName() + ".jar"),
                 layer,

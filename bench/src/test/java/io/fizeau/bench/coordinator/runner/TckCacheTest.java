@@ -2,7 +2,10 @@ package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.coordinator.cli.PluginJar;
+import io.fizeau.bench.coordinator.cli.RareFaultLayer;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,9 +67,15 @@ class TckCacheTest {
 
     /** A third-party layer makes a built-in transport count as new. */
     @Test
-    void shouldRunFullTckUnlessAllPartsAreBuiltIn() {
-        assertThat(TckResults.isBuiltIn("tcp-nio+crc32c")).isTrue();
-        assertThat(TckResults.isBuiltIn("tcp-nio+burn")).isFalse();
-        assertThat(TckResults.isBuiltIn("faulty")).isFalse();
+    void shouldRunFullTckUnlessAllPartsAreBuiltIn(@TempDir Path plugins) throws IOException {
+        Path layer = PluginJar.ofLayer(plugins, RareFaultLayer.class);
+        System.setProperty(PluginLoader.PROPERTY, layer.toString());
+        try {
+            assertThat(TckResults.isBuiltIn("tcp-nio+crc32c")).isTrue();
+            assertThat(TckResults.isBuiltIn("tcp-nio+rare")).isFalse();
+            assertThat(TckResults.isBuiltIn("faulty")).isFalse();
+        } finally {
+            System.clearProperty(PluginLoader.PROPERTY);
+        }
     }
 }
