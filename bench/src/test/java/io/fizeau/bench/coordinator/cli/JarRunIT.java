@@ -180,7 +180,7 @@ class JarRunIT {
     }
 
     @Test
-    @Tag("release")
+    @Tag("alone") // the CPU time of a spin varies if other tests take its CPU
     void shouldNameTheFrameThatGrew() throws Exception {
         String output =
                 run("run JARS/new.jar --against JARS/old.jar --rounds 1 --flamegraph -- planted" + SHORT_FORKS, 0);
