@@ -196,8 +196,8 @@ class ArchitectureTest {
     void shouldKeepTransportsAndSuitesOutOfTheEngine() {
         assertThat(dependencies("io.fizeau.bench.engine"))
                 .filteredOn(name -> name.startsWith("io.fizeau."))
-                .allMatch(name ->
-                        name.matches("io.fizeau.(bench.(engine|agent)|core.(host|random)|results.(run|compare)).*"
+                .allMatch(name -> name.matches(
+                        "io.fizeau.(bench.(engine|agent)|core.(host|random|process.DetachedShell)|results.(run|compare)).*"
                                 + "|.*[.](RunResults|Metric|MetricValue)"));
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.bench.engine;
 
+import io.fizeau.core.process.DetachedShell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class ProcessReaper implements AutoCloseable {
 
     /** Starts the watchdog, with no guarded processes. */
     public ProcessReaper() throws IOException {
-        process = new ProcessBuilder("sh", "-c", SCRIPT, "fizeau-guardian")
+        process = DetachedShell.of(SCRIPT, "fizeau-guardian")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -171,7 +171,7 @@ public final class RunningProcess implements AutoCloseable {
                 .replace(ManagedProcess.PORT, Integer.toString(address.port()));
         final Process process;
         try {
-            process = new ProcessBuilder("sh", "-c", SUPERVISOR, "fizeau-supervisor", command)
+            process = DetachedShell.of(SUPERVISOR, "fizeau-supervisor", command)
                     .redirectErrorStream(true)
                     .start();
         } catch (final IOException e) {

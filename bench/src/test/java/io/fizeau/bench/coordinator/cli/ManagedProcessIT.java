@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.TransportSpec;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures servers that are not Fizeau's, through a client-only plug-in. */
 @Tag("ci")
@@ -120,18 +122,41 @@ class ManagedProcessIT {
         }
     }
 
-    @Test
-    void shouldEndTheProcessesAfterTheCoordinatorIsKilled() throws IOException, InterruptedException {
+    /** A negative ID names the process group, as a shell's {@code kill -9 %1} does. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, -1})
+    void shouldEndTheProcessesAfterTheCoordinatorIsKilled(int sign) throws IOException, InterruptedException {
         String specs = spec(server(0, "none")) + ',' + spec(server(1, "none"));
         try (FizeauProcess fizeau = FizeauProcess.start(
-                home, "run", "--plugin", plugin, "--transports", specs, "--suites", "roundtrip", "--skip-tck")) {
-            fizeau.whileRunning().until(() -> servers().size() == 2);
+                home,
+                command -> new ProcessBuilder(
+                        Stream.concat(Stream.of("setsid"), command.stream()).toArray(String[]::new)),
+                "run",
+                "--plugin",
+                plugin,
+                "--transports",
+                specs,
+                "--suites",
+                "roundtrip",
+                "--skip-tck")) {
+            fizeau.whileRunning()
+                    .until(() -> servers().size() == 2 && servers().stream().anyMatch(ManagedProcessIT::isStopped));
             List<ProcessHandle> processes = fizeau.handle().descendants().toList();
-
-            fizeau.handle().destroyForcibly();
-
+            assertThat(new ProcessBuilder(
+                                    "sh",
+                                    "-c",
+                                    "kill -KILL " + sign * fizeau.handle().pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
             FizeauProcess.assertExited(processes);
         }
+    }
+
+    private static boolean isStopped(ProcessHandle process) {
+        return HostFiles.ofThisHost()
+                .readText("/proc/" + process.pid() + "/stat")
+                .contains(") T ");
     }
 
     @Test
