@@ -10,6 +10,7 @@ import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,6 +145,11 @@ public final class NamespaceHosts implements AutoCloseable {
     public List<Path> find(String name) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(file -> file.endsWith(name)).toList();
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof NoSuchFileException) {
+                return find(name); // a running fork has deleted a temporary file during the walk
+            }
+            throw e;
         }
     }
 
