@@ -21,13 +21,13 @@ perSuite:
     rounds: 4
     warmup: 4s # most of the JDK's TLS code is not yet compiled after one second
 
-  # Over a link, TCP gets Linux's default settings, whatever the host uses.
+  # A long link lengthens the times of a preset: see docs/methodology/emulated-links.md#durations.
   recovery: # stop-and-wait cannot sustain the rate
     transports: [tcp-nio, aeron-udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]
     # A row is invalid if the emulator lags by 10% of the delay, and CPU steal time has caused lags of 0.6 ms.
     impair: delay=10ms
     rounds: 4
-    jmh: -w 100ms -r 1s -p congestion=cubic -p rtoMin=200ms # -w turns off the adaptive warm-up
+    jmh: -w 100ms -r 1s # -w turns off the adaptive warm-up
     perLink: # the first of these link emulators that this host has
       tun: {}
       udp-proxy: {transports: [arq-go-back-n, arq-selective, arq-nak, arq-fec]}
@@ -35,11 +35,11 @@ perSuite:
     transports: [tcp-nio, aeron-udp, 'aeron-udp?windowBytes=128k', 'aeron-udp?windowBytes=128k&cc=cubic']
     impair: delay=10ms:rate=20mbit:queue=50k # the queue holds one bandwidth-delay product
     rounds: 4
-    jmh: -w 2s -r 8s -p congestion=cubic -p rtoMin=200ms
+    jmh: -w 2s -r 8s
   losses:
     impair: loss=1%:delay=10ms
     rounds: 4
-    jmh: &linkOptions -r 5s -p congestion=cubic -p rtoMin=200ms
+    jmh: &linkOptions -r 5s
   LossRecoveryBenchmark.offered: # stop-and-wait cannot sustain the rate
     transports: [tcp-nio, aeron-udp, udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]
   LossRecoveryBenchmark.closed: # a lost message would stall udp

@@ -9,4 +9,3 @@ transports:
 impair:
   - delay=10ms:rate=20mbit:queue=50k
   - loss=1%:delay=10ms:rate=20mbit:queue=50k
-jmh: -r 6s

@@ -3,4 +3,4 @@ suites: goodput
 transports: tcp-nio
 impair: loss=1%:delay=10ms:rate=100mbit:queue=256k
 rounds: 5
-jmh: -r 4s -p congestion=reno,cubic,bbr
+jmh: -p congestion=reno,cubic,bbr

@@ -2,7 +2,6 @@
 suites: [LossRecoveryBenchmark.offered, goodput]
 transports: [tcp-nio, aeron-udp]
 rounds: 4
-jmh: -r 3s
 perSuite:
   LossRecoveryBenchmark.offered:
     impair: loss=1%:delay=10ms:rate=100mbit:queue=256k

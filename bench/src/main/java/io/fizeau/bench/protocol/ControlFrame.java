@@ -13,7 +13,8 @@ import org.agrona.MutableDirectBuffer;
  * both. They use the transport under test, so a remote server needs no separate control channel.
  *
  * <p>A control frame is a {@link BenchmarkFrame} with the reserved run ID {@link #CONTROL_RUN}. Its sequence number identifies the
- * client's request, and the response repeats it. The header is followed by:
+ * client's request, and the response repeats it. In a BEGIN, the header's timestamp is the minimum time between two
+ * credits. In a response, it is the server's clock. The header is followed by:
  *
  * <pre>{@code
  *  offset  bytes  field
@@ -84,6 +85,17 @@ public final class ControlFrame {
         putInt(buffer, ROLE_OFFSET, roleBits);
         putInt(buffer, MESSAGE_LENGTH_OFFSET, messageBytes);
         putLong(buffer, COUNT_OFFSET, creditInterval);
+    }
+
+    /** Sets the timestamp in the header of the frame at offset 0. */
+    public static void putTimeNs(final MutableDirectBuffer buffer, final long timeNs) {
+        BenchmarkFrame.writeHeader(
+                buffer, 0, CONTROL_RUN, type(buffer, 0).code, BenchmarkFrame.sequence(buffer, 0), timeNs, FRAME_BYTES);
+    }
+
+    /** Returns the timestamp in the header of a frame. */
+    public static long timeNs(final DirectBuffer buffer, final int offset) {
+        return BenchmarkFrame.intendedNs(buffer, offset);
     }
 
     /** Adds a workload with several sizes to the request to begin a phase. Its messages carry a {@link SizeTag}. */

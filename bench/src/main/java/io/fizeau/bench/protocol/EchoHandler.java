@@ -219,6 +219,8 @@ public final class EchoHandler implements ConnectionHandler {
         private boolean isContentChecked;
         private long messagesPerCredit;
         private long messagesUntilCredit;
+        private long creditPeriodNs;
+        private long lastProgressNs;
 
         private long receivedCount;
         private long nextSequence;
@@ -409,6 +411,7 @@ public final class EchoHandler implements ConnectionHandler {
             isContentChecked = (role & CONTENT_BIT) != 0;
             messagesPerCredit = Math.max(1, ControlFrame.creditInterval(buffer, offset));
             messagesUntilCredit = messagesPerCredit;
+            creditPeriodNs = ControlFrame.timeNs(buffer, offset);
             lastServedSequence = -1;
             fanOutSnapshot = null;
             fanOutIndex = 0;
@@ -445,6 +448,10 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         private void sendCredit() {
+            if (System.nanoTime() - lastProgressNs < creditPeriodNs) {
+                messagesUntilCredit = messagesPerCredit;
+                return;
+            }
             publishCounts();
             // Under back pressure, retry with the next message or on the client's request.
             messagesUntilCredit = sendProgress(-1) == SendStatus.BACK_PRESSURED ? 1 : messagesPerCredit;
@@ -460,6 +467,8 @@ public final class EchoHandler implements ConnectionHandler {
                     nextSequence,
                     corruptCount,
                     outOfOrderCount);
+            lastProgressNs = System.nanoTime();
+            ControlFrame.putTimeNs(responseBuffer, lastProgressNs);
             final SendStatus status = subscribedRunId != NOT_SUBSCRIBED
                     ? sendSynchronized(responseBuffer, 0, ControlFrame.FRAME_BYTES)
                     : send(responseBuffer, 0, ControlFrame.FRAME_BYTES);

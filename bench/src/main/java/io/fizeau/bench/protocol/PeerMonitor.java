@@ -27,6 +27,9 @@ public interface PeerMonitor {
     /** Records that the transport corrupted a message, or violated its guarantees of delivery. The default does nothing. */
     default void onDeliveryFault(final String description) {}
 
+    /** Records that the fork fails because its backlog takes too long to drain. The default does nothing. */
+    default void onSaturated(final String description) {}
+
     /** Returns an error message with the server's error appended, if there is one. */
     default String appendServerError(final String message) {
         final String serverError = serverError();

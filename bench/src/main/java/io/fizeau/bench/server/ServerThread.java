@@ -61,9 +61,13 @@ public final class ServerThread implements BenchmarkServer {
     /** A few milliseconds' worth of minimum-size messages. The node must be polled at least every 100 ms. */
     private static final int MESSAGES_PER_NODE_POLL = 256 << 10;
 
+    /** The simulated service time after which the node is polled, so that a backlog does not starve its timers. */
+    private static final long SERVICE_NS_PER_NODE_POLL = TimeUnit.MILLISECONDS.toNanos(20);
+
     private static final long DRAIN_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ServerSettings settings;
+    private final int messagesPerNodePoll;
     private final PinnedThreads threads;
     private final boolean isBlocking;
     private final boolean isPolledPerConnection;
@@ -119,9 +123,12 @@ public final class ServerThread implements BenchmarkServer {
         this.supportsConcurrentSend = transport.guarantees().ioModel().allowsConcurrentSend();
         this.isPolledPerConnection =
                 !usesInternalThreads && transport.guarantees().ioModel().isThreadPerConnection();
+        final ServiceTime serviceTime = ServiceTime.parse(settings.serviceTime());
+        this.messagesPerNodePoll =
+                (int) Math.min(MESSAGES_PER_NODE_POLL, Math.ceil(SERVICE_NS_PER_NODE_POLL / serviceTime.meanNs()));
         this.echoHandler = new EchoHandler(
                 usesInternalThreads || isPolledPerConnection,
-                ServiceTime.parse(settings.serviceTime()),
+                serviceTime,
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
         echoHandler.setPauseListener(costs::setPaused);
         this.isConfined = transport.guarantees().ioModel().isThreadConfined();
@@ -313,8 +320,9 @@ public final class ServerThread implements BenchmarkServer {
                 if (soleConnection != null) {
                     pollSingleConnection(soleConnection, idleStrategy, counter);
                 }
-                final int workCount = node.poll(
-                        isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT);
+                final int workCount = node.poll(Math.min(
+                        messagesPerNodePoll,
+                        isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT));
                 if (soleConnection == null && !isBlocking) {
                     counter.add(1, workCount == 0 ? 0 : 1);
                 }
@@ -350,8 +358,9 @@ public final class ServerThread implements BenchmarkServer {
         int emptyPollCount = 0;
         final StallDetector detector = stallDetector;
         final int maxPolls = pollsPerNodePoll;
-        for (; pollCount < maxPolls && messageCount < MESSAGES_PER_NODE_POLL; pollCount++) {
-            final int workCount = soleConnection.poll(SINGLE_CONNECTION_POLL_LIMIT);
+        final int pollLimit = Math.min(messagesPerNodePoll, SINGLE_CONNECTION_POLL_LIMIT);
+        for (; pollCount < maxPolls && messageCount < messagesPerNodePoll; pollCount++) {
+            final int workCount = soleConnection.poll(pollLimit);
             messageCount += workCount;
             if (workCount == 0) {
                 // This bookkeeping is on the idle path only.

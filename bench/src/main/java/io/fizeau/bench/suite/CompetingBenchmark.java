@@ -1,32 +1,41 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.LinkMeter;
+import io.fizeau.bench.fork.fixture.NetworkStreamTrial;
 import io.fizeau.bench.fork.load.CompetingTcpFlow;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.LinkClient;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Measures how a transport shares a bottleneck with a kernel TCP flow that uses CUBIC.
  *
  * <p>Both send towards the server as fast as they can. They run without a pause from the warm-up to the end, because a
  * pause would hand the link to the other flow. The secondary results are the goodput of each, and the mean time that a
- * packet spends in the bottleneck's queue, including its serialisation.
+ * packet spends in the bottleneck's queue, including its serialisation. An iteration goes on while the share is moving.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)
@@ -35,11 +44,14 @@ public class CompetingBenchmark extends BulkStreamState {
     /** Two Ethernet frames, which a delayed ACK releases at once. */
     private static final long BURST_BITS = 2 * 1514 * Byte.SIZE;
 
+    /** How much longer than JMH's time an iteration may run, until the share has settled. */
+    @Param(IterationExtension.DEFAULT_LIMIT)
+    public String maxExtension;
+
     private LinkClient link;
     private CompetingTcpFlow flow;
-    private Map<String, String> startReport;
-    private long startBytes;
-    private long startNs;
+    private FlowShares shares;
+    private long acknowledgedCount;
 
     /** Opens client and server, and starts both flows. */
     @Setup(Level.Trial)
@@ -50,59 +62,84 @@ public class CompetingBenchmark extends BulkStreamState {
         randomizePhase();
         openStream();
         try {
-            stream.begin(MessageCheck.SEQUENCE);
-            flow = fixture.register(
-                    CompetingTcpFlow.start(link.cubicRoute(), stream.messagesPerCredit() * messageBytes));
+            flow = trial.fixture().register(CompetingTcpFlow.connect(link.cubicRoute()));
         } catch (final RuntimeException e) {
-            fixture.close();
+            trial.close();
             throw e;
         }
-        startStream();
+        flow.start();
     }
 
     /** Reads the counters. */
     @Setup(Level.Iteration)
-    public void beginIteration() {
-        startReport = link.report();
-        startBytes = flow.receivedBytes();
-        startNs = System.nanoTime();
-        restartGoodput();
+    public void beginIteration(final IterationParams iteration) {
+        trial.beginIteration();
+        shares = new FlowShares(iteration.getTime().convertTo(TimeUnit.NANOSECONDS));
+        acknowledgedCount = 0;
     }
 
     /** Sends until one more message is acknowledged. Returns the number received so far. */
     @Benchmark
     public long oneWay() {
-        return advance();
+        final long count = trial.stream().advance(1);
+        if (count > acknowledgedCount) {
+            acknowledgedCount = count;
+            shares.add(System.nanoTime(), count * messageBytes, flow.receivedBytes());
+        }
+        return count;
     }
 
-    /** Publishes the metrics. */
+    /** Goes on until the share has settled, and publishes the metrics. */
     @TearDown(Level.Iteration)
-    public void endIteration() {
-        final double goodput = goodputMbit();
-        final double tcpGoodput = mbit(flow.receivedBytes() - startBytes, System.nanoTime() - startNs);
-        final Map<String, String> report = link.report();
-        final double delayNs =
-                increase(report, "intendedDelayNs") / (increase(report, "passed") - increase(report, "duplicated"));
+    public void endIteration(final BenchmarkParams params, final IterationParams iteration) {
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            settle(params)
+                    .ifPresent(reason -> trial.fixture()
+                            .report()
+                            .add(new ForkFinding(
+                                    "SHARE_UNSETTLED", ForkImpact.DISTORTION, "share not converged", reason)));
+        }
+        trial.finish();
+        final FlowShares.Progress period = shares.lastPeriod();
+        final LinkMeter meter = trial.fixture().linkMeter().orElseThrow();
+        final double delayNs = meter.increase("toServer.intendedDelayNs")
+                / (meter.increase("toServer.passed") - meter.increase("toServer.duplicated"));
         IterationMetrics.ofCostMetrics(List.of(
-                        SecondaryMetric.mean(Metrics.GOODPUT, goodput),
-                        SecondaryMetric.mean(CompetingSuite.TCP_GOODPUT, tcpGoodput),
-                        SecondaryMetric.mean(CompetingSuite.SHARE, goodput / (goodput + tcpGoodput)),
+                        SecondaryMetric.mean(
+                                Metrics.GOODPUT, NetworkStreamTrial.mbit(period.ownBytes(), period.timeNs())),
+                        SecondaryMetric.mean(
+                                CompetingSuite.TCP_GOODPUT,
+                                NetworkStreamTrial.mbit(period.otherBytes(), period.timeNs())),
+                        SecondaryMetric.mean(CompetingSuite.SHARE, period.share()),
                         SecondaryMetric.mean(
                                 CompetingSuite.QUEUEING_DELAY,
                                 delayNs - Impairment.parse(impair).toServer().delayNs()),
                         SecondaryMetric.mean(
-                                CompetingSuite.QUEUE_DROPS, increase(report, "lostByQueue") / increase(report, "seen")),
+                                CompetingSuite.QUEUE_DROPS,
+                                meter.increase("toServer.lostByQueue") / meter.increase("toServer.seen")),
                         // The bottleneck limits both flows, not the speed of their code.
                         SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
+                .with(meter.metrics())
                 .publish();
     }
 
-    /** Stops the competing flow, and checks the transport's messages. */
-    @Override
-    void finish() {
-        flow.close();
-        stream.endPhase();
-        fixture.recordThreadNotes();
+    /** Returns why the share may still be moving. It changes only at a loss, so a short period looks settled by mistake. */
+    private Optional<String> settle(final BenchmarkParams params) {
+        final IterationTimes needed = CompetingSuite.minTimes(trial.fixture().linkModel());
+        if (params.getWarmup().getCount() * params.getWarmup().getTime().convertTo(TimeUnit.MILLISECONDS)
+                        < needed.warmUp().toMillis()
+                || params.getMeasurement().getTime().convertTo(TimeUnit.MILLISECONDS)
+                        < needed.measurement().toMillis()) {
+            return Optional.of("two flows on this link need a warm-up of "
+                    + NumberFormats.duration((double) needed.warmUp().toNanos()) + " and a measurement of "
+                    + NumberFormats.duration((double) needed.measurement().toNanos()) + ": omit -w and -r");
+        }
+        IterationExtension.run(maxExtension, this::oneWay, shares::isSettled);
+        return shares.isSettled()
+                ? Optional.empty()
+                : Optional.of("the share moved from " + NumberFormats.percent(shares.earlyShare()) + " to "
+                        + NumberFormats.percent(shares.lateShare())
+                        + " during the measurement: measure longer with '-- -r TIME'");
     }
 
     /**
@@ -118,11 +155,5 @@ public class CompetingBenchmark extends BulkStreamState {
             final long burstUs = BURST_BITS * 1_000_000 / bitsPerSecond;
             link.apply(applied.withMinJitterToClient(TimeUnit.MICROSECONDS.toNanos(burstUs)));
         }
-    }
-
-    private double increase(final Map<String, String> report, final String counter) {
-        final String name = "link.toServer." + counter;
-        return Double.parseDouble(report.getOrDefault(name, "0"))
-                - Double.parseDouble(startReport.getOrDefault(name, "0"));
     }
 }

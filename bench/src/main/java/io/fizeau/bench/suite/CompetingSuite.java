@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -9,6 +10,8 @@ import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.impair.Impairment;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** The suite of {@link CompetingBenchmark}. Its first verdict is about the competing flow, so taking more than a share is worse. */
@@ -18,9 +21,14 @@ final class CompetingSuite extends Suite {
     static final Metric QUEUEING_DELAY = Metric.descriptive("competing:queueingDelay", "ns");
     static final Metric QUEUE_DROPS = Metrics.fraction("competing:queueDrops");
 
+    private static final int FLOWS = 2;
+    /** Each common loss shrinks the difference between two windows by about 30%. */
+    private static final int CONVERGENCE_CYCLES = 6;
+
+    private static final int MIN_MEASURED_CYCLES = 3;
+
     CompetingSuite() {
         super(SuiteDescriptor.builder("competing", "CompetingBenchmark.oneWay", "Competing flow")
-                .compares(SuiteDescriptor.TRANSPORT, "congestion", "rtoMin")
                 .primary(TCP_GOODPUT, Metrics.GOODPUT)
                 .table(
                         "Competing flow: own: the transport's goodput; TCP: that of a CUBIC flow on the same bottleneck; share: own over"
@@ -31,6 +39,18 @@ final class CompetingSuite extends Suite {
                         SuiteColumn.of("queueing", QUEUEING_DELAY).inAbridgedTable(),
                         SuiteColumn.of("drops", QUEUE_DROPS))
                 .build());
+    }
+
+    /** Returns the shortest times after which a share can be valid. */
+    static IterationTimes minTimes(final LinkModel link) {
+        return new IterationTimes(
+                link.cycleTime(CONVERGENCE_CYCLES, FLOWS), link.cycleTime(MIN_MEASURED_CYCLES, FLOWS));
+    }
+
+    @Override
+    public IterationTimes linkTimes(final Map<String, String> params) {
+        final Duration time = minTimes(LinkModel.of(params)).warmUp();
+        return new IterationTimes(time, time);
     }
 
     @Override

@@ -28,14 +28,10 @@ public abstract class ImpairedLoopState extends ImpairedParams {
     /** Verifies the full payload of a few messages. */
     abstract void verify();
 
-    /** Ends a load that has run across the iterations. The default does nothing. */
-    void finish() {}
-
     /** Verifies the full payload again, then closes client and server. */
     @TearDown(Level.Trial)
     public void close() {
         try {
-            finish();
             verify();
         } finally {
             fixture.close();

@@ -13,8 +13,10 @@ import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
 import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.settings.SendMode;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleToLongFunction;
@@ -144,7 +146,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
 
         @Override
         void verify() {
-            loop.verify(VERIFIED_MESSAGES);
+            loop.verify(fixture.verifiedMessages(VERIFIED_MESSAGES));
         }
 
         /** Restarts the schedule. */
@@ -162,13 +164,10 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             loop.finish();
             fixture.stopMeter();
             final PhaseReport report = loop.report();
-            final long sentCount = report.counts().accepted();
-            publishMetrics(
-                    fixture,
-                    WorkloadMetrics.addTo(
-                            IterationMetrics.ofOpenLoop(
-                                    report, fixture.costMetrics(sentCount, loop.usefulPollFraction())),
-                            loop));
+            final List<SecondaryMetric> metrics =
+                    fixture.costMetrics(report.counts().accepted(), loop.usefulPollFraction());
+            metrics.addAll(fixture.saturationMetrics(report, fixture.link().isEmpty()));
+            publishMetrics(fixture, WorkloadMetrics.addTo(IterationMetrics.ofOpenLoop(report, metrics), loop));
         }
     }
 
@@ -188,7 +187,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
 
         @Override
         void verify() {
-            loop.verify(VERIFIED_MESSAGES);
+            loop.verify(fixture.verifiedMessages(VERIFIED_MESSAGES));
         }
 
         /** Resets the counters. */

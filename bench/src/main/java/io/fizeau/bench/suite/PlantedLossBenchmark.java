@@ -58,7 +58,7 @@ public class PlantedLossBenchmark extends ImpairedLoopState {
     private static final int VERIFIED_MESSAGES = 2;
 
     /** The median of five losses tolerates two host stalls. */
-    private static final int MIN_LOSSES = 5;
+    static final int MIN_LOSSES = 5;
 
     /** The change between the halves of an iteration that counts as drift, relative to the recovery time plus one RTT. */
     private static final double MAX_DRIFT = 0.1;

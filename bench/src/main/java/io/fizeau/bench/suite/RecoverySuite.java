@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.recovery.LossPattern;
@@ -13,6 +14,8 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PathImpairment;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** The suite of {@link PlantedLossBenchmark}. Its metrics are those of {@link io.fizeau.bench.fork.recovery.Recovery}. */
@@ -25,11 +28,15 @@ final class RecoverySuite extends Suite {
     static final Metric LOSSES = Metrics.total("recovery:losses");
 
     private static final int MIN_RATE_PER_SECOND = 10;
+    /** What a loss typically takes: a new connection, a steady lead-in, the repair, and a timer. */
+    private static final int ROUND_TRIPS_PER_LOSS = 13;
+
+    private static final int MESSAGES_PER_LOSS = 16;
+    private static final Duration TIMER_PER_LOSS = Duration.ofMillis(150);
     private static final double NS_PER_SECOND = 1e9;
 
     RecoverySuite() {
         super(SuiteDescriptor.builder("recovery", "PlantedLossBenchmark.recover", "Loss recovery")
-                .compares(SuiteDescriptor.TRANSPORT, "congestion", "rtoMin")
                 .scenario("pattern")
                 .scenarioLabel("pattern", "gap", "one packet lost within a stream")
                 .scenarioLabel("pattern", "burst", "consecutive packets lost")
@@ -46,6 +53,24 @@ final class RecoverySuite extends Suite {
                         SuiteColumn.of("RTT", ROUND_TRIP),
                         SuiteColumn.of("losses", LOSSES))
                 .build());
+    }
+
+    /** An iteration ends after a number of losses, whatever its time is. */
+    @Override
+    public IterationTimes linkTimes(final Map<String, String> params) {
+        return IterationTimes.ZERO;
+    }
+
+    @Override
+    public Duration minIterationTime(final Map<String, String> params) {
+        final double intervalNs =
+                NS_PER_SECOND / OpenLoopParams.of(params).arrivals().ratePerSecond();
+        return LinkModel.of(params)
+                .roundTrip()
+                .multipliedBy(ROUND_TRIPS_PER_LOSS)
+                .plusNanos((long) (MESSAGES_PER_LOSS * intervalNs))
+                .plus(TIMER_PER_LOSS)
+                .multipliedBy(PlantedLossBenchmark.MIN_LOSSES + 1L);
     }
 
     @Override

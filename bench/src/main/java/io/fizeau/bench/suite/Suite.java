@@ -1,9 +1,11 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.SliceableTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -18,6 +20,9 @@ import java.util.Optional;
  * forks that are not time-sliced. Override the methods that differ. A subclass must be immutable.
  */
 public class Suite {
+
+    private static final int WARM_UP_ROUND_TRIPS = 10;
+    private static final int MEASURED_ROUND_TRIPS = 20;
 
     private final SuiteDescriptor descriptor;
 
@@ -69,6 +74,17 @@ public class Suite {
     /** Returns whether a fork reports its costs per message, which {@code --flamegraph} explains. */
     public boolean countsMessageCosts() {
         return true;
+    }
+
+    /**
+     * Returns the times that a row needs on its link. They lengthen those of a preset, but not those that the user sets.
+     *
+     * @implSpec the default covers slow start, and then some round trips.
+     */
+    public IterationTimes linkTimes(final Map<String, String> params) {
+        final Duration roundTrip = LinkModel.of(params).roundTrip();
+        return new IterationTimes(
+                roundTrip.multipliedBy(WARM_UP_ROUND_TRIPS), roundTrip.multipliedBy(MEASURED_ROUND_TRIPS));
     }
 
     /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */

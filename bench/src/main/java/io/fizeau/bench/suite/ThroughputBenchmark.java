@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.State;
  */
 @State(Scope.Thread)
 public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
-    private static final int BATCH_SIZE = 1_000;
+    static final int BATCH_SIZE = 1_000;
 
     /** The transport's spec string. */
     @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})

@@ -1,6 +1,8 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -29,7 +31,14 @@ public final class TransportSuites implements SuiteProvider {
     private static final SuiteColumn BATCH = SuiteColumn.of("batch", Metrics.BATCH_SIZE);
     private static final SuiteColumn RETRANSMISSIONS = SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS);
     private static final SuiteColumn MODEL_RATIO = SuiteColumn.of("/model", Metrics.MODEL_RATIO);
-    private static final String[] TCP_SETTINGS = {"congestion", "rtoMin"};
+
+    /** Each random loss starts a cycle of the congestion window. The mean of this many cycles is within about 10%. */
+    private static final int MEASURED_LOSSES = 30;
+    /** Beyond this time, further rounds average the cycles better, because they also narrow the confidence interval. */
+    private static final Duration MAX_CYCLE_TIME = Duration.ofSeconds(30);
+    /** The messages behind a lost one arrive up to two RTTs late, which must be a small part of a stream's measurement. */
+    private static final int MEASURED_ROUND_TRIPS = 30;
+
     private static final String SECURITY_LEGEND =
             "Security: each row is compared with the same transport without security; overhead: added time per message.";
 
@@ -79,25 +88,29 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.ALLOCATION)
                     .build());
 
-    private static final Suite GOODPUT = new LinkSuite(
-            SuiteDescriptor.builder("goodput", "GoodputBenchmark", "Goodput")
-                    .compares(SuiteDescriptor.TRANSPORT, TCP_SETTINGS)
-                    .primary(Metrics.GOODPUT)
-                    .table(
-                            "Goodput: payload at the receiver; model: the formula for the row's congestion control (pftk for"
-                                    + " reno); /model: measured over model; wire: bytes on the link per payload byte.",
-                            SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
-                            MODEL_RATIO,
-                            SuiteColumn.of("wire", Metrics.WIRE_BYTES),
-                            RETRANSMISSIONS,
-                            SuiteColumn.of("spurious", Metric.descriptive("goodput:spurious", "#")))
-                    .build(),
-            LinkUse.REQUIRED,
-            Suite::requireOrderIfReliable);
+    private static final Suite GOODPUT =
+            new LinkSuite(
+                    SuiteDescriptor.builder("goodput", "GoodputBenchmark", "Goodput")
+                            .primary(Metrics.GOODPUT)
+                            .table(
+                                    "Goodput: payload at the receiver; model: the formula for the row's congestion control (pftk for"
+                                            + " reno); /model: measured over model; wire: bytes on the link per payload byte.",
+                                    SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
+                                    MODEL_RATIO,
+                                    SuiteColumn.of("wire", Metrics.WIRE_BYTES),
+                                    RETRANSMISSIONS,
+                                    SuiteColumn.of("spurious", Metric.descriptive("goodput:spurious", "#")))
+                            .build(),
+                    LinkUse.REQUIRED,
+                    Suite::requireOrderIfReliable) {
+                @Override
+                public IterationTimes linkTimes(final Map<String, String> params) {
+                    return streamTimes(params, 1);
+                }
+            };
 
     private static final Suite BLACKOUT = new LinkSuite(
             SuiteDescriptor.builder("blackout", "BlackoutBenchmark", "Blackout")
-                    .compares(SuiteDescriptor.TRANSPORT, TCP_SETTINGS)
                     .scenario("blackout")
                     .primary(RECOVERY_TIME, FIRST_DELIVERY)
                     .table(
@@ -161,6 +174,19 @@ public final class TransportSuites implements SuiteProvider {
                 SECURE_ONE_WAY);
     }
 
+    private static IterationTimes streamTimes(final Map<String, String> params, final long messagesPerOperation) {
+        final LinkModel link = LinkModel.of(params);
+        if (link.impairment().isNone()) {
+            return IterationTimes.ZERO;
+        }
+        final Duration cycleTime = link.cycleTime(link.isLossLimited() ? MEASURED_LOSSES : 1, 1);
+        final Duration operationTime =
+                link.transferTime(messagesPerOperation * OpenLoopParams.parseLong(params, "messageBytes", 0));
+        return new IterationTimes(link.rampUpTime(), link.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
+                .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(cycleTime, MAX_CYCLE_TIME))))
+                .atLeast(new IterationTimes(operationTime, operationTime));
+    }
+
     private static Suite handWritten(final String method, final String title, final Metric... primary) {
         return new Suite(SuiteDescriptor.builder("baseline", "BaselineBenchmark." + method, title)
                 .compares("loop")
@@ -172,7 +198,6 @@ public final class TransportSuites implements SuiteProvider {
         final SuiteDescriptor descriptor = SuiteDescriptor.builder("losses", benchmark, title)
                 .messageLatency()
                 .loop(loadModel)
-                .compares(SuiteDescriptor.TRANSPORT, TCP_SETTINGS)
                 .primary(Metrics.P99, Metrics.P50)
                 .table(
                         "Random loss: the latency of all messages, with the effects of congestion control.",
@@ -236,6 +261,11 @@ public final class TransportSuites implements SuiteProvider {
         @Override
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
             return requireOrderIfReliable(transport);
+        }
+
+        @Override
+        public IterationTimes linkTimes(final Map<String, String> params) {
+            return streamTimes(params, ThroughputBenchmark.BATCH_SIZE);
         }
     }
 

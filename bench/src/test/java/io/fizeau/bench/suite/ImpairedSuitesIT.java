@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 @Tag("known-answer")
@@ -23,37 +21,6 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
         assertThat(rows.get("service:p99"))
                 .as("reported only if ten episodes support it")
                 .isPositive();
-    }
-
-    @Tag("alone")
-    @Test
-    void shouldShareABottleneckAboutEquallyBetweenTwoCubicFlows() throws Exception {
-        run(
-                "CompetingBenchmark",
-                12_000,
-                "transport=tcp-nio",
-                "impair=delay=5ms:rate=20mbit:queue=50k",
-                "congestion=cubic");
-
-        assertThat(rows.get("competing:share")).isBetween(0.4, 0.6);
-        assertThat(rows.get("goodput") + rows.get("competing:goodput")).isBetween(17.0, 20.0);
-        // CUBIC keeps the queue, which holds 20.5 ms, more than half full.
-        assertThat(rows.get("competing:queueingDelay")).isBetween(10e6, 20.5e6);
-    }
-
-    @Tag("alone")
-    @ParameterizedTest
-    @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
-    void shouldReportTheRateOfABottleneckAsGoodput(final String transport) throws Exception {
-        run(
-                "GoodputBenchmark.oneWay",
-                3_000,
-                "transport=" + transport,
-                "impair=delay=5ms:rate=20mbit:queue=50k",
-                "congestion=cubic");
-
-        // A frame of 1514 bytes carries 1448, which leaves 19.1 Mbit/s.
-        assertThat(rows.get("goodput")).isBetween(17.5, 19.2);
     }
 
     @Test
@@ -133,14 +100,13 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     void shouldCompareGoodputWithModel() throws Exception {
         run(
                 "GoodputBenchmark.oneWay",
-                500,
+                5_000,
                 "transport=tcp-nio",
                 "impair=loss=1%:delay=10ms:seed=42",
                 "congestion=reno");
 
-        assertThat(rows.get("goodput:retransmissions"))
-                .as("the iteration goes on for 30 losses")
-                .isGreaterThan(15);
+        assertThat(rows.get("goodput:retransmissions")).isGreaterThan(15);
+
         assertThat(rows.get("goodput:lost")).isZero();
         assertThat(rows).containsKeys("model:mathis", "model:pftk", "goodput:spurious");
         assertThat(rows.get("goodput")).isBetween(rows.get("model:mathis") / 10, rows.get("model:mathis") * 10);

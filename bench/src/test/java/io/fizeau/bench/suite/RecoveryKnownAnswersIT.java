@@ -26,7 +26,6 @@ class RecoveryKnownAnswersIT extends ImpairedJmhRuns {
             tail loss probe: g + 2 RTT + RTT (RFC 8985)     | 151 | transport=tcp-nio pattern=tail packets=2 rtoMin=150ms impair=delay=25ms
             no tail loss probe: RTT + rto_min               | 200 | transport=tcp-nio pattern=tail packets=2 rtoMin=150ms impair=delay=25ms ipv4/tcp_early_retrans=0
             Aeron's NAK: g + RTT                            |  21 | transport=aeron-udp pattern=gap
-            Aeron's NAK behind 200 datagrams: RTT           |  20 | transport=aeron-udp pattern=gap rate=10k
             Aeron's NAK delay: g + delay + RTT              |  36 | transport=aeron-udp?channel=nak-delay=15ms pattern=gap
             Aeron's heartbeat: 100 ms + RTT                 | 120 | transport=aeron-udp pattern=tail
             stop-and-wait: RTO                              |  60 | transport=arq-stop-and-wait?rtoMin=60ms pattern=tail

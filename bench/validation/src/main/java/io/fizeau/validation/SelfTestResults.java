@@ -2,8 +2,10 @@ package io.fizeau.validation;
 
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.Validity;
@@ -27,5 +29,14 @@ record SelfTestResults(Run run) {
                 .anyMatch(row -> Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
                         .map(metric -> RowMetrics.value(row, metric))
                         .anyMatch(value -> value.isPresent() && !value.isLowerBound()));
+    }
+
+    /** Returns the value that the table shows for the only row of a transport. */
+    double value(final String transport, final Metric metric) {
+        final Row row = run.rows().stream()
+                .filter(each -> each.key().transport().equals(transport))
+                .findFirst()
+                .orElseThrow();
+        return RowMetrics.value(row, metric).value();
     }
 }

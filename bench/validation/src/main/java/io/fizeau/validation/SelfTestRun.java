@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * The results of an experiment of one round. Immutable.
+ * The results of an experiment, with the last fork of each row. Immutable.
  *
  * @param folder the run folder.
  */

@@ -22,8 +22,8 @@ public final class SelfTests {
                             new ClockCostSelfTest(),
                             new BurnLayerSelfTest(),
                             new StallingServerSelfTest(),
-                            PoissonQueueSelfTest.constant(),
-                            PoissonQueueSelfTest.exponential(),
+                            new PoissonQueueSelfTest("constant"),
+                            new PoissonQueueSelfTest("exponential"),
                             new LittlesLawSelfTest(),
                             new UnreachableRateSelfTest(),
                             new SlowGeneratorSelfTest(),
@@ -141,7 +141,7 @@ public final class SelfTests {
     /**
      * A check of overload detection. The offered rate is twice the server's capacity, so the queue grows without bound.
      * The results must mark the row as invalid, give the reason, and report no latency. Messages are large, so that
-     * kernel buffers do not hide the overload.
+     * the backlog in the kernel's buffers drains quickly.
      */
     private static final class UnreachableRateSelfTest extends SelfTest {
         UnreachableRateSelfTest() {
@@ -158,7 +158,7 @@ public final class SelfTests {
                     + results.fork().messageCount("scheduled") + " accepted";
             return List.of(
                     FindingChecks.expectInvalid(
-                            name(), "validity of the row", evaluatedResults, FindingKind.RATE_NOT_REACHED, counts),
+                            name(), "validity of the row", evaluatedResults, FindingKind.SATURATED, counts),
                     SelfTestOutcome.categorical(
                             name(),
                             "latency reported",

@@ -28,12 +28,6 @@ class ExpectedValuesTest {
     }
 
     @Test
-    void shouldPredictMeanResponseTimeOfEachQueue() {
-        assertThat(PoissonQueueSelfTest.constant().expectedMeanMs()).isEqualTo(1.5);
-        assertThat(PoissonQueueSelfTest.exponential().expectedMeanMs()).isEqualTo(2.0);
-    }
-
-    @Test
     void shouldMatchQueueingModelInReplay() {
         final LatencyDistribution constant = replay("constant:1ms", 400_000);
         assertThat(constant.meanNs()).isCloseTo(1.5 * NS_PER_MS, Percentage.withPercentage(1));
@@ -43,28 +37,12 @@ class ExpectedValuesTest {
                 .isCloseTo(2 * Math.log(100) * NS_PER_MS, Percentage.withPercentage(3));
     }
 
-    /** The seeded messages must be well within the model's tolerance, which leaves a margin for host noise. */
-    @Test
-    void shouldUseSeedThatLeavesMarginForNoise() {
-        assertThat(replay("constant:1ms", 5_000).meanNs()).isCloseTo(1.5 * NS_PER_MS, Percentage.withPercentage(2.5));
-        assertThat(replay("exponential:1ms", 30_000).meanNs())
-                .isCloseTo(2.0 * NS_PER_MS, Percentage.withPercentage(2.5));
-        assertThat((double) replay("exponential:1ms", 30_000).percentileNs(99))
-                .isCloseTo(2.0 * Math.log(100) * NS_PER_MS, Percentage.withPercentage(5));
-    }
-
     @Test
     void shouldAddOverheadToServiceTime() {
         final PoissonQueueSelfTest.LindleyModel model = new PoissonQueueSelfTest.LindleyModel(
                 Arrivals.parse("constant", 1, 1), ServiceTime.parse("constant:1ms"), 1);
         assertThat(model.replay(10, 0).maxNs()).isCloseTo(1_000_000, within(1_000L));
         assertThat(model.replay(10, 500_000).maxNs()).isCloseTo(1_500_000, within(1_500L));
-    }
-
-    @Test
-    void shouldComputePercentileOfPairs() {
-        assertThat(BurnLayerSelfTest.percentile(new double[] {3, 1, 2}, 50)).isEqualTo(2);
-        assertThat(BurnLayerSelfTest.percentile(new double[] {3, 1, 2}, 100)).isEqualTo(3);
     }
 
     @Test

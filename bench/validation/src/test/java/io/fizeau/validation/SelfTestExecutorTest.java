@@ -13,17 +13,14 @@ class SelfTestExecutorTest {
     @ParameterizedTest
     @CsvSource({
         "NONE, 200, 1, FAILED",
-        "TAIL, 105, 1, OK",
-        "TAIL, 200, 0.0005, FAILED",
-        "TAIL, 200, 0.02, HOST_TOO_NOISY",
-        "TAIL, 50, 1, FAILED",
-        "TAIL, NaN, 1, FAILED",
+        "LONG_LATENCY, 105, 1, OK",
+        "LONG_LATENCY, 200, 0.0005, FAILED",
+        "LONG_LATENCY, 200, 0.2, HOST_TOO_NOISY",
+        "LONG_LATENCY, 50, 1, FAILED",
+        "LONG_LATENCY, NaN, 1, FAILED",
         "LONG_LATENCY, 130, 0.05, HOST_TOO_NOISY",
         "LONG_LATENCY, 220, 0.05, FAILED",
         "LONG_LATENCY, 50, 1, FAILED",
-        "MEAN_LATENCY, 150, 0.02, HOST_TOO_NOISY",
-        "MEAN_LATENCY, 500, 0.02, FAILED",
-        "MEAN_LATENCY, 50, 1, FAILED",
         "ROBUST, 200, 0.1, FAILED",
         "ROBUST, 50, 0.3, HOST_TOO_NOISY",
         "PROPORTIONAL, 85, 0.1, HOST_TOO_NOISY",
@@ -51,7 +48,7 @@ class SelfTestExecutorTest {
 
     private static SelfTestOutcome decideOnAQuietHost(Integer... attempts) {
         Iterator<Integer> measured = Stream.of(attempts).iterator();
-        return SelfTestExecutor.decide(() -> List.of(outcome(StallSensitivity.TAIL, measured.next())), () -> 0)
+        return SelfTestExecutor.decide(() -> List.of(outcome(StallSensitivity.LONG_LATENCY, measured.next())), () -> 0)
                 .get(0);
     }
 

@@ -30,7 +30,7 @@ class SelfTestIT {
             JsonNode report = new ObjectMapper().readTree(fizeau.out());
             assertThat(report.get("ok").asBoolean()).isTrue();
             assertThat(report.get("outcomes")).hasSize(5);
-            assertThat(report.at("/outcomes/0/note").asText()).contains("rate not reached");
+            assertThat(report.at("/outcomes/0/note").asText()).contains("saturated");
             assertThat(report.at("/outcomes/2/values/expected").asInt()).isEqualTo(212);
             assertThat(report.at("/outcomes/2/values/measured").asInt()).isEqualTo(212);
             assertThat(fizeau.err()).contains("[2/2, ", " left] link-schedule: ");

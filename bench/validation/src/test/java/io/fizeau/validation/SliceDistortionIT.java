@@ -49,7 +49,7 @@ class SliceDistortionIT {
         Row row = runFaulty("action=sleep&us=700", "--suites=openloop", "--rates=2k");
 
         assertThat(unslicedReason(row)).startsWith("utilization is too high");
-        assertThat(Validity.of(run(), row).has(FindingKind.RATE_NOT_REACHED)).isTrue();
+        assertThat(Validity.of(run(), row).has(FindingKind.SATURATED)).isTrue();
     }
 
     private String unslicedReason(Row row) throws IOException {

@@ -6,6 +6,8 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
+import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
@@ -107,6 +109,15 @@ public final class ConfiguredTransport {
         }
         return new TransportSpec(
                 new SpecPart(spec.transport().name(), stack.get(0).options().formattedValues()), layerParts);
+    }
+
+    /** Returns the options whose effective values differ from their listed defaults, except those of the path. */
+    public List<String> nonDefaultOptions() {
+        return transport.effectiveSettings(settings).options().nonDefaultOptions().stream()
+                .filter(option -> !List.of(CommonOptions.PATH_BYTES, CommonOptions.PATH_QUEUE)
+                        .contains(option))
+                .map(Option::name)
+                .toList();
     }
 
     private List<EffectiveSettings> effectiveStack() {

@@ -31,15 +31,19 @@ public final class CommonOptions {
             16 << 20,
             "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram or HTTP request");
 
-    /** The target amount of data in flight, for transports with a static flow control window. */
+    /** The bandwidth-delay product of the {@link NetworkPath}. */
     public static final Option<Integer> PATH_BYTES = Option.bytes(
             "pathBytes",
             0,
             0,
             1 << 30,
-            "bandwidth-delay product of the path plus headroom, 0 if unknown; aeron-udp derives its default window from it");
+            "bandwidth-delay product of the path, 0 if unknown; transports size their windows from it");
 
-    private static final List<Option<?>> ALL = List.of(THREADING, SENDS, BATCH_BYTES, PATH_BYTES, IDLE);
+    /** The queue of the {@link NetworkPath}. */
+    public static final Option<Integer> PATH_QUEUE = Option.bytes(
+            "pathQueue", 0, 0, 1 << 30, "with pathBytes, the capacity of the bottleneck's queue, 0 if unknown");
+
+    private static final List<Option<?>> ALL = List.of(THREADING, SENDS, BATCH_BYTES, PATH_BYTES, PATH_QUEUE, IDLE);
 
     private CommonOptions() {}
 

@@ -91,6 +91,13 @@ public final class Settings {
         return Collections.unmodifiableMap(formattedValues);
     }
 
+    /** Returns the options whose values differ from their defaults, in declaration order. */
+    public List<Option<?>> nonDefaultOptions() {
+        return declaredOptions.stream()
+                .filter(option -> !option.defaultValue().equals(values.get(option.name())))
+                .toList();
+    }
+
     @Override
     public String toString() {
         return ownerName + explicitValues;

@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import java.util.List;
@@ -121,6 +122,17 @@ public interface Transport {
      */
     default EffectiveSettings effectiveSettings(final Settings settings) {
         return new EffectiveSettings(settings, 0);
+    }
+
+    /**
+     * Returns the most bytes that a connection can have in flight, so that a result can tell when this window limits the rate.
+     * Derive a fixed window from the {@link NetworkPath}. The default is 0, for a window that is unknown or that the
+     * kernel manages.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     */
+    default int windowBytes(final Settings settings) {
+        return 0;
     }
 
     /**

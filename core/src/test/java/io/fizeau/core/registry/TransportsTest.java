@@ -66,7 +66,7 @@ final class TransportsTest {
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory?wiats=true"))
                 .hasMessage("unknown option 'wiats' for memory; valid options: blocking, port, threading, sends, "
-                        + "batchBytes, pathBytes, idle");
+                        + "batchBytes, pathBytes, pathQueue, idle");
         assertThatThrownBy(() -> transports.resolve("memory+padding?x=1"))
                 .hasMessage("unknown option 'x' for padding, which has no options");
     }

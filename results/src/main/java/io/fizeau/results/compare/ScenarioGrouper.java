@@ -5,6 +5,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
@@ -136,18 +137,26 @@ final class ScenarioGrouper {
     private List<String> qualifiers(final SuiteDescriptor suite) {
         final boolean transportsDiffer =
                 plan.variants().stream().map(Variant::transport).distinct().count() > 1;
-        return plan.variants().isEmpty()
-                        || (transportsDiffer
-                                && suite.comparedParameter().equals(SuiteDescriptor.TRANSPORT)
-                                && suite.effectParameters().isEmpty())
-                ? suite.qualifiers()
-                : List.of();
+        final boolean comparesTransports =
+                transportsDiffer && suite.comparedParameter().equals(SuiteDescriptor.TRANSPORT);
+        if (!plan.variants().isEmpty() && !comparesTransports) {
+            return List.of();
+        }
+        final List<String> own =
+                plan.variants().isEmpty() || suite.effectParameters().isEmpty() ? suite.qualifiers() : List.of();
+        return Stream.concat(own.stream(), LinkParameter.TCP_SETTINGS.stream())
+                .distinct()
+                .toList();
     }
 
     private Stream<Scenario> scenariosOfSuite(final SuiteDescriptor suite, final Map<RowKey, List<Row>> groups) {
         final Set<String> titleParameters =
                 new LinkedHashSet<>(List.of(SIZE_PARAM, RATE_PARAM, IMPAIR_PARAM, SuiteDescriptor.TRANSPORT));
         titleParameters.addAll(suite.scenarioParameters());
+        LinkParameter.TCP_SETTINGS.stream()
+                .filter(name -> groups.keySet().stream()
+                        .anyMatch(key -> !key.param(name).equals(HOST_DEFAULT)))
+                .forEach(titleParameters::add);
         titleParameters.addAll(RowNames.differingParams(
                 groups.keySet().stream().map(RowKey::params).toList()));
         Comparator<RowKey> order = Comparator.comparing(RowKey::benchmark);
@@ -246,6 +255,9 @@ final class ScenarioGrouper {
         if (showsEffect(suite, row)) {
             return rows.stream()
                     .filter(other -> comparedValue(suite, other).equals(comparedValue(suite, row)))
+                    .filter(other -> LinkParameter.TCP_SETTINGS.stream()
+                            .allMatch(name ->
+                                    other.key().param(name).equals(row.key().param(name))))
                     .findFirst();
         }
         final List<Row> candidates = baselineRules(suite, row, rows.get(0))

@@ -78,7 +78,7 @@ public final class OpenLoopMetrics {
      * Returns whether the transport sustained the offered rate. A backlog that drains only after the load has stopped
      * does not count as sustained.
      */
-    public static boolean isRateSustained(final ForkResult fork) {
+    static boolean isRateSustained(final ForkResult fork) {
         final double minAcceptedFraction = Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
         return !(minAcceptedFraction < MIN_ACCEPTED_FRACTION)
                 || isBacklogCausedByStalls(fork, (1 - minAcceptedFraction) * count(fork, "scheduled"));

@@ -77,15 +77,11 @@ public record Percentile(String latencyName, String percentileName) implements F
             // Missing messages have the highest ranks.
             return ForkMetrics.count(fork, sizeClass.get().missing().id())
                             > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100
-                    || isUnbounded(fork);
+                    || Saturation.isLatencyUnbounded(fork);
         }
         final boolean isFromIntendedTime = latencyName.equals(RESPONSE) || latencyName.equals(Metrics.RECEIVER);
-        return isFromIntendedTime && (OpenLoopMetrics.isCensored(fork, percentileName) || isUnbounded(fork));
-    }
-
-    /** Returns whether the fork was overloaded, so that a longer fork would have higher latencies. */
-    private static boolean isUnbounded(final ForkResult fork) {
-        return Saturation.isLatencyUnbounded(fork) || !OpenLoopMetrics.isRateSustained(fork);
+        return isFromIntendedTime
+                && (OpenLoopMetrics.isCensored(fork, percentileName) || Saturation.isLatencyUnbounded(fork));
     }
 
     double percent() {

@@ -1,28 +1,41 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import java.util.List;
 
-/**
- * Reads whether the receivers of an open loop kept up with the sender. Every method returns false for a fork that
- * reports no {@link Metrics#STANDING_QUEUE}. Stateless.
- */
+/** Reads whether the responses of an open loop kept up with its schedule. Stateless. */
 public final class Saturation {
 
     /** The longest standing queue of a sustainable load, as a fraction of the iteration time. */
     public static final double MAX_STANDING_QUEUE = 0.01;
 
+    /** The largest {@link Metrics#OVERFLOW} of a sustainable load. */
+    public static final double MAX_OVERFLOW = 0.01;
+
     private Saturation() {}
 
-    /** Returns whether the measured receivers fell behind, so that their latency grows with the fork's duration. */
+    /** Returns whether a backlog grew in the sender or on the path, or a full queue dropped messages. */
     public static boolean isSaturated(final ForkResult fork) {
-        return hasQueue(fork, Metrics.STANDING_QUEUE);
+        if (!fork.entry().ok()) {
+            return isAbandoned(fork.entry().findings());
+        }
+        return hasQueue(fork, Metrics.STANDING_QUEUE)
+                || ForkMetrics.secondary(fork, Metrics.OVERFLOW.id()) > MAX_OVERFLOW
+                || !OpenLoopMetrics.isRateSustained(fork);
+    }
+
+    /** Returns whether the findings of a failed fork say that it gave up waiting for its backlog. */
+    public static boolean isAbandoned(final List<ForkFinding> findings) {
+        return findings.stream().anyMatch(finding -> finding.kind().equals(ForkFinding.SATURATED));
     }
 
     /** Returns whether the fork is saturated and its server waits for a slow receiver. That is a result, not an error. */
     public static boolean isHeldBack(final ForkResult fork) {
-        return isSaturated(fork) && fork.secondary(Metrics.BLOCKING_QUEUE.id()).isPresent();
+        return hasQueue(fork, Metrics.STANDING_QUEUE)
+                && fork.secondary(Metrics.BLOCKING_QUEUE.id()).isPresent();
     }
 
     /** Returns whether a longer fork would have higher latencies, because a queue that cannot drop was growing. */

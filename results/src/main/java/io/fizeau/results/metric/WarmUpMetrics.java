@@ -29,7 +29,9 @@ public final class WarmUpMetrics {
     }
 
     private static boolean isUnsettled(final ForkResult fork) {
-        return isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT));
+        // Faster code cannot send more than a full link carries.
+        return !LinkLoad.of(fork).isFull()
+                && isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT));
     }
 
     /**

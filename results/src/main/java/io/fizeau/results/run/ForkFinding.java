@@ -12,6 +12,9 @@ public record ForkFinding(String kind, ForkImpact impact, String label, String t
     /** The kind of {@link #deliveryFault}. */
     public static final String DELIVERY_FAULT = "DELIVERY_FAULT";
 
+    /** The kind of the finding that a fork failed because its backlog took too long to drain. */
+    public static final String SATURATED = "SATURATED";
+
     /** Returns the finding that a transport corrupted a message, or violated its guarantees of delivery. */
     public static ForkFinding deliveryFault(final String text) {
         return new ForkFinding(DELIVERY_FAULT, ForkImpact.VIOLATION, "delivery fault", text);

@@ -2,6 +2,7 @@ package io.fizeau.results.run;
 
 import io.fizeau.results.document.NumberParser;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 public final class LinkParameter {
     /** The name of the JMH parameter. */
     public static final String NAME = "impair";
+
+    /** The parameters that configure TCP on a link. In every suite, they are part of a row's name. */
+    public static final List<String> TCP_SETTINGS = List.of("congestion", "rtoMin");
 
     private static final String LOSS = "loss";
     private static final String TO_SERVER = "up.";

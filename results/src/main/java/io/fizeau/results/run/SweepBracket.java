@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *     is none.
  * @param state {@code FOUND}, {@code INCONSISTENT}, {@code NONE_SUSTAINED}, {@code NO_LIMIT} or {@code UNFINISHED}.
  * @param failureReason the reason for the failure at {@code failedPerSecond}.
- * @param isGeneratorLimited whether the schedule lag of the load generator caused that failure.
+ * @param isGeneratorLimited whether the load generator or the link emulator caused that failure.
  * @param part the number of the Slurm part that performed the search; 0 in a run without parts.
  */
 public record SweepBracket(

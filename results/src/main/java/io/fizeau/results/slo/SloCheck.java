@@ -77,11 +77,11 @@ public record SloCheck(SloVerdict verdict, String reason) {
     }
 
     private static SloCheck ofFork(final Row row, final ForkResult fork, final List<SloLimit> limits) {
+        if (Saturation.isSaturated(fork)) {
+            return fails("saturated");
+        }
         if (!fork.entry().ok()) {
             return undecided("a fork failed");
-        }
-        if (!OpenLoopMetrics.isRateSustained(fork) || Saturation.isSaturated(fork)) {
-            return fails("rate not reached");
         }
         if (OpenLoopMetrics.missingCount(fork) > 0 || ForkMetrics.count(fork, ForkMetrics.LOST) > 0) {
             return fails("messages missing");

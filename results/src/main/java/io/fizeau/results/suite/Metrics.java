@@ -104,9 +104,12 @@ public final class Metrics {
 
     /**
      * The queueing delay that every message in the last quarter of an iteration had, as a fraction of the iteration
-     * time. A benchmark reports it if buffers can hide an overload from the send rate.
+     * time. It shows an overload that buffers hide from the send rate.
      */
     public static final Metric STANDING_QUEUE = fraction("queue:standing");
+
+    /** The fraction of the scheduled messages that an unreliable transport lost, beyond the impairment's own losses. */
+    public static final Metric OVERFLOW = fraction("queue:overflow");
 
     /** The standing queue of a receiver that is not measured, and for which the server waits once its buffers are full. */
     public static final Metric BLOCKING_QUEUE = fraction("queue:blocking");

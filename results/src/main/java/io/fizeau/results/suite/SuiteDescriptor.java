@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param messageLatency whether the percentiles describe single messages on an open connection. Only such suites are
  *     checked against the limits of {@code show --slo}.
  * @param comparedParameter the JMH parameter whose values are compared in a run without variants.
- * @param qualifiers the parameters that apply to only some values of the compared parameter, such as TCP's congestion
- *     control. They are part of a row's name and do not separate scenarios.
+ * @param qualifiers the parameters that apply to only some values of the compared parameter, besides the link's TCP
+ *     settings. They are part of a row's name and do not separate scenarios.
  * @param scenarioParameters the parameters that a scenario's heading shows even if all rows have the same value.
  * @param scenarioLabels the words that a heading shows in place of {@code name=value}.
  * @param primaryMetrics the metrics that get verdicts and decide the regression gate. The summary starts with the first

@@ -12,6 +12,7 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
@@ -174,7 +175,11 @@ final class OutcomeTable {
     /** Returns the qualifiers, such as TCP's congestion control, if no two rows of a scenario differ in them alone. */
     private Map<String, String> sharedQualifiers() {
         final Map<String, String> qualifiers = new LinkedHashMap<>();
-        for (final String name : suite.effectParameters().isEmpty() ? suite.qualifiers() : List.<String>of()) {
+        final List<String> names = Stream.concat(suite.qualifiers().stream(), LinkParameter.TCP_SETTINGS.stream())
+                .filter(name -> members.stream()
+                        .anyMatch(member -> member.key().params().containsKey(name)))
+                .toList();
+        for (final String name : suite.effectParameters().isEmpty() ? names : List.<String>of()) {
             final List<String> values = members.stream()
                     .filter(member -> !member.name().equals(comparedValue(member)))
                     .map(member -> member.key().param(name))

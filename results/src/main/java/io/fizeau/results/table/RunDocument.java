@@ -148,6 +148,8 @@ final class RunDocument {
     private List<LabeledText> sharedNotes(final ProfileTables profileTables) {
         final List<LabeledText> lines = new ArrayList<>();
         LabeledText.of("note", VariantSummary.warnings(run.manifest())).forEach(lines::add);
+        LabeledText.of("note", DerivedSettings.identicalRows(evaluation)).forEach(lines::add);
+        DerivedSettings.lines(run).forEach(lines::add);
         LabeledText.of("replay", replayCoverage()).forEach(lines::add);
         lines.addAll(LabeledText.byReason(
                 "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));

@@ -30,7 +30,9 @@ final class SweepDocument {
     }
 
     Document document() {
-        final List<LabeledText> footer = new ArrayList<>(List.of(new LabeledText("legend", legend())));
+        final List<LabeledText> footer =
+                new ArrayList<>(DerivedSettings.lines(run).toList());
+        footer.add(new LabeledText("legend", legend()));
         footer.add(new LabeledText("run", run.location().toString()));
         return new Document(
                 Document.NARROW_WIDTH,
@@ -180,13 +182,13 @@ final class SweepDocument {
                                 ? ""
                                 : ", " + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed");
         };
-        return text + (bracket.isGeneratorLimited() ? "; the load generator is the bottleneck" : "");
+        return text + (bracket.isGeneratorLimited() ? "; the harness is the bottleneck" : "");
     }
 
     private String legend() {
         return "Latency from the intended send time, geometric mean over forks. lag: schedule lag of the load generator."
-                + " >=: the rate was not reached, so this is a lower bound. ~: host stalls, too few samples, or schedule lag. A rate is sustained if 99.5 % of the scheduled"
-                + " messages were accepted, the send rate was within 0.5 % and no guarantee was violated"
+                + " >=: saturated, so this is a lower bound. ~: host stalls, too few samples, or schedule lag. A rate is sustained if sends"
+                + " and responses kept up with it, no backlog grew and no guarantee was violated"
                 + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }
 

@@ -6,6 +6,7 @@ import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
@@ -56,6 +57,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         run.rows().stream()
                 .flatMap(row -> row.suite().stream())
                 .forEach(suite -> varyingParams.addAll(suite.scenarioParameters()));
+        varyingParams.addAll(LinkParameter.TCP_SETTINGS);
         varyingParams.removeAll(ALWAYS_SHOWN_PARAMS);
         return new SweepTable(
                 run,
@@ -171,6 +173,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                         key.workloadLabel(),
                         key.param("impair"),
                         varyingParams.stream()
+                                .filter(key.params()::containsKey)
                                 .map(name -> name + '=' + key.param(name))
                                 .collect(Collectors.joining(" "))),
                 run.transport(key).map(ManifestTransport::waitStrategy).orElse(""),

@@ -115,20 +115,12 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "forks do not match rounds",
             "forks do not match rounds: {forks:fork} in {rounds:round}");
 
-    /** The transport did not accept the offered rate, so its latency grows with the duration of the measurement. */
-    public static final FindingKind RATE_NOT_REACHED = new FindingKind(
-            "RATE_NOT_REACHED",
-            FindingCategory.DELIVERY,
-            "rate not reached",
-            "rate not reached: {affected} of {forks:fork} accepted less than {requiredPercent:#} % of the scheduled messages"
-                    + " in time (min {minPercent:#} %); their latencies are lower bounds");
-
-    /** The receivers fell behind the sender, although buffers accepted every message. */
+    /** The offered load exceeded the capacity, so a backlog grew or messages were dropped. */
     public static final FindingKind SATURATED = new FindingKind(
             "SATURATED",
             FindingCategory.DELIVERY,
             "saturated",
-            "saturated: the receivers fell behind the sender in {affected} of {forks:fork}, so latency grows with the fork's duration; lower the load");
+            "saturated: the responses did not keep up with the offered rate in {affected} of {forks:fork}, so the latencies are lower bounds; 'fizeau sweep' finds the limit");
 
     /** Messages were lost. This invalidates the row of a reliable transport. */
     public static final FindingKind MESSAGES_LOST =
@@ -190,13 +182,18 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "receive buffer overrun",
             "a socket receive buffer overflowed in {affected} of {forks:fork}");
 
-    /** Aeron's default window may be smaller than the bandwidth-delay product. */
+    /** The emulator's thread, and not the emulated link, limited the rate. */
+    public static final FindingKind LINK_EMULATOR_LIMITED = new FindingKind(
+            "LINK_EMULATOR_LIMITED",
+            FindingCategory.LINK,
+            "emulator too slow",
+            "the link emulator was the bottleneck in {affected} of {forks:fork}: give --impair a rate that this host can forward, such as rate=100mbit");
+    /** The transport's window is too small for the bandwidth-delay product. */
     public static final FindingKind WINDOW_LIMITED = new FindingKind(
             "WINDOW_LIMITED",
             FindingCategory.LINK,
-            "window may limit the rate",
-            "Aeron's default window of 128 KiB per RTT may limit this rate: add rate= to the impairment, or set the option"
-                    + " windowBytes");
+            "window-limited",
+            "one window ({window}) per RTT does not fill the link: {remedy}; see docs/how-to/impaired-links.md#window-sizes");
 
     /** At least half of the forks were measured before their warm-up had settled. */
     public static final FindingKind WARM_UP_UNSETTLED = new FindingKind(

@@ -1,9 +1,13 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.LinkLoad;
+import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,9 +38,27 @@ final class LinkRules {
         if (overrunCount > 0) {
             findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overrunCount, emulatedForks.size()));
         }
-        if (emulatedForks.stream().anyMatch(fork -> hasDefaultWindow(fork) && measuresRate(row, fork))) {
-            findings.add(Finding.warning(FindingKind.WINDOW_LIMITED));
+        final long relayLimitedCount = emulatedForks.stream()
+                .map(LinkLoad::of)
+                .filter(LinkLoad::isRelayLimited)
+                .count();
+        if (relayLimitedCount > 0) {
+            findings.add(Finding.of(
+                    FindingKind.LINK_EMULATOR_LIMITED,
+                    relayLimitedCount > Finding.MAX_AFFECTED_FRACTION * emulatedForks.size(),
+                    relayLimitedCount,
+                    emulatedForks.size()));
         }
+        emulatedForks.stream()
+                .filter(fork -> measuresRate(row, fork))
+                .map(LinkLoad::of)
+                .filter(LinkLoad::isWindowLimited)
+                .limit(1)
+                .map(load -> Finding.warning(
+                        FindingKind.WINDOW_LIMITED,
+                        NumberFormats.bytes(Math.round(load.get(LinkLoad.WINDOW))),
+                        windowRemedy(load)))
+                .forEach(findings);
         if (emulatedForks.size() < row.successfulForks().size() && !NO_IMPAIRMENT.contains(impairment)) {
             findings.add(Finding.invalid(FindingKind.IMPAIRMENT_NOT_APPLIED, impairment));
         }
@@ -66,15 +88,16 @@ final class LinkRules {
                 <= row.successfulForks().size();
     }
 
-    /** Without a rate limit there is no bandwidth-delay product, and Aeron keeps its default window. */
-    private static boolean hasDefaultWindow(final ForkResult fork) {
-        return !fork.note("clientDriver").isEmpty()
-                && fork.note("impairment").contains("delay=")
-                && List.of(fork.note("clientSettings").split("[?&+]", -1))
-                        .containsAll(List.of("pathBytes=0", "windowBytes=131072"));
+    private static boolean measuresRate(final Row row, final ForkResult fork) {
+        return Invariants.isThroughputRow(row)
+                || fork.secondary(Metrics.GOODPUT.id()).isPresent()
+                || Saturation.isSaturated(fork);
     }
 
-    private static boolean measuresRate(final Row row, final ForkResult fork) {
-        return Invariants.isThroughputRow(row) || fork.secondary("goodput").isPresent();
+    private static String windowRemedy(final LinkLoad load) {
+        final double bdpBytes = load.get(LinkLoad.BYTES_PER_RTT) / load.get(LinkLoad.UTILIZATION);
+        return Double.isFinite(bdpBytes)
+                ? "window and queue= must exceed the BDP of " + Math.round(bdpBytes / 1e3) + " kB"
+                : "Fizeau sizes it only if --impair has a rate";
     }
 }

@@ -9,7 +9,6 @@ import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,26 +21,25 @@ final class OpenLoopRules {
 
     static Stream<Finding> findings(final Run run, final Row row) {
         return OpenLoopMetrics.isOpenLoop(row)
-                ? Stream.of(rate(row), scheduleLag(row), replayCoverage(row), traceResolution(row), counters(run, row))
+                ? Stream.of(
+                                saturation(row),
+                                scheduleLag(row),
+                                replayCoverage(row),
+                                traceResolution(row),
+                                counters(run, row))
                         .flatMap(findings -> findings)
                 : Stream.empty();
     }
 
-    private static Stream<Finding> rate(final Row row) {
-        final DoubleSummaryStatistics acceptedFractions = row.successfulForks().stream()
-                .filter(fork -> !OpenLoopMetrics.isRateSustained(fork) && !Saturation.isHeldBack(fork))
-                .mapToDouble(OpenLoopMetrics::acceptedInTimeFraction)
-                .summaryStatistics();
-        final int forkCount = row.successfulForks().size();
-        return acceptedFractions.getCount() == 0
+    private static Stream<Finding> saturation(final Row row) {
+        final long count = row.forks().stream()
+                .filter(fork -> Saturation.isSaturated(fork) && !Saturation.isHeldBack(fork))
+                .count();
+        final int forkCount = row.forks().size();
+        return count == 0
                 ? Stream.empty()
                 : Stream.of(Finding.of(
-                        FindingKind.RATE_NOT_REACHED,
-                        acceptedFractions.getCount() > Finding.MAX_AFFECTED_FRACTION * forkCount,
-                        acceptedFractions.getCount(),
-                        forkCount,
-                        100 * OpenLoopMetrics.MIN_ACCEPTED_FRACTION,
-                        100 * acceptedFractions.getMin()));
+                        FindingKind.SATURATED, count > Finding.MAX_AFFECTED_FRACTION * forkCount, count, forkCount));
     }
 
     /** Warns if at least half of the forks had excessive schedule lag. */

@@ -1,6 +1,7 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
@@ -42,7 +43,6 @@ final class ValidityRules {
             ValidityRules::checkEmptyIterations,
             ValidityRules::checkMessageLoss,
             LinkRules::findings,
-            ValidityRules::checkSaturation,
             OpenLoopRules::findings,
             HostRules::spinningThreads,
             HostRules::noise,
@@ -85,19 +85,6 @@ final class ValidityRules {
             }
         });
         return findings.stream();
-    }
-
-    private static Stream<Finding> checkSaturation(final Run run, final Row row) {
-        final int forkCount = row.successfulForks().size();
-        final long overloadedCount = row.successfulForks().stream()
-                .filter(fork -> Saturation.isSaturated(fork) && !Saturation.isHeldBack(fork))
-                .count();
-        // Over an impaired link, a backlog is part of the result.
-        final boolean isInvalid =
-                overloadedCount > Finding.MAX_AFFECTED_FRACTION * forkCount && !LinkRules.isImpaired(row);
-        return overloadedCount == 0
-                ? Stream.empty()
-                : Stream.of(Finding.of(FindingKind.SATURATED, isInvalid, overloadedCount, forkCount));
     }
 
     private static Stream<Finding> checkFallbacks(final Run run, final Row row) {
@@ -150,8 +137,10 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> checkFailedForks(final Run run, final Row row) {
-        final List<ForkEntry> failedEntries =
-                row.forks().stream().map(ForkResult::entry).filter(f -> !f.ok()).toList();
+        final List<ForkEntry> failedEntries = row.forks().stream()
+                .map(ForkResult::entry)
+                .filter(f -> !f.ok() && !(OpenLoopMetrics.isOpenLoop(row) && Saturation.isAbandoned(f.findings())))
+                .toList();
         if (failedEntries.isEmpty()) {
             return Stream.empty();
         }

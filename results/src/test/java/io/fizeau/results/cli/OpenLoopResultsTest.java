@@ -14,6 +14,8 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -131,18 +133,65 @@ class OpenLoopResultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pathBytes=0&windowBytes=131072, true", "pathBytes=0&windowBytes=262144, false"})
-    void shouldWarnIfAeronsWindowWasNotSizedForTheLink(final String settings, final boolean isWarned) {
+    @CsvSource({
+        "0.3, 0.2, 100000, WINDOW_LIMITED",
+        "0.3, 0.2, 20000,",
+        "1, 0.9, 100000,",
+        "0, 0.9, 20000, LINK_EMULATOR_LIMITED"
+    })
+    void shouldSayWhatKeptALinkFromBeingFull(
+            final double utilization, final double relayBusy, final double bytesPerRtt, final String kind) {
         builder.transport("aeron-udp", "spinning")
                 .overLink(
                         0,
                         "GoodputBenchmark.stream",
                         Map.of("transport", "aeron-udp", "impair", "delay=10ms"),
-                        Map.of("goodput", 35.0))
-                .note("clientDriver", "invoker")
-                .note("clientSettings", "aeron-udp?" + settings);
-        assertThat(execute("show", builder.write()).replaceAll("\\s+", " ").contains("default window"))
-                .isEqualTo(isWarned);
+                        Map.of(
+                                "goodput",
+                                35.0,
+                                "link:utilization",
+                                utilization,
+                                "link:relayBusy",
+                                relayBusy,
+                                "link:bytesPerRtt",
+                                bytesPerRtt,
+                                "link:window",
+                                131_072.0));
+        final Run run = RunReader.read(builder.write());
+        assertThat(Validity.of(run, run.rows().get(0)).kinds())
+                .map(FindingKind::name)
+                .isEqualTo(Stream.ofNullable(kind).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "queue:standing, 0.005, false",
+        "queue:standing, 0.02, true",
+        "queue:overflow, 0.005, false",
+        "queue:overflow, 0.2, true"
+    })
+    void shouldCallARowSaturatedAlthoughEveryMessageWasSent(
+            final String metric, final double value, final boolean isSaturated) {
+        row("udp", round -> Map.of("response:p50", 1e4, "response:max", 1e5, metric, value));
+        assertThat(execute("show", builder.write()).contains("invalid: saturated"))
+                .isEqualTo(isSaturated);
+    }
+
+    @Test
+    void shouldShowDerivedSettingsAndNameRowsWithEqualOnes() {
+        for (final String spec : List.of("udp", "udp?mtu=8k", "udp?mtu=1408")) {
+            builder.transport(spec, "spinning")
+                    .oneWay(0, spec, "batched", 1e6)
+                    .note(
+                            "clientSettings",
+                            "udp?liveness=5s&sends=batched&mtu=" + (spec.endsWith("1408") ? 1408 : 8192))
+                    .note("clientNonDefaultOptions", "sends,mtu");
+        }
+        assertThat(execute("show", builder.write()).replaceAll("\\s+", " "))
+                .contains(
+                        "settings throughput: sends=batched; udp: mtu=8192 details",
+                        "udp and udp?mtu=8k have equal effective settings",
+                        "A/A");
     }
 
     private void assertSecondRow(final Verdict verdict) {

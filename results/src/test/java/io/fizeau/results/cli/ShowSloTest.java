@@ -40,9 +40,9 @@ class ShowSloTest {
             tcp-nio | fast fast fast lowMax     | 0 | MEETS     | ''
             tcp-nio | slowTail slowTail         | 3 | UNDECIDED | p99 is uncertain
             tcp-nio | slowMedian slowMedian     | 1 | FAILS     | p50 over 100 us
-            tcp-nio | overloaded overloaded     | 1 | FAILS     | rate not reached
-            tcp-nio | fast overloaded           | 3 | UNDECIDED | invalid: rate not reached
-            tcp-nio | fast fast fast overloaded | 3 | UNDECIDED | rate not reached in 1 of 4 forks
+            tcp-nio | overloaded overloaded     | 1 | FAILS     | saturated
+            tcp-nio | fast overloaded           | 3 | UNDECIDED | invalid: saturated
+            tcp-nio | fast fast fast overloaded | 3 | UNDECIDED | saturated in 1 of 4 forks
             tcp-nio | lossy lossy               | 1 | FAILS     | messages missing
             udp     | lossy lossy               | 1 | FAILS     | messages missing
             udp     | fast fast fast lossy      | 3 | UNDECIDED | messages missing in 1 of 4 forks

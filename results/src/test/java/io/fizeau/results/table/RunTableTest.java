@@ -196,7 +196,7 @@ class RunTableTest {
                         .openLoop(0, "tcp-nio", "10k", 2_000, 1_000, 0, 9_000, 30_000),
                 OutputFormat.TEXT);
         assertThat(text).containsPattern("tcp-nio +1000/s +>=9.00 us +>=30.0 us .* 1000 +invalid: .*NO \\[1\\]");
-        assertThat(text).contains("invalid: rate not reached", "rate not reached", "their latencies are lower bounds");
+        assertThat(text).contains("invalid: saturated", "are lower bounds");
     }
 
     @Test

@@ -67,7 +67,7 @@ class SweepTableTest {
         sweep("FOUND", 8_000, 8_400.0, "any wording").put("generatorLimited", true);
 
         assertThat(table().isValid()).isTrue();
-        assertThat(OutputFormat.TEXT.render(table(), true)).contains("load generator is the");
+        assertThat(OutputFormat.TEXT.render(table(), true)).contains("harness is the");
     }
 
     @Test

@@ -100,13 +100,13 @@ class ValidityRulesTest {
     @Test
     void shouldInvalidateRowIfRateWasNotReached() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 9_940, 0, 9_000, 30_000);
-        assertThat(firstRowValidity().reasons()).singleElement().asString().contains("rate not reached", "99.4 %");
+        assertThat(firstRowValidity().reasons()).singleElement().asString().startsWith("saturated");
     }
 
     @Test
     void shouldNotCountBacklogDrainedAfterwardsAsRateReached() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000, 1_000, 400);
-        assertThat(firstRowValidity().reasons()).singleElement().asString().contains("rate not reached", "96.0 %");
+        assertThat(firstRowValidity().reasons()).singleElement().asString().startsWith("saturated");
     }
 
     @Test

@@ -63,6 +63,7 @@ public final class AeronIpc extends AeronTransport {
                 ThreadingMode.SHARED,
                 settings.get(MTU),
                 PLACEHOLDER_BUFFER_BYTES,
+                0,
                 PLACEHOLDER_BUFFER_BYTES,
                 PLACEHOLDER_BUFFER_BYTES,
                 "");

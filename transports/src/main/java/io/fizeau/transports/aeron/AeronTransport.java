@@ -83,6 +83,7 @@ abstract class AeronTransport extends BaseTransport {
             final ThreadingMode defaultThreading,
             final int mtuBytes,
             final int windowBytes,
+            final int statusBytes,
             final int receiveBufferBytes,
             final int sendBufferBytes,
             final String congestionControl) {
@@ -93,6 +94,7 @@ abstract class AeronTransport extends BaseTransport {
                 mtuBytes,
                 settings.get(TERM_LENGTH),
                 windowBytes,
+                statusBytes,
                 receiveBufferBytes,
                 sendBufferBytes,
                 settings.get(LIVENESS).toNanos(),

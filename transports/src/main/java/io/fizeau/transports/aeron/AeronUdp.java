@@ -9,6 +9,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
@@ -52,6 +53,15 @@ public final class AeronUdp extends AeronTransport {
             1 << 10,
             MAX_BUFFER_BYTES,
             "receiver window, at most receiveBuffer; unless set explicitly, it is derived from pathBytes");
+    private static final Option<Integer> STATUS_BYTES = Option.bytes(
+            "statusBytes",
+            0,
+            0,
+            MAX_BUFFER_BYTES,
+            "bytes after which a receiver sends a status message, 0 for Aeron's quarter of the window; derived if 3/4 of a derived window is below pathBytes");
+    private static final int STATUS_MESSAGES_PER_TIGHT_WINDOW = 32;
+    private static final double USABLE_WINDOW_FRACTION = 0.75;
+
     private static final int DEFAULT_BUFFER_BYTES = 200 << 10;
     private static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(DEFAULT_BUFFER_BYTES);
     private static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(DEFAULT_BUFFER_BYTES);
@@ -74,6 +84,7 @@ public final class AeronUdp extends AeronTransport {
                 MTU,
                 TERM_LENGTH,
                 WINDOW,
+                STATUS_BYTES,
                 RECEIVE_BUFFER,
                 SEND_BUFFER,
                 CONGESTION_CONTROL,
@@ -85,6 +96,11 @@ public final class AeronUdp extends AeronTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         return super.guarantees(settings).with(Guarantee.CROSSES_HOSTS);
+    }
+
+    @Override
+    public int windowBytes(final Settings settings) {
+        return resolve(settings).get(WINDOW);
     }
 
     @Override
@@ -105,19 +121,29 @@ public final class AeronUdp extends AeronTransport {
                         "term-length",
                         TERM_LENGTH),
                 Set.of("alias", "linger", "max-resend", "nak-delay", "pub-wnd", "sparse"));
-        return resolveMtu(resolveWindow(resolveDriver(settings, defaultThreading())));
+        final Settings sized = resolveWindow(resolveDriver(settings, defaultThreading()));
+        return resolveMtu(settings.isExplicit(WINDOW) ? sized : resolveStatusBytes(sized));
+    }
+
+    /** A receiver reports its position after each quarter of the window. A tight window cannot spare that quarter. */
+    private static Settings resolveStatusBytes(final Settings settings) {
+        final int windowBytes = settings.get(WINDOW);
+        final boolean isTight = USABLE_WINDOW_FRACTION * windowBytes < settings.get(CommonOptions.PATH_BYTES);
+        return isTight && settings.get(DIR).equals(DIR.defaultValue())
+                ? settings.withDefault(STATUS_BYTES, windowBytes / STATUS_MESSAGES_PER_TIGHT_WINDOW)
+                : settings;
     }
 
     /**
      * Derives the window from {@code pathBytes}, and enlarges the socket buffers and the term length to fit the window.
      */
     private static Settings resolveWindow(final Settings settings) {
-        final int pathBytes = settings.get(CommonOptions.PATH_BYTES);
+        final int pathBytes = NetworkPath.of(settings)
+                .map(path -> (int) Math.min(path.fixedWindowBytes(), MAX_DERIVED_WINDOW_BYTES))
+                .orElse(0);
         final int targetBytes = settings.isExplicit(WINDOW) || pathBytes == 0
                 ? settings.get(WINDOW)
-                : Math.max(
-                        2 * Math.max(settings.get(MTU), MTU.defaultValue()),
-                        Math.min(pathBytes, MAX_DERIVED_WINDOW_BYTES));
+                : Math.max(2 * Math.max(settings.get(MTU), MTU.defaultValue()), pathBytes);
         Settings sizedSettings = settings;
         if (targetBytes > WINDOW.defaultValue()) {
             sizedSettings = sizedSettings.withDefault(
@@ -168,6 +194,7 @@ public final class AeronUdp extends AeronTransport {
                 defaultThreading(),
                 settings.get(MTU),
                 settings.get(WINDOW),
+                settings.get(STATUS_BYTES),
                 settings.get(RECEIVE_BUFFER),
                 settings.get(SEND_BUFFER),
                 toOptionValue(settings.get(CONGESTION_CONTROL)));

@@ -13,6 +13,7 @@ import org.agrona.BitUtil;
  * @param mtuBytes the maximum length of a datagram or fragment, including headers; a multiple of 32.
  * @param termBytes the length of each of a log's three terms; a power of two.
  * @param windowBytes the receiver window.
+ * @param statusBytes the consumed bytes after which a receiver sends a status message; 0 for Aeron's own rule.
  * @param receiveBufferBytes the requested SO_RCVBUF.
  * @param sendBufferBytes the requested SO_SNDBUF.
  * @param livenessTimeoutNs the maximum time to detect a dead peer.
@@ -25,6 +26,7 @@ record DriverConfig(
         int mtuBytes,
         int termBytes,
         int windowBytes,
+        int statusBytes,
         int receiveBufferBytes,
         int sendBufferBytes,
         long livenessTimeoutNs,

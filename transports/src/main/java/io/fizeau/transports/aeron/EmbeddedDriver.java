@@ -148,6 +148,8 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 .publicationTermBufferLength(config.termBytes())
                 .ipcTermBufferLength(config.termBytes())
                 .initialWindowLength(config.windowBytes())
+                .congestControlSupplier(
+                        config.statusBytes() == 0 ? null : FrequentStatusControl.supplier(config.statusBytes()))
                 .socketRcvbufLength(config.receiveBufferBytes())
                 .socketSndbufLength(config.sendBufferBytes())
                 .timerIntervalNs(config.timerIntervalNs())

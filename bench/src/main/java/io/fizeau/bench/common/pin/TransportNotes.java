@@ -28,6 +28,7 @@ public final class TransportNotes {
         final List<NodeThread> nodeThreads = threads.nodeThreads();
         final Map<String, String> notes = new LinkedHashMap<>();
         notes.put(side + "Settings", transport.effectiveSpec().text());
+        notes.put(side + "NonDefaultOptions", String.join(",", transport.nonDefaultOptions()));
         notes.put(
                 side + "TransportThreads",
                 describe(nodeThreads, threads.pinningError().isEmpty()));

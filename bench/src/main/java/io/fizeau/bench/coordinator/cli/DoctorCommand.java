@@ -48,7 +48,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Option(
             names = "--self-test",
-            description = "validate the harness with experiments whose result is known; needs about seven minutes on"
+            description = "validate the harness with experiments whose result is known; needs about ten minutes on"
                     + " an idle machine")
     private boolean isSelfTest;
 

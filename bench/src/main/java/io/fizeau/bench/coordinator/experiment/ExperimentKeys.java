@@ -305,7 +305,7 @@ public final class ExperimentKeys {
             FOR_SWEEP,
             ValueType.duration(Duration.ofSeconds(1), MAX_STEP_TIME).withDefault(Duration.ofSeconds(1)),
             "TIME",
-            "the measurement time of each fork, extended if a percentile needs more samples");
+            "the measurement time of each fork, extended if a percentile needs more samples; by default at least 50 RTTs");
 
     private ExperimentKeys() {}
 

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
 import java.time.Duration;
@@ -24,8 +25,9 @@ import org.openjdk.jmh.runner.options.TimeValue;
  *
  * @param options the parsed JMH options.
  * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
+ * @param minTimes the lower limits that follow from a row's link.
  */
-public record JmhArguments(Options options, Duration warmup) {
+public record JmhArguments(Options options, Duration warmup, IterationTimes minTimes) {
     /**
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
@@ -86,11 +88,18 @@ public record JmhArguments(Options options, Duration warmup) {
         final List<String> normalized = filter(arguments, key -> !key.startsWith(JVM_ARGS));
         try {
             return new JmhArguments(
-                    new CommandLineOptions(normalized.toArray(new String[0])), warmup.isZero() ? DEFAULT_TIME : warmup);
+                    new CommandLineOptions(normalized.toArray(new String[0])),
+                    warmup.isZero() ? DEFAULT_TIME : warmup,
+                    IterationTimes.ZERO);
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
                     "JMH cannot parse '" + String.join(" ", normalized) + "': " + firstLine(e.getMessage()), e);
         }
+    }
+
+    /** Returns a copy with other lower limits. */
+    public JmhArguments withMinTimes(final IterationTimes times) {
+        return new JmhArguments(options, warmup, times);
     }
 
     /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
@@ -225,15 +234,18 @@ public record JmhArguments(Options options, Duration warmup) {
      * than one long one. An emulated link needs one long iteration, in which TCP's sending rate converges.
      */
     public int warmupIterations(final Suite suite) {
-        final boolean canSplit =
-                !options.getWarmupTime().hasValue() && !suite.linkUse().isRequired();
+        final boolean canSplit = !options.getWarmupTime().hasValue()
+                && !suite.linkUse().isRequired()
+                && minTimes.warmUp().isZero();
         return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
     }
 
     /** Returns the duration of each warm-up iteration. */
     public TimeValue warmupTime(final Suite suite) {
         final int iterations = options.getWarmupIterations().hasValue() ? 1 : warmupIterations(suite);
-        return options.getWarmupTime().orElse(TimeValue.milliseconds(warmup.toMillis() / iterations));
+        return atLeast(
+                options.getWarmupTime().orElse(TimeValue.milliseconds(warmup.toMillis() / iterations)),
+                minTimes.warmUp());
     }
 
     /** Returns the number of warm-up and measurement iterations of a suite's fork. */
@@ -256,7 +268,9 @@ public record JmhArguments(Options options, Duration warmup) {
 
     /** Returns the duration of each measurement iteration. */
     public TimeValue measurementTime() {
-        return options.getMeasurementTime().orElse(TimeValue.seconds(DEFAULT_TIME.toSeconds()));
+        return atLeast(
+                options.getMeasurementTime().orElse(TimeValue.seconds(DEFAULT_TIME.toSeconds())),
+                minTimes.measurement());
     }
 
     /** Returns the duration of the longest iteration of a suite's fork. */
@@ -270,6 +284,12 @@ public record JmhArguments(Options options, Duration warmup) {
         return warmupIterations(suite) + " x " + warmupTime(suite) + " warm-up"
                 + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
                 + measurementIterations() + " x " + measurementTime() + " measurement";
+    }
+
+    private static TimeValue atLeast(final TimeValue time, final Duration min) {
+        return toDuration(time).compareTo(min) >= 0
+                ? time
+                : TimeValue.seconds(min.minusNanos(1).toSeconds() + 1);
     }
 
     private static Duration toDuration(final TimeValue value) {

@@ -203,7 +203,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                         !contains(rows, param.name(), value),
                         param.key(),
                         param.option() + '=' + value
-                                + " has no effect: it applies to TCP over an emulated link with an impairment, not to other"
+                                + " has no effect: it applies to TCP over an emulated link (--impair), not to other"
                                 + " transports, --hosts or --slurm");
             }
         }
@@ -438,7 +438,9 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
 
         /** Returns the targets that have the parameter. */
         List<SelectedBenchmark> accepting() {
-            return targets.stream().filter(benchmark -> benchmark.has(name)).toList();
+            return targets.stream()
+                    .filter(benchmark -> benchmark.has(name) || Params.TCP_DEFAULTS.containsKey(name))
+                    .toList();
         }
     }
 }

@@ -23,6 +23,7 @@ import io.fizeau.core.simple.SimpleTransportAdapter;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.impair.Impairment;
@@ -46,8 +47,6 @@ import java.util.stream.Stream;
  *     transport.
  */
 record RowFactory(SuiteRequest request, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
-    /** Linux's default minimum retransmission timeout, which a scenario's label omits. */
-    private static final String LINUX_RTO_MIN = "200ms";
 
     /** Returns the key with which the user selected a benchmark's transports; empty if they are defaults. */
     Optional<String> transportKey(final SelectedBenchmark benchmark) {
@@ -93,7 +92,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
 
     /** Returns the rows of a benchmark that has no transport. */
     List<PlannedRow> rows(final SelectedBenchmark benchmark) {
-        return crossProduct(benchmark, linkParams(benchmark, false), param -> values(benchmark, param));
+        return crossProduct(benchmark, linkParams(benchmark), false, param -> values(benchmark, param));
     }
 
     /**
@@ -176,10 +175,10 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         }
         final boolean isTcp = transport.transport().wireProtocol() == WireProtocol.TCP;
         for (final Map<String, String> sizeParams : sizeParams(benchmark, transport)) {
-            final List<Map<String, String>> fixedParams = linkParams(benchmark, isTcp).stream()
+            final List<Map<String, String>> fixedParams = linkParams(benchmark).stream()
                     .map(link -> merged(link, sizeParams))
                     .toList();
-            crossProduct(benchmark, fixedParams, param -> values(benchmark, transport, param))
+            crossProduct(benchmark, fixedParams, isTcp, param -> values(benchmark, transport, param))
                     .forEach(row -> rows.put(row, transport));
         }
         return rows;
@@ -268,15 +267,22 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
     private List<PlannedRow> crossProduct(
             final SelectedBenchmark benchmark,
             final List<Map<String, String>> fixedParams,
+            final boolean isTcp,
             final Function<String, List<String>> valuesOfParam) {
         List<Map<String, String>> combinations = fixedParams;
         for (final String param : benchmark.params().keySet()) {
-            if (fixedParams.stream().noneMatch(fixed -> fixed.containsKey(param))) {
+            if (!Params.TCP_DEFAULTS.containsKey(param)
+                    && fixedParams.stream().noneMatch(fixed -> fixed.containsKey(param))) {
                 final List<String> values = valuesOfParam.apply(param);
                 combinations = combinations.stream()
                         .flatMap(combination -> values.stream().map(value -> merged(combination, Map.of(param, value))))
                         .toList();
             }
+        }
+        for (final String param : LinkParameter.TCP_SETTINGS) {
+            combinations = combinations.stream()
+                    .flatMap(combination -> withTcpSetting(benchmark, combination, param, isTcp))
+                    .toList();
         }
         return combinations.stream().map(values -> row(benchmark, values)).toList();
     }
@@ -335,36 +341,38 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 .orElse(true);
     }
 
-    /**
-     * Returns the link parameters of each scenario; one empty map for plain loopback. The TCP settings apply only to TCP
-     * over an impaired link.
-     */
-    private List<Map<String, String>> linkParams(final SelectedBenchmark benchmark, final boolean isTcp) {
+    /** Returns the impairment of each scenario; one empty map for plain loopback. */
+    private List<Map<String, String>> linkParams(final SelectedBenchmark benchmark) {
         final List<String> impairments = request.impairments(benchmark).isEmpty()
                 ? benchmark.defaults(Params.IMPAIR)
                 : request.impairments(benchmark);
-        final List<Map<String, String>> linkParams = new ArrayList<>();
-        for (final String impairment : impairments) {
-            final boolean hasTcpSettings =
-                    isTcp && !Impairment.parse(impairment).isNone();
-            for (final String congestion : tcpValues(benchmark, Params.CONGESTION, hasTcpSettings)) {
-                for (final String rtoMin : tcpValues(benchmark, Params.RTO_MIN, hasTcpSettings)) {
-                    linkParams.add(
-                            Map.of(Params.IMPAIR, impairment, Params.CONGESTION, congestion, Params.RTO_MIN, rtoMin));
-                }
-            }
-        }
-        return linkParams.isEmpty() ? List.of(Map.of()) : linkParams;
+        return impairments.isEmpty()
+                ? List.of(Map.of())
+                : impairments.stream()
+                        .map(impairment -> Map.of(Params.IMPAIR, impairment))
+                        .toList();
     }
 
-    private static List<String> tcpValues(
-            final SelectedBenchmark benchmark, final String param, final boolean hasTcpSettings) {
-        return hasTcpSettings && benchmark.has(param) ? benchmark.values(param) : List.of(TrialImpairment.HOST_DEFAULT);
+    /** Adds each value of a TCP setting to a row of TCP over an emulated link, whether or not its benchmark declares it. */
+    private Stream<Map<String, String>> withTcpSetting(
+            final SelectedBenchmark benchmark,
+            final Map<String, String> params,
+            final String param,
+            final boolean isTcp) {
+        final boolean usesLink = !request.usesHosts()
+                && (params.containsKey(Params.IMPAIR) || benchmark.suite().needsLink(params));
+        if (!isTcp || !usesLink) {
+            return Stream.of(
+                    benchmark.has(param) ? merged(params, Map.of(param, TrialImpairment.HOST_DEFAULT)) : params);
+        }
+        final List<String> defaults = List.of(Objects.requireNonNull(Params.TCP_DEFAULTS.get(param)));
+        return benchmark.settings().params().getOrDefault(param, defaults).stream()
+                .map(value -> merged(params, Map.of(param, value)));
     }
 
     private PlannedRow row(final SelectedBenchmark benchmark, final Map<String, String> values) {
         final Map<String, String> params = new LinkedHashMap<>();
-        Stream.concat(benchmark.params().keySet().stream(), Stream.of(Params.IMPAIR))
+        Stream.concat(benchmark.params().keySet().stream(), Stream.of(Params.IMPAIR, Params.CONGESTION, Params.RTO_MIN))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
         // A row names only the workload parameters that are in use.
         params.remove(Params.WORKLOAD, Workload.NO_SIZES);
@@ -390,8 +398,9 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
      */
     private String label(final SelectedBenchmark benchmark, final String name, final String value) {
         if (Params.LINK_PARAMS.contains(name)) {
-            final boolean isDefault = List.of(TrialImpairment.HOST_DEFAULT, Impairment.NONE.text(), LINUX_RTO_MIN)
-                    .contains(value);
+            final boolean isDefault = List.of(TrialImpairment.HOST_DEFAULT, Impairment.NONE.text())
+                            .contains(value)
+                    || value.equals(Params.TCP_DEFAULTS.get(Params.RTO_MIN));
             return isDefault ? "" : ' ' + value;
         }
         final List<String> defaults = benchmark.defaults(name);

@@ -3,7 +3,9 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import java.time.Duration;
@@ -37,6 +39,9 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
 
     /** Below this rate, the cold first message of each slice would affect p99. */
     private static final int MIN_RATE_PER_SECOND = 2_000;
+
+    /** Each slice starts with an empty queue, which is harmless only if the server is often idle. */
+    private static final double MAX_UTILIZATION = 0.8;
 
     /** Enough for C2 to compile JMH's measurement loop. */
     private static final int WARM_UP_SLICES = 20;
@@ -88,10 +93,19 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
             reason = "several connections";
         } else if (rate(row) < MIN_RATE_PER_SECOND) {
             reason = "the rate is below " + MIN_RATE_PER_SECOND + " msg/s";
+        } else if (rate(row) * serviceSeconds(row) > MAX_UTILIZATION
+                && row.params().containsKey(Params.RATE)) {
+            reason = "the service time builds a queue";
         } else {
             return Optional.empty();
         }
         return Optional.of(reason);
+    }
+
+    private static double serviceSeconds(final PlannedRow row) {
+        return ServiceTime.parse(row.params().getOrDefault("service", TrialSettings.NO_SERVICE_TIME))
+                        .meanNs()
+                / TimeUnit.SECONDS.toNanos(1);
     }
 
     private static double rate(final PlannedRow row) {

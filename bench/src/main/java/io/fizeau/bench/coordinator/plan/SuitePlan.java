@@ -23,7 +23,7 @@ import java.util.Set;
  * The rows of Fizeau's suites, and the settings of their forks. Immutable.
  *
  * @param rows the rows of the schedule, by variant and transport.
- * @param jmhByBenchmark the JMH options of the forks of each benchmark.
+ * @param jmhByRow the JMH options of the forks of each row.
  * @param notes a sentence for each setting that applies to less than the user may expect.
  */
 public record SuitePlan(
@@ -36,7 +36,7 @@ public record SuitePlan(
         Optional<LinkKind> link,
         PlannedWorkload workload,
         SlicePlan slices,
-        Map<String, JmhArguments> jmhByBenchmark,
+        Map<PlannedRow, JmhArguments> jmhByRow,
         List<String> notes)
         implements RowPlan {
     /** Copies the collections. */
@@ -45,13 +45,13 @@ public record SuitePlan(
         skipped = Collections.unmodifiableMap(new LinkedHashMap<>(skipped));
         comparableMetrics = Collections.unmodifiableSet(new LinkedHashSet<>(comparableMetrics));
         transports = List.copyOf(transports);
-        jmhByBenchmark = Map.copyOf(jmhByBenchmark);
+        jmhByRow = Map.copyOf(jmhByRow);
         notes = List.copyOf(notes);
     }
 
     /** Returns the JMH options of a row's forks. */
     public JmhArguments jmh(final PlannedRow row) {
-        return Objects.requireNonNull(jmhByBenchmark.get(row.benchmark()), row.benchmark());
+        return Objects.requireNonNull(jmhByRow.get(row), row.benchmark());
     }
 
     /** Returns the rows of a variant. */

@@ -15,9 +15,11 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -25,6 +27,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,12 +52,17 @@ public final class SuitePlanner implements RowCatalog {
 
     /**
      * The typical duration of the adaptive warm-up of a time-sliced closed-loop or streaming fork, including the
-     * switches between slices.
+     * switches between slices. With a fixed warm-up, a fork waits about as long for the JIT compilers.
      */
     private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
 
     /** The time up to which a fork is extended to cover a whole trace. */
     private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
+
+    /** The round trips of a fork outside its iterations: the handshake, the verification passes and the control messages. */
+    private static final int SETUP_ROUND_TRIPS = 20;
+    /** What an unsliced fork adds: it waits for the JIT compilers, or sets up its link and reads the counters. */
+    private static final Duration UNSLICED_OVERHEAD = Duration.ofSeconds(2);
 
     private static final double MS_PER_SECOND = 1e3;
 
@@ -95,11 +103,10 @@ public final class SuitePlanner implements RowCatalog {
         validation.checkEffects(
                 rows, skipped, transports.values().stream().anyMatch(ConfiguredTransport::isClientOnly));
         validation.checkScenarios(rows);
+        rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
 
-        final Map<String, JmhArguments> jmhByBenchmark = new HashMap<>();
-        benchmarks.forEach(benchmark -> jmhByBenchmark.put(benchmark.benchmark(), jmh(benchmark)));
-        final Function<PlannedRow, JmhArguments> jmh =
-                row -> Objects.requireNonNull(jmhByBenchmark.get(row.benchmark()));
+        final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows);
+        final Function<PlannedRow, JmhArguments> jmh = row -> Objects.requireNonNull(jmhByRow.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
         final SlicePlan slices = SlicePlan.of(request, scenarios, jmh, registry);
         final Schedule schedule = new Schedule(
@@ -111,11 +118,8 @@ public final class SuitePlanner implements RowCatalog {
                 slices.exclusionReasons());
 
         final Optional<LinkKind> link = request.usesHosts() ? Optional.empty() : link(experiment, rows, host);
-        for (final PlannedRow row : rows) {
-            validation.checkParams(row, registry.apply(row));
-            if (experiment.get(FLAMEGRAPH)) {
-                validation.checkProfiling(row, jmh.apply(row));
-            }
+        if (experiment.get(FLAMEGRAPH)) {
+            rows.forEach(row -> validation.checkProfiling(row, jmh.apply(row)));
         }
         return new SuitePlan(
                 rows,
@@ -127,7 +131,7 @@ public final class SuitePlanner implements RowCatalog {
                 link,
                 workload,
                 slices,
-                jmhByBenchmark,
+                jmhByRow,
                 Stream.concat(links.notes().stream(), validation.partialOptionWarnings().stream())
                         .toList());
     }
@@ -226,6 +230,29 @@ public final class SuitePlanner implements RowCatalog {
                 request.workload().withDistributionsOf(settings.sizes()));
     }
 
+    /** Returns the JMH options of each row. A time that the user has not set is at least what the row's link needs. */
+    private static Map<PlannedRow, JmhArguments> jmhByRow(
+            final List<SelectedBenchmark> benchmarks, final List<PlannedRow> rows) {
+        final Map<PlannedRow, JmhArguments> jmhByRow = new HashMap<>();
+        for (final SelectedBenchmark benchmark : benchmarks) {
+            final JmhArguments jmh = jmh(benchmark);
+            final SuiteSettings selected = SuiteSettings.merge(benchmark.selections().stream());
+            final boolean isWarmUpSet = !selected.warmup().isZero() || JmhArguments.contains(selected.jmh(), "-w");
+            final boolean isMeasurementSet = JmhArguments.contains(selected.jmh(), "-r");
+            for (final PlannedRow row : rows) {
+                if (row.benchmark().equals(benchmark.benchmark())) {
+                    final IterationTimes times = benchmark.suite().linkTimes(row.params());
+                    jmhByRow.put(
+                            row,
+                            jmh.withMinTimes(new IterationTimes(
+                                    isWarmUpSet ? Duration.ZERO : times.warmUp(),
+                                    isMeasurementSet ? Duration.ZERO : times.measurement())));
+                }
+            }
+        }
+        return jmhByRow;
+    }
+
     /** Returns a benchmark's JMH options. The preset's measurement time is extended to cover a trace. */
     private static JmhArguments jmh(final SelectedBenchmark benchmark) {
         final SuiteSettings settings = benchmark.settings();
@@ -295,20 +322,34 @@ public final class SuitePlanner implements RowCatalog {
         Duration duration = Duration.ZERO;
         for (final PlannedRow row : rows) {
             final Slicing slicing = slices.slicedRows().get(row);
-            final Duration forkTime =
-                    slicing == null ? iterationTime(row, jmh.apply(row)) : slicedTime(row, jmh.apply(row), slicing);
+            final Duration forkTime = slicing == null
+                    ? iterationTime(row, jmh.apply(row)).plus(unslicedOverhead(row, jmh.apply(row)))
+                    : slicedTime(row, jmh.apply(row), slicing);
             duration = duration.plus(forkTime.plus(FORK_OVERHEAD).multipliedBy(row.rounds()));
         }
         return duration.dividedBy(rows.stream().mapToLong(PlannedRow::rounds).sum());
     }
 
+    private static Duration unslicedOverhead(final PlannedRow row, final JmhArguments jmh) {
+        if (!jmh.warmUpLimit().isZero()
+                && Collections.disjoint(row.params().keySet(), List.of(Params.RATE, Params.IMPAIR))) {
+            return Duration.ZERO; // the estimate of the adaptive warm-up covers a closed loop on loopback
+        }
+        return LinkModel.of(row.params())
+                .roundTrip()
+                .multipliedBy(SETUP_ROUND_TRIPS)
+                .plus(UNSLICED_OVERHEAD);
+    }
+
     private static Duration slicedTime(final PlannedRow row, final JmhArguments jmh, final Slicing slicing) {
         final Duration adaptiveWarmUpTime =
-                row.params().containsKey(Params.RATE) ? JmhArguments.JIT_WARM_UP_ESTIMATE : SLICED_WARM_UP_ESTIMATE;
+                row.params().containsKey(Params.RATE) && !jmh.warmUpLimit().isZero()
+                        ? JmhArguments.JIT_WARM_UP_ESTIMATE
+                        : SLICED_WARM_UP_ESTIMATE;
         return slicing.sliceTime()
                 .multipliedBy(slicing.slices())
                 .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
-                .plus(jmh.warmUpLimit().isZero() ? Duration.ZERO : adaptiveWarmUpTime);
+                .plus(adaptiveWarmUpTime);
     }
 
     private static Duration iterationTime(final PlannedRow row, final JmhArguments jmh) {

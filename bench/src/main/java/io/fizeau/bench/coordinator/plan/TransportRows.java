@@ -6,6 +6,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.process.ManagedProcess;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,8 +72,10 @@ public final class TransportRows {
             final SuiteDescriptor suite = Suites.forPlanning(row.benchmark()).descriptor();
             sharedParams.remove(suite.comparedParameter());
             suite.effectParameters().forEach(sharedParams::remove);
+            LinkParameter.TCP_SETTINGS.forEach(sharedParams::remove);
         } else if (!variants.get(0).transport().isEmpty()) {
             sharedParams.remove(Params.TRANSPORT);
+            LinkParameter.TCP_SETTINGS.forEach(sharedParams::remove);
         }
         return List.of(row.benchmark(), sharedParams, row.rounds());
     }

@@ -123,7 +123,8 @@ public final class SuiteSource implements BenchmarkSource {
         }
         final SuitePlan rows = (SuitePlan) plan.rows();
         ExperimentException.check(
-                ExperimentYaml.JMH, () -> rows.jmhByBenchmark().values().forEach(ForkJvm::checkProfilers));
+                ExperimentYaml.JMH,
+                () -> rows.jmhByRow().values().stream().distinct().forEach(ForkJvm::checkProfilers));
         for (final PlannedVariant variant : plan.experiment().variants()) {
             if (!deployments.containsKey(variant.name())) {
                 variants.deploy(variant, rows).ifPresent(deployment -> deployments.put(variant.name(), deployment));

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * offered rate), and returns the next rate to measure. Not thread-safe.
  *
  * <ol> <li>Ramp-up: the rate doubles after each passed step. A failed step is repeated. The ramp-up ends at a rate
- * that failed in all of its {@code stepsPerRate} steps.
+ * that failed in all of its {@code stepsPerRate} steps. If the initial rate is beyond the capacity, it is halved instead.
  *   <li>Bisection: the bracket between the lower and the upper bound is bisected on a log scale. Each rate is measured
  *       {@code stepsPerRate} times, or until two outcomes disagree. The lower bound is the highest rate that passed
  *       all its steps, provided that no lower rate failed at least as often as it passed. The upper bound is the
@@ -29,6 +29,9 @@ final class RateSearch {
     static final int MAX_STEPS = 60;
 
     private static final double RAMP_UP_FACTOR = 2;
+    /** Allows three halvings below a saturated rate. A latency limit that still fails there does not depend on the load. */
+    private static final double MIN_FRACTION_OF_SATURATED_RATE = 0.1;
+
     /** Rounds rates to 4 significant digits for readability; this is far finer than any allowed precision. */
     private static final MathContext RATE_ROUNDING = new MathContext(4);
     /** The typical number of doublings in the ramp-up, for time estimates. */
@@ -39,6 +42,7 @@ final class RateSearch {
     private final double precision;
     private final int stepsPerRate;
     private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
+    private double minRatePerSecond; // lowered by onSaturated
     private int stepCount; // written by onOutcome
     private double currentRate = Double.NaN; // The bisection rate that needs more steps. Written by nextRate.
 
@@ -56,6 +60,7 @@ final class RateSearch {
             final double precision,
             final int stepsPerRate) {
         this.initialRatePerSecond = initialRatePerSecond;
+        this.minRatePerSecond = initialRatePerSecond;
         this.maxRatePerSecond = maxRatePerSecond;
         this.precision = precision;
         this.stepsPerRate = stepsPerRate;
@@ -79,6 +84,11 @@ final class RateSearch {
     void onOutcome(final double ratePerSecond, final StepOutcome outcome) {
         countsByRate.computeIfAbsent(ratePerSecond, any -> new OutcomeCounts()).add(outcome);
         stepCount++;
+    }
+
+    /** Records that a rate is beyond the capacity, so that lower ones than the initial rate are worth a step. */
+    void onSaturated(final double ratePerSecond) {
+        minRatePerSecond = Math.min(minRatePerSecond, Math.max(1, MIN_FRACTION_OF_SATURATED_RATE * ratePerSecond));
     }
 
     /** Returns the current bounds of the maximum sustainable rate. */
@@ -133,7 +143,8 @@ final class RateSearch {
         }
         final double lowRate = lowerBound();
         if (lowRate == 0) {
-            return OptionalDouble.empty();
+            final double halvedRate = countsByRate.firstKey() / RAMP_UP_FACTOR;
+            return halvedRate < minRatePerSecond ? OptionalDouble.empty() : measure(halvedRate);
         }
         final double lowestNotAllPassedRate = lowestNotAllPassed(lowRate);
         if (exceedsPrecision(lowRate, lowestNotAllPassedRate)) {
@@ -163,9 +174,11 @@ final class RateSearch {
     }
 
     private OptionalDouble bisect(final double lowRate, final double highRate) {
-        currentRate = BigDecimal.valueOf(Math.sqrt(lowRate * highRate))
-                .round(RATE_ROUNDING)
-                .doubleValue();
+        return measure(Math.sqrt(lowRate * highRate));
+    }
+
+    private OptionalDouble measure(final double ratePerSecond) {
+        currentRate = BigDecimal.valueOf(ratePerSecond).round(RATE_ROUNDING).doubleValue();
         return OptionalDouble.of(currentRate);
     }
 

@@ -5,10 +5,15 @@ package io.fizeau.bench.coordinator.sweep;
  *
  * @param outcome whether the rate was sustained.
  * @param reason a short reason for a failed or inconclusive step; empty for a pass.
- * @param isGeneratorLimited whether the schedule lag of the load generator caused the failure.
+ * @param isGeneratorLimited whether the load generator or the link emulator caused the failure.
+ * @param isSaturated whether the rate is beyond the capacity.
  */
-record StepEvaluation(StepOutcome outcome, String reason, boolean isGeneratorLimited) {
+record StepEvaluation(StepOutcome outcome, String reason, boolean isGeneratorLimited, boolean isSaturated) {
     StepEvaluation(final StepOutcome outcome, final String reason) {
-        this(outcome, reason, false);
+        this(outcome, reason, false, false);
+    }
+
+    static StepEvaluation saturated(final String evidence) {
+        return new StepEvaluation(StepOutcome.FAIL, "saturated: " + evidence, false, true);
     }
 }

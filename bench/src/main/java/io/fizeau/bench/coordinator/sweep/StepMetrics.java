@@ -23,6 +23,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param reordered the number of out-of-order responses.
  * @param standingQueueFraction the longest queue that cannot drop and did not drain, as a fraction of the measurement
  *     time; 0 if the benchmark reports none.
+ * @param overflowFraction the {@link Metrics#OVERFLOW}.
  */
 record StepMetrics(
         double achievedPerSecond,
@@ -34,7 +35,8 @@ record StepMetrics(
         double corrupt,
         double duplicated,
         double reordered,
-        double standingQueueFraction) {
+        double standingQueueFraction,
+        double overflowFraction) {
 
     static StepMetrics of(final RunResult result) {
         return new StepMetrics(
@@ -47,7 +49,8 @@ record StepMetrics(
                 count(result, "corrupt"),
                 count(result, "duplicated"),
                 count(result, "reordered"),
-                Math.max(score(result, Metrics.STANDING_QUEUE.id()), score(result, Metrics.BLOCKING_QUEUE.id())));
+                Math.max(score(result, Metrics.STANDING_QUEUE.id()), score(result, Metrics.BLOCKING_QUEUE.id())),
+                score(result, Metrics.OVERFLOW.id()));
     }
 
     /** Returns the rate of the messages that were scheduled during a step: those sent in time, plus the backlog. */
@@ -69,7 +72,7 @@ record StepMetrics(
         return score(result, "messages:" + counterName);
     }
 
-    private static double score(final RunResult result, final String label) {
+    static double score(final RunResult result, final String label) {
         final Result<?> secondary = result.getSecondaryResults().get(label);
         return secondary == null ? 0 : secondary.getScore();
     }

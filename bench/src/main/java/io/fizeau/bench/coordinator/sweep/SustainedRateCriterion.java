@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pass criterion of a sweep step: the transport accepted the scheduled messages at the offered rate, met its
+ * The pass criterion of a sweep step: sends and responses kept up with the offered rate, the transport met its
  * guarantees, and the response times met the SLOs. An SLO violation with significant schedule lag is attributed to the
  * load generator. Immutable.
  *
@@ -37,23 +37,25 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     private static final double P99 = 99;
 
     StepEvaluation evaluate(final StepMetrics metrics, final Arrivals arrivals, final double measurementSeconds) {
-        if (metrics.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE) {
-            return new StepEvaluation(StepOutcome.FAIL, "a subscriber fell behind the publisher");
-        }
-        final String violation = guaranteeViolation(metrics);
-        if (violation != null) {
-            return new StepEvaluation(StepOutcome.FAIL, violation);
-        }
         final double acceptedFraction = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
         if (acceptedFraction < MIN_ACCEPTED_FRACTION) {
-            return new StepEvaluation(
-                    StepOutcome.FAIL,
+            return StepEvaluation.saturated(
                     "accepted " + NumberFormats.percent(acceptedFraction) + " of the scheduled messages");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
         if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)) {
-            return new StepEvaluation(
-                    StepOutcome.FAIL, "sent " + NumberFormats.percent(achievedFraction) + " of the rate");
+            return StepEvaluation.saturated("sent " + NumberFormats.percent(achievedFraction) + " of the rate");
+        }
+        if (metrics.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE) {
+            return StepEvaluation.saturated("the backlog grew");
+        }
+        if (metrics.overflowFraction() > Saturation.MAX_OVERFLOW) {
+            return StepEvaluation.saturated(
+                    "dropped " + NumberFormats.percent(metrics.overflowFraction()) + " of the messages");
+        }
+        final String violation = guaranteeViolation(metrics);
+        if (violation != null) {
+            return new StepEvaluation(StepOutcome.FAIL, violation);
         }
         final StepEvaluation sloEvaluation = checkLimits(metrics.response());
         if (sloEvaluation.outcome() == StepOutcome.PASS) {
@@ -69,7 +71,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
             return formatMessageCount(metrics.corrupt()) + " corrupt";
         }
         if (isReliable && metrics.lost() > 0) {
-            return formatMessageCount(metrics.lost()) + " lost by a reliable transport";
+            return formatMessageCount(metrics.lost()) + " without a response";
         }
         if (isReliable && metrics.duplicated() > 0) {
             return formatMessageCount(metrics.duplicated()) + " delivered twice by a reliable transport";
@@ -106,7 +108,8 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                 : new StepEvaluation(
                         StepOutcome.FAIL,
                         "load generator schedule lag: p99 " + NumberFormats.duration((double) lagNs),
-                        true);
+                        true,
+                        false);
     }
 
     private StepEvaluation checkLimits(final LatencyDistribution response) {

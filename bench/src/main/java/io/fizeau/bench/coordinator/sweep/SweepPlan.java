@@ -13,9 +13,11 @@ import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlanner;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,17 +44,27 @@ public record SweepPlan(
     /** The typical duration of a step's adaptive warm-up, for estimates. */
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(7);
 
+    /** The backlog that builds while the congestion window opens must have time to drain. */
+    private static final int STEP_ROUND_TRIPS = 50;
+
     /** Returns the configuration of a plan that {@link Plan#isSweep() is a sweep}. */
     public static SweepPlan of(final Plan plan) {
         final Experiment experiment = plan.experiment();
+        final SuitePlan rows = (SuitePlan) plan.rows();
+        final Duration linkTime = rows.rows().stream()
+                .map(row -> LinkModel.of(row.params()).roundTrip().multipliedBy(STEP_ROUND_TRIPS))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        final boolean followsLink =
+                experiment.isDefault(SWEEP_TIME) && linkTime.compareTo(experiment.get(SWEEP_TIME)) > 0;
         return new SweepPlan(
-                (SuitePlan) plan.rows(),
+                rows,
                 experiment.get(SWEEP_SLO),
                 Arrivals.parseRate(experiment.get(SWEEP_FROM)),
                 experiment.get(SWEEP_ARRIVALS),
                 experiment.get(SWEEP_PRECISION),
                 experiment.get(SWEEP_ROUNDS),
-                experiment.get(SWEEP_TIME));
+                followsLink ? linkTime : experiment.get(SWEEP_TIME));
     }
 
     /** Returns the unfinished rows in the order of their steps in a zero-based round. */

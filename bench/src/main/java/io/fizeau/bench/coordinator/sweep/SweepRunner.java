@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.sweep;
 
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.BracketEntry;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -19,6 +20,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.LinkLoad;
+import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
@@ -156,7 +159,9 @@ public final class SweepRunner {
             final RowSweep rowSweep, final ForkOutcome outcome, final double rate, final Duration duration) {
         final RunResult result = outcome.result();
         if (result == null) {
-            return new StepEvaluation(StepOutcome.FAIL, "the fork failed: " + outcome.reason());
+            return Saturation.isAbandoned(outcome.findings())
+                    ? StepEvaluation.saturated("the backlog did not drain")
+                    : new StepEvaluation(StepOutcome.FAIL, "the fork failed: " + outcome.reason());
         }
         try {
             return rowSweep.evaluate(result, rate, duration);
@@ -260,7 +265,9 @@ public final class SweepRunner {
                     baseRow.benchmark(),
                     params,
                     WorkloadLabel.of(params) + " at " + NumberFormats.plain(ratePerSecond) + "/s"
-                            + (params.containsKey("impair") ? ' ' + params.get("impair") : "") + effectLabel(),
+                            + (params.containsKey("impair") ? ' ' + params.get("impair") : "")
+                            + (params.containsKey(Params.CONGESTION) ? ' ' + params.get(Params.CONGESTION) : "")
+                            + effectLabel(),
                     1);
         }
 
@@ -305,6 +312,10 @@ public final class SweepRunner {
                     StepMetrics.of(result),
                     Arrivals.parse(plan.arrivals(), offeredPerSecond, 0),
                     duration.toNanos() / NS_PER_SECOND);
+            if (evaluation.outcome() == StepOutcome.FAIL
+                    && new LinkLoad(label -> StepMetrics.score(result, label)).isRelayLimited()) {
+                return new StepEvaluation(StepOutcome.FAIL, "the link emulator was too slow", true, true);
+            }
             return evaluation.outcome() == StepOutcome.PASS && offeredPerSecond < MIN_OFFERED_FRACTION * ratePerSecond
                     ? new StepEvaluation(
                             StepOutcome.INCONCLUSIVE,
@@ -332,6 +343,9 @@ public final class SweepRunner {
 
         void onOutcome(final double ratePerSecond, final StepEvaluation evaluation) {
             search.onOutcome(ratePerSecond, evaluation.outcome());
+            if (evaluation.isSaturated()) {
+                search.onSaturated(ratePerSecond);
+            }
             if (evaluation.outcome() == StepOutcome.FAIL) {
                 failuresByRate.put(ratePerSecond, evaluation);
             }

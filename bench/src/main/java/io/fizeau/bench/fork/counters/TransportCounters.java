@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -236,8 +237,12 @@ public final class TransportCounters {
     }
 
     private Optional<TcpInfo> serverSocket(final SocketTable table) {
-        return TcpInfo.findByLocal(
-                table.connections(), host(endpoints.listenAddress()), port(endpoints.listenAddress()));
+        // A broker also accepts a connection from its own address, which does not cross the link.
+        final List<TcpInfo> remoteFirst = table.connections().stream()
+                .sorted(Comparator.comparing(
+                        socket -> host(socket.localAddress()).equals(host(socket.remoteAddress()))))
+                .toList();
+        return TcpInfo.findByLocal(remoteFirst, host(endpoints.listenAddress()), port(endpoints.listenAddress()));
     }
 
     private static String host(final String address) {

@@ -35,12 +35,11 @@ public final class CompetingTcpFlow implements AutoCloseable {
     }
 
     /**
-     * Connects and starts to send. The caller must close the flow.
+     * Connects. The caller must close the flow.
      *
-     * @param bytesPerCredit the number of received bytes for which the receiver returns one credit; positive.
      * @throws TransportException if it cannot connect.
      */
-    public static CompetingTcpFlow start(final CubicRoute route, final long bytesPerCredit) {
+    public static CompetingTcpFlow connect(final CubicRoute route) {
         SocketChannel sender = null;
         try (ServerSocketChannel listener = ServerSocketChannel.open()) {
             listener.bind(new InetSocketAddress(route.bindHost(), 0));
@@ -53,14 +52,19 @@ public final class CompetingTcpFlow implements AutoCloseable {
                             CONNECT_TIMEOUT_MS);
             final CompetingTcpFlow flow =
                     new CompetingTcpFlow(sender, listener.socket().accept().getChannel());
-            startDaemon("competing-sender", flow::send);
-            startDaemon("competing-receiver", () -> flow.receive(bytesPerCredit));
+
+            startDaemon("competing-receiver", flow::receive);
             startDaemon("competing-credits", flow::discardCredits);
             return flow;
         } catch (final IOException e) {
             CloseHelper.quietClose(sender);
             throw failure(e);
         }
+    }
+
+    /** Starts to send. Call it once. */
+    public void start() {
+        startDaemon("competing-sender", this::send);
     }
 
     /**
@@ -105,15 +109,19 @@ public final class CompetingTcpFlow implements AutoCloseable {
         }
     }
 
-    private void receive(final long bytesPerCredit) {
+    private void receive() {
         final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         try {
             receiver.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            long creditCount = 0;
+            long creditedBytes = 0;
+            long creditNs = System.nanoTime();
             for (int length = 0; length >= 0; length = receiver.read(buffer.clear())) {
-                final long dueCount = receivedBytes.addAndGet(length) / bytesPerCredit;
-                if (dueCount > creditCount) {
-                    creditCount = dueCount;
+                final long bytes = receivedBytes.addAndGet(length);
+                final long nowNs = System.nanoTime();
+                if (bytes - creditedBytes >= CreditBasedStream.NETWORK_CREDIT_BYTES
+                        && nowNs - creditNs >= CreditBasedStream.NETWORK_CREDIT_PERIOD_NS) {
+                    creditedBytes = bytes;
+                    creditNs = nowNs;
                     receiver.write(buffer.clear().limit(ControlFrame.FRAME_BYTES));
                 }
             }

@@ -79,6 +79,7 @@ public final class ControlChannel {
     private long lastResponseId = -1;
 
     // Confined to the load generator's thread.
+    private long creditPeriodNs;
     private boolean areServerCountersPaused;
     private int pollsUntilCheck;
     private long lastNodePollNs = System.nanoTime();
@@ -142,6 +143,11 @@ public final class ControlChannel {
         return connection;
     }
 
+    /** Sets the minimum time between two credits in later phases. */
+    void setCreditPeriod(final long periodNs) {
+        creditPeriodNs = periodNs;
+    }
+
     /**
      * Starts a phase on the server, and blocks until the server has acknowledged it.
      *
@@ -172,6 +178,7 @@ public final class ControlChannel {
                 EchoHandler.roleBits(role, check),
                 settings.maxRequestBytes(),
                 messagesPerCredit);
+        ControlFrame.putTimeNs(requestBuffer, creditPeriodNs);
         ControlFrame.addWorkload(requestBuffer, settings.workload());
         exchange();
         // Counters restart at 0 in a new phase, so a repeated value must not count as a lack of progress.

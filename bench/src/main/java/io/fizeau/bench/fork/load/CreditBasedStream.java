@@ -20,9 +20,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
@@ -30,9 +32,21 @@ import org.openjdk.jmh.annotations.CompilerControl;
  * most one window of messages is in flight, and only acknowledged messages count. A lost credit is requested again; a
  * lost message is counted and does not stall the stream.
  *
+ * <p>On loopback, the window keeps the time short in which the stream drains. {@link #overNetwork} has none that limits the rate.
+ *
  * <p>Confined to the thread that polls the node.
  */
 public final class CreditBasedStream implements AutoCloseable {
+    /** The minimum time between two credits over a network, where their acknowledgements compete with the stream. */
+    static final long NETWORK_CREDIT_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** The minimum bytes between two such credits. */
+    static final int NETWORK_CREDIT_BYTES = 8 << 10;
+
+    private static final int NETWORK_BURST_BYTES = 64 << 10;
+    /** The rate for which a window is sized if the capacity of the path is unknown: 10 Gbit/s. */
+    private static final double UNKNOWN_PATH_BYTES_PER_NS = 1.25;
+
+    private static final long JOIN_TIMEOUT_MS = 5_000;
     private static final int MAX_WINDOW_BYTES = 4 * 1024 * 1024;
     private static final int MIN_WINDOW = 64;
     private static final int MAX_WINDOW = 64 * 1024;
@@ -41,10 +55,9 @@ public final class CreditBasedStream implements AutoCloseable {
 
     private static final long CREDIT_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CREDIT_RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long BLOCKED_TIME_PER_CATCH_UP_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int EMPTY_POLLS_PER_CLOCK_READ = 1024;
     private static final int POLL_LIMIT = 16;
-    private static final int LEAD_IN_BATCH = 100;
+    private static final int MAX_LEAD_IN_BATCH = 100;
 
     private static final VarHandle ACKNOWLEDGED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "acknowledged", VarHandle.class, CreditBasedStream.class, long.class);
@@ -59,6 +72,8 @@ public final class CreditBasedStream implements AutoCloseable {
     private final boolean isReliable;
     private final long timeoutNs;
     private final boolean isBlocking;
+    private final @Nullable ReceiverThread receiver;
+    private final CreditHandler credits = new CreditHandler();
 
     // Confined to the sending thread.
     private int window;
@@ -74,7 +89,6 @@ public final class CreditBasedStream implements AutoCloseable {
     private long windowBase;
     private long backPressureCount;
     private int emptyPolls;
-    private long blockedTimeNs; // The time that sends have blocked since catchUp.
     private long lastRequestNs;
     private long sequenceAtLastRequest;
     private long lastRequestId;
@@ -89,6 +103,10 @@ public final class CreditBasedStream implements AutoCloseable {
      * @throws TransportException if the connection times out.
      */
     public CreditBasedStream(final ClientContext context) {
+        this(context, null);
+    }
+
+    private CreditBasedStream(final ClientContext context, final @Nullable ThreadFactory receiverThreads) {
         this.messageBytes = context.settings().messageBytes();
         this.source = context.settings().workload().newSource(messageBytes);
         this.runId = context.runId();
@@ -98,9 +116,60 @@ public final class CreditBasedStream implements AutoCloseable {
         this.messagesPerCredit = Math.max(1, window / 16);
         this.isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
         this.timeoutNs = context.settings().timeoutNs();
-        this.controlChannel = ControlChannel.connect(context, new CreditHandler(), DeliveryThread.LOOP);
+        this.controlChannel = ControlChannel.connect(
+                context, credits, receiverThreads == null ? DeliveryThread.LOOP : DeliveryThread.RECEIVER);
         this.connection = controlChannel.connection();
         this.isBlocking = controlChannel.isBlocking;
+        this.receiver = receiverThreads == null
+                ? null
+                : new ReceiverThread(receiverThreads, connection::poll, context.settings());
+    }
+
+    /**
+     * Connects, verifies the full payload of some messages, and starts a phase that only the transport's back pressure limits. A
+     * transport without flow control gets a window of twice the capacity of the path. Draining such a phase can take minutes, so
+     * use {@link #position()} in place of {@link #endPhase()}.
+     *
+     * @param capacityBytes what the path and its queues hold; 0 if that is unknown.
+     * @param threads creates the thread that reads the credits, if a send can block.
+     * @return the stream, which the caller must close.
+     * @throws TransportException on a timeout or a corrupt message.
+     */
+    public static CreditBasedStream overNetwork(
+            final ClientContext context,
+            final int verifiedMessages,
+            final long capacityBytes,
+            final ThreadFactory threads) {
+        final Guarantees guarantees = context.settings().guarantees();
+        final boolean blocksInSend = guarantees.ioModel().isThreadPerConnection() && !context.usesInternalThreads();
+        final CreditBasedStream stream = new CreditBasedStream(context, blocksInSend ? threads : null);
+        try {
+            stream.verify(verifiedMessages);
+            stream.fitToPath(guarantees.has(Guarantee.FLOW_CONTROLLED), capacityBytes);
+            stream.begin(MessageCheck.SEQUENCE);
+            return stream;
+        } catch (final RuntimeException e) {
+            stream.close();
+            throw e;
+        }
+    }
+
+    private void fitToPath(final boolean isFlowControlled, final long capacityBytes) {
+        maxBurst = Math.max(1, NETWORK_BURST_BYTES / messageBytes);
+        messagesPerCredit = Math.max(1, NETWORK_CREDIT_BYTES / messageBytes);
+        controlChannel.setCreditPeriod(isFlowControlled ? NETWORK_CREDIT_PERIOD_NS : CREDIT_PERIOD_NS);
+        if (isFlowControlled) {
+            window = Integer.MAX_VALUE;
+        } else {
+            final double pathBytes = capacityBytes > 0 ? capacityBytes : UNKNOWN_PATH_BYTES_PER_NS * roundTripNs();
+            window = (int) Math.max(maxWindow, 2 * pathBytes / messageBytes);
+        }
+    }
+
+    private long roundTripNs() {
+        final long startNs = System.nanoTime();
+        controlChannel.requestProgress();
+        return System.nanoTime() - startNs;
     }
 
     /** Returns false for a transport that is reliable but unordered: the server would take an overtaken message for a lost one. */
@@ -195,11 +264,13 @@ public final class CreditBasedStream implements AutoCloseable {
             if (!isAccepted) {
                 backPressureCount++;
                 controlChannel.onNotAccepted(status, ackCount);
+                if (isBlocking && nextSequence - ackCount >= messagesPerCredit) {
+                    poll(POLL_LIMIT); // a credit is due, so this returns
+                }
             } else if (nextSequence - windowBase(ackCount) >= window) {
                 awaitCredit(ackCount);
             } else if (!isBlocking) {
-                PollLog.beforePoll();
-                PollLog.afterPoll(connection.poll(POLL_LIMIT));
+                poll(POLL_LIMIT);
             }
             controlChannel.onDutyCycle(ackCount);
             ackCount = acknowledged();
@@ -208,61 +279,7 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     /**
-     * Like {@code advance(1)}, for a slow link. A client that blocks in a send reads no credits, and {@link #advance} reads
-     * them only when the window is full, so its count can be a whole window old. This method reads the clock to prevent that.
-     *
-     * @return the number of messages acknowledged in this phase.
-     * @throws TransportException on a timeout, a closed connection or a corrupt message.
-     */
-    public long advanceOnSlowLink() {
-        if (!isBlocking) {
-            return advance(1);
-        }
-        targetAckCount++;
-        for (long ackCount = acknowledged(); ackCount < targetAckCount; ackCount = acknowledged()) {
-            if (blockedTimeNs >= BLOCKED_TIME_PER_CATCH_UP_NS) {
-                catchUp();
-            } else if (nextSequence - windowBase(ackCount) >= window) {
-                final long startNs = System.nanoTime();
-                flush(ackCount);
-                countBlockedTime(startNs);
-                awaitCredit(ackCount);
-            } else {
-                final long startNs = System.nanoTime();
-                final SendStatus status = send(nextSequence + 1);
-                countBlockedTime(startNs);
-                if (status != SendStatus.ACCEPTED) {
-                    backPressureCount++;
-                    controlChannel.onNotAccepted(status, ackCount);
-                }
-            }
-            controlChannel.onDutyCycle(ackCount);
-        }
-        return acknowledged();
-    }
-
-    private void countBlockedTime(final long sendStartNs) {
-        final long elapsedNs = System.nanoTime() - sendStartNs;
-        if (elapsedNs >= CREDIT_PERIOD_NS) { // a faster send did not wait for buffer space
-            blockedTimeNs += elapsedNs;
-        }
-    }
-
-    /**
-     * Reads the credits that have arrived. A blocking poll does not tell when none is left, so this reads for one credit
-     * period, while the transport's send buffer feeds the link.
-     */
-    private void catchUp() {
-        flush(acknowledged());
-        blockedTimeNs = 0;
-        final long deadlineNs = System.nanoTime() + CREDIT_PERIOD_NS;
-        while (nextSequence - windowBase(acknowledged()) >= messagesPerCredit && System.nanoTime() - deadlineNs < 0) {
-            awaitCredit(acknowledged());
-        }
-    }
-
-    /**
-     * Restarts a drained stream, and calls {@link #advance} at least once and until the given {@link System#nanoTime()}
+     * Restarts a paused stream, and calls {@link #advance} at least once and until the given {@link System#nanoTime()}
      * deadline. The slice then starts in the same state in which it ends: just after a credit, with messages in flight
      * and with acknowledged messages that are not yet counted.
      */
@@ -271,8 +288,29 @@ public final class CreditBasedStream implements AutoCloseable {
         activeSinceNs = System.nanoTime();
         isDrained = false;
         do {
-            advance(LEAD_IN_BATCH);
+            advance(Math.min(MAX_LEAD_IN_BATCH, messagesPerCredit));
         } while (System.nanoTime() - deadlineNs < 0);
+    }
+
+    /**
+     * Returns the latest credit, without waiting for one.
+     *
+     * @throws TransportException if the server has received a corrupt message, or a reliable transport has skipped one.
+     */
+    public StreamPosition position() {
+        final StreamPosition position = credits.latest();
+        checkDelivery(position.nextSequence(), position.received(), controlChannel.corruptCount);
+        return position;
+    }
+
+    private void checkDelivery(final long sentCount, final long receivedCount, final long corruptCount) {
+        if (corruptCount > 0) {
+            throw corruptionError(corruptCount);
+        }
+        if (isReliable && receivedCount != sentCount) {
+            throw controlChannel.deliveryFailure("the transport guarantees delivery, but " + (sentCount - receivedCount)
+                    + " of " + sentCount + " messages did not arrive once and in order");
+        }
     }
 
     /** Blocks until no message is in flight. The phase continues. */
@@ -313,14 +351,7 @@ public final class CreditBasedStream implements AutoCloseable {
     public PhaseCounts endPhase() {
         awaitAllAcknowledged();
         final ServerProgress serverProgress = controlChannel.requestProgress();
-        if (serverProgress.corrupt() > 0) {
-            throw corruptionError(serverProgress.corrupt());
-        }
-        if (isReliable && serverProgress.received() != nextSequence) {
-            throw controlChannel.deliveryFailure(
-                    "the transport guarantees delivery, but " + (nextSequence - serverProgress.received()) + " of "
-                            + nextSequence + " messages did not arrive once and in order");
-        }
+        checkDelivery(nextSequence, serverProgress.received(), serverProgress.corrupt());
         // The time between slices must not count, or the credit rate would depend on how long the other forks took.
         final long elapsedNs = Math.max(1, activeTimeNs + (isDrained ? 0 : System.nanoTime() - activeSinceNs));
         final double messagesPerPeriod = (double) serverProgress.received() * CREDIT_PERIOD_NS / elapsedNs;
@@ -332,7 +363,13 @@ public final class CreditBasedStream implements AutoCloseable {
     /** Closes the connection; the node stays open. */
     @Override
     public void close() {
+        if (receiver != null) {
+            receiver.stop();
+        }
         connection.close();
+        if (receiver != null) {
+            receiver.join(JOIN_TIMEOUT_MS);
+        }
     }
 
     /** The hot loop; it neither reads the clock nor writes shared state. */
@@ -415,8 +452,7 @@ public final class CreditBasedStream implements AutoCloseable {
 
     private void awaitCredit(final long ackCount) {
         flush(ackCount);
-        PollLog.beforePoll();
-        if (PollLog.afterPoll(connection.poll(isBlocking ? 1 : POLL_LIMIT)) == 0) {
+        if (poll(isBlocking ? 1 : POLL_LIMIT) == 0) {
             controlChannel.idle(ackCount);
             if (isBlocking || ++emptyPolls >= EMPTY_POLLS_PER_CLOCK_READ) {
                 emptyPolls = 0;
@@ -426,6 +462,15 @@ public final class CreditBasedStream implements AutoCloseable {
                 throw corruptionError(controlChannel.corruptCount);
             }
         }
+    }
+
+    private int poll(final int limit) {
+        if (receiver != null) {
+            receiver.requireAlive();
+            return 0;
+        }
+        PollLog.beforePoll();
+        return PollLog.afterPoll(connection.poll(limit));
     }
 
     private void retryCreditRequest() {
@@ -484,13 +529,20 @@ public final class CreditBasedStream implements AutoCloseable {
 
     /** The handler of credits. */
     private final class CreditHandler implements ConnectionHandler {
+        private long serverTimeNs; // guarded by this
+
+        synchronized StreamPosition latest() {
+            return new StreamPosition(acknowledged, serverNextSequence, backPressureCount, serverTimeNs);
+        }
+
         @Override
-        public Delivery onMessage(
+        public synchronized Delivery onMessage(
                 final Connection sourceConnection, final DirectBuffer buffer, final int offset, final int length) {
             if (ControlFrame.isControl(buffer, offset, length) && controlChannel.onControl(buffer, offset)) {
                 serverNextSequence = Math.max(serverNextSequence, controlChannel.nextSequence);
                 final long received = controlChannel.receivedCount;
-                if (received > acknowledged) {
+                if (received >= acknowledged) {
+                    serverTimeNs = ControlFrame.timeNs(buffer, offset);
                     ACKNOWLEDGED.setRelease(CreditBasedStream.this, received);
                 }
             }

@@ -9,6 +9,7 @@ import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.poll.PollLog;
+import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
@@ -288,7 +289,7 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /**
-     * Ends the phase: sends the overdue messages, waits for responses until the deadline, and closes the trackers.
+     * Ends the phase: sends the overdue messages, waits for the responses, and closes the trackers.
      * Between {@link #begin} and the return of this method, the loop itself allocates only a few hundred bytes.
      *
      * @throws TransportException if the server does not respond.
@@ -297,7 +298,9 @@ public final class OpenLoop implements AutoCloseable {
         final long endNs = System.nanoTime();
         elapsedNs = Math.max(1, endNs - startNs);
         unsentCount += sender.finish(endNs, endNs + loopSettings.deadlineNs());
-        awaitResponses(endNs + loopSettings.deadlineNs());
+        if (!awaitResponses(endNs + loopSettings.deadlineNs())) {
+            awaitBacklog();
+        }
         trackers.forEach(ResponseTracker::close);
         serverCorruptCount = 0;
         for (final OpenLoopConnection connection : connections) {
@@ -310,10 +313,27 @@ public final class OpenLoop implements AutoCloseable {
         reportDeliveryFaults();
     }
 
+    /** A control response follows the messages that are still queued, so these count as late and not as lost. */
+    private void awaitBacklog() {
+        final long responsesAtDeadline = responseCount();
+        try {
+            connections.forEach(connection -> connection.controlChannel().requestProgress());
+        } catch (final TransportException e) {
+            final long waitingCount = sender.accepted() - responseCount();
+            if (responseCount() == responsesAtDeadline
+                    || firstControlChannel().connection().state() == ConnectionState.CLOSED) {
+                throw e;
+            }
+            final String description = "saturated: " + waitingCount + " messages were still waiting after "
+                    + TimeUnit.NANOSECONDS.toSeconds(settings.timeoutNs()) + " s";
+            context.peerMonitor().onSaturated(description);
+            throw firstControlChannel().failure(description);
+        }
+    }
+
     /** Reports faults at once, because the counters of a warm-up phase or of a repeated fork are discarded. */
     private void reportDeliveryFaults() {
-        // The echo of the control frame follows all responses, and those that missed the deadline have been counted as
-        // stale.
+        // The echo of the control frame follows all responses.
         if (settings.guarantees().all().containsAll(ECHOES_IN_ORDER)
                 && corruptCount() == 0
                 && responseCount() + staleCount() - staleCountAtBegin < sender.accepted()) {

@@ -9,7 +9,7 @@ package io.fizeau.bench.fork.load;
  * @param unsent the messages not accepted by the phase's deadline.
  * @param onTime the responses within the deadline, measured from the intended send time.
  * @param late the responses after the deadline but before the phase was closed.
- * @param lost the messages without a response when the phase was closed; a later response counts as {@code stale}
+ * @param lost the messages without a response once the backlog had drained; a later response counts as {@code stale}
  *     in its phase.
  * @param duplicated the duplicate responses.
  * @param reordered the responses that followed a later message's response on the same connection (RFC 4737).

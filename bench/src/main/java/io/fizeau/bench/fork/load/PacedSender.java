@@ -37,6 +37,8 @@ public final class PacedSender {
     final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes();
     final LatencyRecorder sendLag = LatencyRecorder.withoutEpisodes();
 
+    long lastIntendedNs; // of the last message that was sent
+    long burstDelayNs; // the queue at the end of the phase that the bursts of a trace explain
     private long startNs;
     private boolean hasStarted;
     private long nextSequence;
@@ -88,6 +90,7 @@ public final class PacedSender {
         nextSequence = 0;
         backPressureCount = 0;
         backlog = 0;
+        burstDelayNs = 0;
         scheduleLag.reset();
         sendLag.reset();
         sendTimestamps.clear();
@@ -202,7 +205,9 @@ public final class PacedSender {
 
     /** Removes from the {@link #backlog()} what the bursts of a trace explain. */
     void discountBursts(final ReplayTrace trace, final long scheduledCount, final double ratePerSecond) {
-        backlog = Math.max(0, backlog - trace.backlogAtMeanRate(scheduledCount, endOffsetNs, ratePerSecond));
+        final long burstBacklog = trace.backlogAtMeanRate(scheduledCount, endOffsetNs, ratePerSecond);
+        backlog = Math.max(0, backlog - burstBacklog);
+        burstDelayNs = (long) (burstBacklog * NS_PER_SECOND / ratePerSecond);
     }
 
     /** Returns the intended send time of the next message. Starts the schedule if necessary. */
@@ -263,6 +268,7 @@ public final class PacedSender {
         sendLag.record(acceptedNs - intendedNs - generatorLagNs);
         sendStartNs = nowNs;
         sendEndNs = acceptedNs;
+        lastIntendedNs = intendedNs;
         nextSequence = sequence + 1;
         sink.prepareNext();
         return sequence;

@@ -17,6 +17,7 @@ import java.util.function.ToLongFunction;
  * @param sendLag the time that messages waited for the transport to accept them.
  * @param flightTime the latency from acceptance to the response.
  * @param elapsedNs the duration of the phase, from its first message to its last.
+ * @param standingQueueFraction the {@link StandingQueue} of the responses, from 0 to 1.
  */
 public record PhaseReport(
         OpenLoopCounts counts,
@@ -25,7 +26,8 @@ public record PhaseReport(
         LatencyDistribution scheduleLag,
         LatencyDistribution sendLag,
         LatencyDistribution flightTime,
-        long elapsedNs) {
+        long elapsedNs,
+        double standingQueueFraction) {
     /**
      * Creates the report of a finished phase, draining the recorders of the sender and the trackers. No thread may be
      * recording.
@@ -69,7 +71,12 @@ public record PhaseReport(
                 sender.scheduleLag.drain(),
                 sender.sendLag.drain(),
                 drainAndMerge(trackers, tracker -> tracker.flightTimes),
-                elapsedNs);
+                elapsedNs,
+                trackers.stream()
+                        .mapToDouble(tracker -> tracker.standingQueue.fraction(
+                                sender.accepted() / trackers.size(), sender.lastIntendedNs, sender.burstDelayNs))
+                        .max()
+                        .orElseThrow());
     }
 
     private static long sum(final Collection<ResponseTracker> trackers, final ToLongFunction<ResponseTracker> count) {

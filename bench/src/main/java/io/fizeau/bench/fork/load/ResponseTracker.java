@@ -27,6 +27,7 @@ public final class ResponseTracker {
     final LatencyRecorder serviceTimes = LatencyRecorder.withoutEpisodes();
     final LatencyRecorder flightTimes = LatencyRecorder.withoutEpisodes();
 
+    final StandingQueue standingQueue = new StandingQueue();
     private final SendTimestampRing sendTimestamps;
     private final long stride;
     private final long[] nextExpectedSequences; // per connection; written by the delivering thread during a phase
@@ -78,6 +79,7 @@ public final class ResponseTracker {
         responseTimes.reset();
         serviceTimes.reset();
         flightTimes.reset();
+        standingQueue.reset();
         lateCount = 0;
         duplicateCount = 0;
         reorderedCount = 0;
@@ -181,6 +183,7 @@ public final class ResponseTracker {
         } else {
             responseTimes.recordConcurrent(intendedNs, nowNs);
         }
+        standingQueue.record(intendedNs, nowNs);
         if (responseNs > deadlineNs) {
             lateCount++;
         }

@@ -127,7 +127,7 @@ class PresetsTest {
                         + ",roundtrip",
                 "tun");
 
-        assertThat(plan.jmhByBenchmark().values())
+        assertThat(plan.jmhByRow().values())
                 .extracting(JmhArguments::warmup)
                 .containsOnly(JmhArguments.parse(List.of()).warmup());
     }

@@ -51,7 +51,7 @@ class WorkloadIT {
         assertThat(behindLargeNs).as(output).isGreaterThan(SERIALISATION_NS);
         assertThat(behindLargeNs - aloneNs).as(output).isBetween(0.9 * SERIALISATION_NS, 1.25 * SERIALISATION_NS);
         assertThat(value(row, Metrics.REPLAY_FRACTION)).as(output).isBetween(1.0, 1.1);
-        assertThat(output).contains("<= 64 B", "16-64 KiB").doesNotContain("rate not reached");
+        assertThat(output).contains("<= 64 B", "16-64 KiB").doesNotContain("saturated");
     }
 
     /** A response of 60,000 B crosses the link faster than its serialisation time only if the server compressed it. */

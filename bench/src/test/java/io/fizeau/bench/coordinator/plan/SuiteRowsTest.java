@@ -8,13 +8,21 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.Topology;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rows that depend on the traits of a suite, with the installed benchmarks and transports. */
 class SuiteRowsTest {
     @Test
-    void shouldApplyTcpSettingsOnlyToTcpOverAnImpairedLink() {
+    void shouldApplyTcpSettingsOnlyToTcpOverALink() {
         SuitePlan plan = plan(
                 "LossRecoveryBenchmark.closed",
                 settings("tcp-nio,aeron-udp", "", "", "none,loss=2%", "-p", "congestion=reno,bbr", "-p", "rtoMin=5ms"));
@@ -22,11 +30,51 @@ class SuiteRowsTest {
         assertThat(plan.rows())
                 .map(PlannedRow::toString)
                 .containsExactly(
-                        "tcp-nio closed 256 B",
+                        "tcp-nio closed 256 B 5ms reno",
+                        "tcp-nio closed 256 B 5ms bbr",
                         "tcp-nio closed 256 B 5ms reno loss=2%",
                         "tcp-nio closed 256 B 5ms bbr loss=2%",
                         "aeron-udp closed 256 B",
                         "aeron-udp closed 256 B loss=2%");
+    }
+
+    static Stream<String> suitesOverALink() {
+        return Suites.labels(suite -> suite.linkUse() != LinkUse.REPLACED).stream()
+                .filter(label -> BenchmarkCatalog.installed().find(label).stream()
+                        .allMatch(benchmark ->
+                                BenchmarkCatalog.installed().params(benchmark).containsKey("server")
+                                        || Suites.forPlanning(benchmark).topology() == Topology.CLUSTER));
+    }
+
+    @ParameterizedTest
+    @MethodSource("suitesOverALink")
+    void shouldSetTheSameCongestionControlInEverySuite(String suite) {
+        String link = "delay=10ms:rate=20mbit";
+        assertThat(plan(suite, settings("tcp-nio+crc32c", "", "", link)).rows())
+                .map(row -> row.params().get("congestion"))
+                .containsOnly("cubic");
+        assertThat(plan(suite, settings("tcp-nio+crc32c", "", "", link, "-p", "congestion=bbr"))
+                        .rows())
+                .map(row -> row.params().get("congestion"))
+                .containsOnly("bbr");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"goodput", "competing", "throughput", "openloop"})
+    void shouldMeasureLongerOnALongLinkUnlessTheUserSetsTheTime(String suite) {
+        String links = "delay=1ms:rate=50mbit,delay=100ms:rate=50mbit:queue=1m";
+        assertThat(measurementSeconds(plan(suite, settings("tcp-nio", "32", "", links))))
+                .hasSize(2)
+                .isSorted();
+        assertThat(measurementSeconds(plan(suite, settings("tcp-nio", "32", "", links, "-r", "2s"))))
+                .containsExactly(2L);
+    }
+
+    private static List<Long> measurementSeconds(SuitePlan plan) {
+        return plan.rows().stream()
+                .map(row -> plan.jmh(row).measurementTime().convertTo(TimeUnit.SECONDS))
+                .distinct()
+                .toList();
     }
 
     @Test

@@ -46,6 +46,22 @@ class RateSearchTest {
     }
 
     @Test
+    void shouldDescendFromAnInitialRateBeyondTheCapacity() {
+        RateSearch search = search();
+        RateBracket bracket = run(
+                search,
+                rate -> {
+                    if (rate > 20) {
+                        search.onSaturated(rate);
+                    }
+                    return outcomeAt(20, rate);
+                },
+                new ArrayList<>());
+        assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
+        assertThat(bracket.sustainedPerSecond()).isBetween(19.0, 20.0);
+    }
+
+    @Test
     void shouldStopAtMaxRate() {
         List<Double> measured = new ArrayList<>();
         RateBracket bracket =

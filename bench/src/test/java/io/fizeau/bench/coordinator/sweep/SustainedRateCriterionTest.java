@@ -16,9 +16,20 @@ class SustainedRateCriterionTest {
     @Test
     void shouldFailARateThatOnlyBuffersSustained() {
         StepEvaluation evaluation = NO_SLO.evaluate(
-                new StepMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.05), TEN_K, 1);
+                new StepMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.05, 0),
+                TEN_K,
+                1);
+        assertThat(evaluation).isEqualTo(StepEvaluation.saturated("the backlog grew"));
+    }
 
-        assertThat(evaluation.outcome()).isEqualTo(StepOutcome.FAIL);
+    @Test
+    void shouldFailARateAtWhichAFullQueueDropsMessages() {
+        StepMetrics metrics =
+                new StepMetrics(10_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 3_000, 0, 0, 0, 0, 0.3);
+        assertThat(new SustainedRateCriterion(List.of(), false, false)
+                        .evaluate(metrics, TEN_K, 1)
+                        .isSaturated())
+                .isTrue();
     }
 
     @Test
@@ -33,20 +44,20 @@ class SustainedRateCriterionTest {
                 NO_SLO.evaluate(metrics(10_000, 9_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1);
 
         assertThat(evaluation.outcome()).isEqualTo(StepOutcome.FAIL);
-        assertThat(evaluation.reason()).isEqualTo("accepted 90 % of the scheduled messages");
+        assertThat(evaluation.reason()).isEqualTo("saturated: accepted 90 % of the scheduled messages");
     }
 
     @Test
     void shouldFailWhenBacklogDrainsAfterMeasurement() {
         StepEvaluation evaluation = NO_SLO.evaluate(
-                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0), TEN_K, 1);
+                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0, 0), TEN_K, 1);
 
-        assertThat(evaluation.reason()).isEqualTo("sent 61 % of the rate");
+        assertThat(evaluation.reason()).isEqualTo("saturated: sent 61 % of the rate");
     }
 
     @Test
     void shouldToleratePoissonVariance() {
-        StepMetrics metrics = new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0);
+        StepMetrics metrics = new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0, 0);
 
         assertThat(NO_SLO.evaluate(metrics, Arrivals.parse("poisson", 10_000, 0), 1)
                         .outcome())
@@ -58,7 +69,7 @@ class SustainedRateCriterionTest {
     void shouldFailOnLossOnlyIfTransportIsReliable() {
         StepMetrics metrics = metrics(10_000, 10_000, 1, steady(20_000), scheduleLag(500));
 
-        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).reason()).isEqualTo("1 message lost by a reliable transport");
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).reason()).isEqualTo("1 message without a response");
         assertThat(new SustainedRateCriterion(List.of(), false, true)
                         .evaluate(metrics, TEN_K, 1)
                         .outcome())
@@ -135,7 +146,7 @@ class SustainedRateCriterionTest {
             double lost,
             LatencyDistribution response,
             LatencyDistribution scheduleLag) {
-        return new StepMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0, 0);
+        return new StepMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0, 0, 0);
     }
 
     /** Returns a constant distribution without episodes, as the sending thread records it. */

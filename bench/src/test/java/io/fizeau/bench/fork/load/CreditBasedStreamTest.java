@@ -8,6 +8,7 @@ import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -85,6 +86,30 @@ class CreditBasedStreamTest {
             assertThat(stream.window()).isEqualTo(maxWindow);
             stream.limitWindow(0);
             assertThat(stream.window()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void shouldTimeANetworkStreamWithoutAWindowByTheServersClock() {
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
+                CreditBasedStream stream =
+                        CreditBasedStream.overNetwork(rig.clientContext(ThreadingMode.CALLER), 2, 0, Thread::new)) {
+            final StreamPosition start = stream.position();
+            final long acknowledged = stream.advance(STEP);
+            final StreamPosition end = stream.position();
+            assertThat(stream.window()).isEqualTo(Integer.MAX_VALUE);
+            assertThat(end.since(start).received()).isEqualTo(acknowledged);
+            assertThat(end.serverTimeNs()).isGreaterThan(start.serverTimeNs());
+        }
+    }
+
+    @Test
+    void shouldNoticeALostMessageWithoutDraining() {
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.DROP);
+                CreditBasedStream stream = rig.stream(UnaryOperator.identity())) {
+            stream.begin(MessageCheck.SEQUENCE);
+            stream.advance(STEP * STEPS);
+            assertThatThrownBy(stream::position).hasMessageContaining("the transport guarantees delivery");
         }
     }
 

@@ -14,14 +14,14 @@ import org.agrona.DirectBuffer;
  */
 final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, CumulativeReceiver> {
     private final int payloadBytes;
-    private final int receiveCapacitySegments;
+    private final int windowDatagrams;
     private final ArqCounters counters;
 
     private CumulativeProtocol(
             final ProtocolEnvironment environment, final CumulativeSender sender, final CumulativeReceiver receiver) {
         super(sender, receiver);
         this.payloadBytes = payloadBytes(environment);
-        this.receiveCapacitySegments = environment.settings().receiveCapacitySegments();
+        this.windowDatagrams = environment.settings().windowDatagrams();
         this.counters = environment.counters();
     }
 
@@ -47,7 +47,7 @@ final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, Cumulat
         final long ackNumber =
                 SequenceNumbers.read(buffer, bodyOffset + AckHeader.ACK_NUMBER_OFFSET, sender.firstUnacked());
         final long credit = SequenceNumbers.read(buffer, bodyOffset + AckHeader.CREDIT_OFFSET, ackNumber);
-        if (credit < ackNumber || credit > ackNumber + receiveCapacitySegments) {
+        if (credit < ackNumber || credit > ackNumber + windowDatagrams) {
             return false;
         }
         final boolean isData = DatagramHeaderCodec.type(buffer, offset) == CumulativeCodec.DATA;

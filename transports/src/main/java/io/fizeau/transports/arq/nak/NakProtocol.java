@@ -18,7 +18,7 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
     static final byte FIRST_FEC_TYPE = NakCodec.HEARTBEAT + 1;
 
     private final int payloadBytes;
-    private final int receiveCapacitySegments;
+    private final int windowDatagrams;
     private final ArqCounters counters;
     private final FecReceiveHook fecHook;
 
@@ -35,7 +35,7 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
             final FecReceiveHook fecHook) {
         super(sender, receiver);
         this.payloadBytes = payloadBytes;
-        this.receiveCapacitySegments = environment.settings().receiveCapacitySegments();
+        this.windowDatagrams = environment.settings().windowDatagrams();
         this.counters = environment.counters();
         this.fecHook = fecHook;
     }
@@ -83,7 +83,7 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
         final long ackNumber =
                 SequenceNumbers.read(buffer, offset + AckHeader.ACK_NUMBER_OFFSET, sender.firstUnacked());
         final long credit = SequenceNumbers.read(buffer, offset + AckHeader.CREDIT_OFFSET, ackNumber);
-        if (credit < ackNumber || credit > ackNumber + receiveCapacitySegments) {
+        if (credit < ackNumber || credit > ackNumber + windowDatagrams) {
             return false;
         }
         final int rangesOffset = offset + AckHeader.BYTES;

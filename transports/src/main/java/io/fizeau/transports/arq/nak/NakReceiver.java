@@ -17,6 +17,8 @@ import org.agrona.DirectBuffer;
 /** NAK receiver. Buffers out-of-order segments, NAKs gaps and sends a periodic status. */
 final class NakReceiver extends SegmentReceiver {
     private static final int STATUSES_PER_WINDOW = 4;
+    /** The sender cannot use the part of its window that awaits a status, so a large window gets more of them. */
+    private static final int MAX_STATUS_INTERVAL_SEGMENTS = 32;
 
     private final SpuriousRetransmissionDetector duplicates;
     private final GapTracker gapTracker;
@@ -32,7 +34,8 @@ final class NakReceiver extends SegmentReceiver {
         this.duplicates = new SpuriousRetransmissionDetector(settings.windowDatagrams());
         this.gapTracker = new GapTracker(
                 queue, settings.windowDatagrams(), maxRanges(environment), settings.initialRttNs(), options);
-        this.statusIntervalSegments = Math.max(1, settings.windowDatagrams() / STATUSES_PER_WINDOW);
+        this.statusIntervalSegments =
+                Math.max(1, Math.min(MAX_STATUS_INTERVAL_SEGMENTS, settings.windowDatagrams() / STATUSES_PER_WINDOW));
         this.lastAckNumber = queue.nextExpected();
     }
 

@@ -66,7 +66,7 @@ final class SelectiveSender extends SegmentSender {
         this.packets = new SentPackets(2 * queue.capacity() + 64, settings.initialSendSequence());
         this.latestPacket = new long[queue.capacity()];
         this.segmentStates = new byte[queue.capacity()];
-        final long windowBytes = (long) settings.receiveCapacitySegments() * settings.maxDatagramBytes();
+        final long windowBytes = (long) settings.windowDatagrams() * settings.maxDatagramBytes();
         final long fixedWindowBytes = options.inFlightDatagrams() == 0
                 ? windowBytes
                 : (long) options.inFlightDatagrams() * settings.maxDatagramBytes();

@@ -60,4 +60,9 @@ public final class SelectiveTransport extends DatagramTransport {
                 settings.get(GRANULARITY).toNanos(),
                 settings.get(CWND_DATAGRAMS)));
     }
+
+    @Override
+    protected boolean hasCongestionControl(final Settings settings) {
+        return settings.get(CONGESTION) != CongestionAlgorithm.FIXED;
+    }
 }

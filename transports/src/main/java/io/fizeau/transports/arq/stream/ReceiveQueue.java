@@ -20,6 +20,7 @@ public final class ReceiveQueue {
     private final ProtocolContext output;
     private final int maxPayloadBytes;
     private final int maxMessageBytes;
+    private final int window;
     private final int mask;
     private final UnsafeBuffer slots;
     private final int[] lengths; // -1 for an empty slot
@@ -46,6 +47,7 @@ public final class ReceiveQueue {
         this.output = environment.protocolContext();
         this.maxPayloadBytes = maxPayloadBytes;
         this.maxMessageBytes = environment.settings().maxMessageBytes();
+        this.window = environment.settings().windowDatagrams();
         this.mask = capacity - 1;
         this.slots = new UnsafeBuffer(new byte[Math.multiplyExact(capacity, maxPayloadBytes)]);
         this.lengths = new int[capacity];
@@ -127,7 +129,7 @@ public final class ReceiveQueue {
 
     /** Returns the first sequence number beyond the receive window. It never decreases. */
     public long credit() {
-        return nextToDeliver + lengths.length;
+        return nextToDeliver + window;
     }
 
     /** Delivers the messages of a segment, starting at {@code startPosition}, and returns the position reached. */

@@ -44,7 +44,7 @@ public abstract class SegmentReceiver {
         this.queue = new ReceiveQueue(environment, payloadBytes);
         this.controlBuffer = environment.settings().allocate(DatagramHeaderCodec.HEADER_BYTES + controlBytes);
         this.advertisedCredit = queue.credit();
-        this.halfWindowSegments = environment.settings().receiveCapacitySegments() / 2;
+        this.halfWindowSegments = environment.settings().windowDatagrams() / 2;
     }
 
     /** Sends an ACK unless the socket buffer is full. */

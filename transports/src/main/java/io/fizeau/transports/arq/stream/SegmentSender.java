@@ -40,7 +40,7 @@ public abstract class SegmentSender {
         this.counters = environment.counters();
         this.queue = new SendQueue(environment.settings(), headroomBytes, payloadBytes);
         this.nextUnsent = environment.settings().initialSendSequence();
-        this.credit = nextUnsent + environment.settings().receiveCapacitySegments();
+        this.credit = nextUnsent + environment.settings().windowDatagrams();
     }
 
     /** Sends all segments that may be sent now. */

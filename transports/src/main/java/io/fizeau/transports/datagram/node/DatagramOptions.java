@@ -1,6 +1,7 @@
 package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
@@ -25,6 +26,8 @@ import java.util.OptionalInt;
 record DatagramOptions(SessionSettings session, int receiveBufferBytes, int sendBufferBytes) {
     private static final int MAX_MTU_BYTES = 65_507;
     private static final int MIN_DERIVED_WINDOW = 16;
+    private static final int MIN_WINDOW = 2;
+    private static final int MAX_WINDOW = 16_384;
 
     /** The maximum message length, for protocols that fragment. */
     static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(64 << 10, 1, 1 << 20);
@@ -34,7 +37,11 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
 
     /** The window size, for protocols with more than one datagram in flight. */
     static final Option<Integer> WINDOW = Option.integer(
-            "windowDatagrams", 128, 2, 16_384, "send and receive window in datagrams; must match the peer");
+            "windowDatagrams",
+            128,
+            MIN_WINDOW,
+            MAX_WINDOW,
+            "send and receive window in datagrams; must match the peer; unless set explicitly, it is derived from pathBytes");
 
     /** The idle timeout that detects a dead peer. */
     static final Option<Duration> LIVENESS =
@@ -73,9 +80,25 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
         final int mtuBytes = Math.min(batchBytes.getAsInt(), MAX_MTU_BYTES);
         final int window = WINDOW.defaultValue() * MTU.defaultValue() / Math.max(mtuBytes, MTU.defaultValue());
         final Settings adjustedSettings = settings.withDefault(MTU, mtuBytes);
-        return isWindowed
+        return isWindowed && settings.get(CommonOptions.PATH_BYTES) == 0
                 ? adjustedSettings.withDefault(WINDOW, Math.max(MIN_DERIVED_WINDOW, window))
                 : adjustedSettings;
+    }
+
+    /**
+     * Derives the window from the path, unless it is set explicitly. A sender without congestion control must not overflow the
+     * link's queue, so its window can also shrink, but only if batching fills its datagrams.
+     */
+    static Settings adjustForPath(final Settings settings, final boolean hasCongestionControl) {
+        final long bytes = NetworkPath.of(settings)
+                .map(hasCongestionControl ? NetworkPath::receiveWindowBytes : NetworkPath::fixedWindowBytes)
+                .orElse(0L);
+        final int minWindow =
+                hasCongestionControl || CommonOptions.batchBytes(settings) == 0 ? WINDOW.defaultValue() : MIN_WINDOW;
+        return bytes == 0
+                ? settings
+                : settings.withDefault(WINDOW, (int)
+                        Math.max(minWindow, Math.min(MAX_WINDOW, bytes / settings.get(MTU))));
     }
 
     static DatagramOptions of(

@@ -51,6 +51,11 @@ public abstract class DatagramTransport extends BaseTransport {
         return isReliable();
     }
 
+    /** Returns whether the sender adapts its rate to the path. The default is false: it sends a whole window. */
+    protected boolean hasCongestionControl(final Settings settings) {
+        return false;
+    }
+
     @Override
     public final List<Option<?>> options() {
         return DatagramOptions.all(super.options(), isReliable(), isWindowed());
@@ -83,11 +88,18 @@ public abstract class DatagramTransport extends BaseTransport {
 
     @Override
     public final EffectiveSettings effectiveSettings(final Settings settings) {
-        if (!isReliable() || CommonOptions.batchBytes(settings) == 0) {
-            return new EffectiveSettings(settings, 0);
-        }
-        final Settings adjustedSettings = DatagramOptions.adjustForBatchSize(settings, isWindowed());
-        return new EffectiveSettings(adjustedSettings, adjustedSettings.get(DatagramOptions.MTU));
+        final boolean isBatching = isReliable() && CommonOptions.batchBytes(settings) > 0;
+        final Settings withMtu = isBatching ? DatagramOptions.adjustForBatchSize(settings, isWindowed()) : settings;
+        return new EffectiveSettings(
+                isWindowed() ? DatagramOptions.adjustForPath(withMtu, hasCongestionControl(settings)) : withMtu,
+                isBatching ? withMtu.get(DatagramOptions.MTU) : 0);
+    }
+
+    @Override
+    public final int windowBytes(final Settings settings) {
+        final Settings options = effectiveSettings(settings).options();
+        final int datagrams = isWindowed() ? options.get(DatagramOptions.WINDOW) : 1;
+        return isReliable() ? datagrams * options.get(DatagramOptions.MTU) : 0;
     }
 
     @Override

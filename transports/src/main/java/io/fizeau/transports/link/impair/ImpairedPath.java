@@ -39,6 +39,9 @@ public final class ImpairedPath {
     private int nextDropIndex;
     private long offeredCount;
     private long corruptedCount;
+    private long admittedBytes;
+    private long lastTailDropNs;
+    private boolean hasTailDrop;
     private long firstPacketNs;
     private long lastOfferNs;
     private long lastReleaseNs;
@@ -135,6 +138,17 @@ public final class ImpairedPath {
         blackouts.add(startNs, endNs);
     }
 
+    /** Returns the bytes of the packets that have passed the rate limit, including the framing. */
+    public long sentBytes(final long nowNs) {
+        return admittedBytes
+                - (rateLimiter.isStarted && rateLimiter.busyUntilNs - nowNs > 0 ? rateLimiter.queuedBytes(nowNs) : 0);
+    }
+
+    /** Returns the time since the queue last dropped a packet, or {@link Long#MAX_VALUE} if it never has. */
+    public long timeSinceTailDropNs(final long nowNs) {
+        return hasTailDrop ? nowNs - lastTailDropNs : Long.MAX_VALUE;
+    }
+
     /** Returns a newly allocated snapshot of the counters. */
     public PathCounts counts() {
         return queue.counts(offeredCount, dispositions, corruptedCount);
@@ -164,8 +178,11 @@ public final class ImpairedPath {
         }
         final long departureNs = rateLimiter.departureNs(lastOfferNs, length + limits.framingBytes());
         if (departureNs == RateLimiter.FULL) {
+            hasTailDrop = true;
+            lastTailDropNs = lastOfferNs;
             return PacketDisposition.TAIL_DROP;
         }
+        admittedBytes += length + limits.framingBytes();
         final long releaseNs = departureNs + delayNs(index);
         if (releaseNs - lastReleaseNs > 0) {
             lastReleaseNs = releaseNs;

@@ -3,10 +3,10 @@ package io.fizeau.transports.link.namespace;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.TcpRoute;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The routes of a link in both directions, used to set per-route TCP parameters. Not thread-safe. */
 final class TcpRoutes {
@@ -16,7 +16,8 @@ final class TcpRoutes {
     private static final Pattern QUICK_ACK = Pattern.compile("\"quickack\":1");
     private static final String AVAILABLE_CONGESTION_CONTROL_SYSCTL = "net.ipv4.tcp_available_congestion_control";
 
-    private final List<String> routes;
+    private final List<String> routes = new ArrayList<>();
+    private TcpRoute pinnedRoute = TcpRoute.SYSTEM; // written by pin
 
     /**
      * Creates the routes.
@@ -24,9 +25,16 @@ final class TcpRoutes {
      * @param routes the ip-route(8) arguments of each route, starting with the optional type and the destination.
      */
     TcpRoutes(final List<String> routes) {
-        this.routes = List.copyOf(routes);
         ProcNet.setSysctl("ipv4/tcp_no_metrics_save", "1");
-        replace(TcpRoute.SYSTEM);
+        routes.forEach(this::add);
+    }
+
+    /** Adds a route with the current TCP settings, unless it exists. */
+    void add(final String route) {
+        if (!routes.contains(route)) {
+            replace(route, pinnedRoute);
+            routes.add(route);
+        }
     }
 
     /**
@@ -36,7 +44,7 @@ final class TcpRoutes {
      */
     void pin(final TcpRoute requestedRoute) {
         try {
-            replace(requestedRoute);
+            routes.forEach(route -> replace(route, requestedRoute));
         } catch (final TransportException e) {
             throw new TransportException(
                     e.recoveryAction(),
@@ -54,11 +62,12 @@ final class TcpRoutes {
                                 + actualRoute.text());
             }
         }
+        pinnedRoute = requestedRoute;
     }
 
-    /** Describes the effective settings as read back from the kernel. */
+    /** Describes the settings that the kernel has confirmed. Does not block. */
     String text() {
-        return read().stream().map(TcpRoute::text).distinct().collect(Collectors.joining(" / "));
+        return pinnedRoute.text();
     }
 
     /** Reads the settings of each route from the kernel. */
@@ -86,10 +95,8 @@ final class TcpRoutes {
                 QUICK_ACK.matcher(metricsJson).find());
     }
 
-    private void replace(final TcpRoute requestedRoute) {
-        for (final String route : routes) {
-            SystemCommand.runChecked(("ip route replace " + route + ' ' + requestedRoute.ipRouteArguments()).strip());
-        }
+    private static void replace(final String route, final TcpRoute settings) {
+        SystemCommand.runChecked(("ip route replace " + route + ' ' + settings.ipRouteArguments()).strip());
     }
 
     private static String availableCongestionControls() {

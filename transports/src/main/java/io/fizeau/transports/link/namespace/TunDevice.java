@@ -32,6 +32,8 @@ final class TunDevice {
     private static final int EINTR = 4;
     private static final int EAGAIN = 11;
     private static final int PR_SET_TIMERSLACK = 29;
+    private static final int SCHED_OTHER = 0;
+    private static final int SCHED_FIFO = 1;
     private static final short POLLIN = 1;
     private static final long NS_PER_SECOND = 1_000_000_000L;
 
@@ -75,6 +77,14 @@ final class TunDevice {
     static void minimizeTimerSlack() {
         final int result = TunCalls.prctl(PR_SET_TIMERSLACK, 1, 0, 0, 0);
         assert result == 0;
+    }
+
+    /**
+     * Sets or clears real-time priority for the calling thread, under which no busy thread delays its wake-ups. Does nothing without
+     * the privilege; the link's report then shows any inaccurate delay.
+     */
+    static void setRealTimePriority(final boolean isRealTime) {
+        TunCalls.sched_setscheduler(0, isRealTime ? SCHED_FIFO : SCHED_OTHER, new int[] {isRealTime ? 1 : 0});
     }
 
     /** Reads a packet to an off-heap address and returns its length, or {@link #NO_PACKET}. */
@@ -144,6 +154,8 @@ final class TunDevice {
         static native int ppoll(long descriptors, long count, long timeout, long mask);
 
         static native int close(int fd);
+
+        static native int sched_setscheduler(int thread, int policy, int[] priority);
 
         static native int prctl(int option, long argument, long unused2, long unused3, long unused4);
     }

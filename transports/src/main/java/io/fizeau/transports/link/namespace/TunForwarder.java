@@ -22,12 +22,17 @@ final class TunForwarder implements PacketForwarder, PacketSink {
     private static final int BATCH_SIZE = 16;
     /** Spin time after the last packet and before the next release; roughly the cost of a sleep and wake-up. */
     private static final long SPIN_NS = 20_000;
+    /** On a link with a longer delay, the relay leaves the CPU to client and server: it releases the packets of this time together. */
+    private static final long MAX_COALESCING_NS = 100_000;
+
+    private static final int DELAY_PER_COALESCING = 16;
     /** The maximum blocking time, which bounds the latency of requests from other threads. */
     private static final long MAX_WAIT_NS = 5_000_000;
 
     private final TunDevice device;
     private final UnsafeBuffer packet = new UnsafeBuffer(ByteBuffer.allocateDirect(PACKET_BYTES));
     private final PacketLog log = new PacketLog();
+    private boolean isSleeping;
     private long readCount;
     private long foreignCount;
     private long writeFailureCount;
@@ -88,7 +93,17 @@ final class TunForwarder implements PacketForwarder, PacketSink {
         }
         final long releaseNs = paths.nextReleaseNs(nowNs);
         final long timeToReleaseNs = releaseNs == Long.MAX_VALUE ? MAX_WAIT_NS : releaseNs - nowNs;
-        if (timeToReleaseNs < SPIN_NS || nowNs - lastWorkNs < SPIN_NS) {
+        final long minDelayNs = Math.min(
+                paths.impairment().toServer().delayNs(),
+                paths.impairment().toClient().delayNs());
+        final long minSleepNs = Math.min(MAX_COALESCING_NS, minDelayNs / DELAY_PER_COALESCING);
+        if (isSleeping != (minSleepNs > SPIN_NS)) {
+            isSleeping = !isSleeping;
+            TunDevice.setRealTimePriority(isSleeping); // a spinning real-time thread would starve client and server
+        }
+        if (isSleeping) {
+            device.await(Math.min(MAX_WAIT_NS, Math.max(minSleepNs, timeToReleaseNs)));
+        } else if (timeToReleaseNs < SPIN_NS || nowNs - lastWorkNs < SPIN_NS) {
             Thread.onSpinWait();
         } else {
             device.await(Math.min(MAX_WAIT_NS, timeToReleaseNs - SPIN_NS / 2));

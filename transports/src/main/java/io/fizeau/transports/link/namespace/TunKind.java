@@ -121,6 +121,7 @@ public final class TunKind implements LinkKind {
         private final TunForwarder forwarder;
         private final RelayThread relay;
         private final TcpRoutes routes;
+        private final TcpBufferLimits bufferLimits = new TcpBufferLimits();
         /** Counters at the last apply. Guarded by this. */
         private TunCounters baseline = new TunCounters(0, 0, 0, 0, 0);
         /** The commands that have added further addresses and routes. Guarded by this. */
@@ -160,11 +161,17 @@ public final class TunKind implements LinkKind {
 
         @Override
         public synchronized void apply(final Impairment impairment) {
+            bufferLimits.fit(impairment);
             final LinkPaths paths = paths(impairment);
             baseline = relay.call(() -> {
                 relay.setPaths(paths);
                 return readCounters();
             });
+        }
+
+        @Override
+        public synchronized void release() {
+            bufferLimits.fit(Impairment.NONE);
         }
 
         @Override
@@ -195,7 +202,7 @@ public final class TunKind implements LinkKind {
                         unaccountedDrops + sum(interNodeCounts, PathCounts::lostByOverflow),
                         routes.text(),
                         error,
-                        Map.of(
+                        relay.withLoad(Map.of(
                                 "betweenNodes.seen",
                                 Long.toString(sum(interNodeCounts, PathCounts::seen)),
                                 "betweenNodes.lost",
@@ -203,7 +210,7 @@ public final class TunKind implements LinkKind {
                                 "otherPackets",
                                 Long.toString(currentCounters.foreign - startCounters.foreign),
                                 "receiverOverruns",
-                                Long.toString(currentCounters.overruns - startCounters.overruns)));
+                                Long.toString(currentCounters.overruns - startCounters.overruns))));
             });
         }
 
@@ -243,9 +250,8 @@ public final class TunKind implements LinkKind {
             for (final int senderId : ids) {
                 ids.stream()
                         .filter(receiverId -> receiverId != senderId)
-                        .forEach(receiverId -> configureOnce(
-                                "ip route add " + AddressReflector.nodeAddress(senderId, receiverId) + " dev " + DEVICE
-                                        + " src " + AddressReflector.nodeAddress(senderId, senderId)));
+                        .forEach(receiverId -> routes.add(AddressReflector.nodeAddress(senderId, receiverId) + " dev "
+                                + DEVICE + " src " + AddressReflector.nodeAddress(senderId, senderId)));
             }
             return relay.call(() -> {
                 relay.setPaths(relay.paths().withNodes(nodeCount, PROTECTED_BYTES, FRAMING_BYTES));

@@ -132,7 +132,7 @@ public final class ProxyKind implements LinkKind {
                     ProcNet.udpDrops(forwarder.ports()),
                     "none",
                     error,
-                    Map.of("unreachable", Long.toString(forwarder.unreachableCount()))));
+                    relay.withLoad(Map.of("unreachable", Long.toString(forwarder.unreachableCount())))));
         }
 
         @Override

@@ -7,7 +7,9 @@ import io.fizeau.transports.link.LinkPacket;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PlantedLoss;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -35,6 +37,8 @@ public final class RelayThread implements AutoCloseable {
     private final PacketForwarder forwarder;
     /** Written by the relay thread. */
     private LinkPaths paths;
+    /** The duration of the duty cycles that forwarded packets. Written by the relay thread. */
+    private long busyNs;
     /** Written by the relay thread. */
     private volatile String errorMessage = "";
 
@@ -86,12 +90,26 @@ public final class RelayThread implements AutoCloseable {
     /** Replaces the paths, and clears the packet log. Must be called from a task passed to {@link #call}. */
     public void setPaths(final LinkPaths newPaths) {
         paths = newPaths;
+        busyNs = 0;
         forwarder.log().clear();
     }
 
     /** Returns the paths. Must be called from a task passed to {@link #call}. */
     public LinkPaths paths() {
         return paths;
+    }
+
+    /**
+     * Adds the busy time of this thread, and the state of the rate limits, to the details of a report. Must be
+     * called from a task passed to {@link #call}.
+     */
+    public Map<String, String> withLoad(final Map<String, String> details) {
+        final Map<String, String> all = new HashMap<>(details);
+        all.put("relayBusyNs", Long.toString(busyNs));
+        all.put("toServer.bytes", Long.toString(paths.toServer().sentBytes(System.nanoTime())));
+        all.put("toClient.bytes", Long.toString(paths.toClient().sentBytes(System.nanoTime())));
+        all.put("toServer.sinceTailDropNs", Long.toString(paths.toServer().timeSinceTailDropNs(System.nanoTime())));
+        return all;
     }
 
     /** Drops all packets in both directions for the given duration, and returns the start and end times. */
@@ -143,8 +161,13 @@ public final class RelayThread implements AutoCloseable {
             for (FutureTask<?> task = requests.poll(); task != null; task = requests.poll()) {
                 task.run();
             }
+            final long startNs = System.nanoTime();
             // After an error, only serve requests: continuing to forward would hide that a packet was lost.
-            return errorMessage.isEmpty() ? forwarder.forward(paths) : 0;
+            final int workCount = errorMessage.isEmpty() ? forwarder.forward(paths) : 0;
+            if (workCount > 0) {
+                busyNs += System.nanoTime() - startNs;
+            }
+            return workCount;
         }
 
         @Override

@@ -3,4 +3,3 @@ perSuite:
   compression:
     impair: rate=10gbit # the benchmark lowers the rate until it finds the break-even
     rounds: 4
-    jmh: -p congestion=cubic

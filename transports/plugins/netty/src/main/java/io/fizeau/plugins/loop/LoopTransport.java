@@ -114,8 +114,8 @@ public abstract class LoopTransport implements Transport {
             throw TransportException.badRequest(
                     name() + " does not support the option idle: use wait=spin or wait=select");
         }
-        final Settings resolved = settings.withDefault(
-                        IO, IoType.EPOLL.availability().isAvailable() ? IoType.EPOLL : IoType.NIO)
+        final Settings resolved = resolve(settings)
+                .withDefault(IO, IoType.EPOLL.availability().isAvailable() ? IoType.EPOLL : IoType.NIO)
                 .withDefault(WAIT, isInternal(settings) ? LoopWaitStrategy.SELECT : LoopWaitStrategy.SPIN);
         final boolean isFallback = !settings.isExplicit(IO) && resolved.get(IO) != IoType.EPOLL;
         return new EffectiveSettings(resolved, CommonOptions.batchBytes(settings))
@@ -130,6 +130,11 @@ public abstract class LoopTransport implements Transport {
     @Override
     public final Thread newEventLoopThread(final Runnable task) {
         return CallerEventLoop.newThread(task);
+    }
+
+    /** Returns the settings with the derived values of a subclass's options. The default derives none. */
+    protected Settings resolve(final Settings settings) {
+        return settings;
     }
 
     /** Returns the resolved options for {@link #open}. */

@@ -32,14 +32,14 @@ final class QuicNode extends LoopNode {
     /** Fits an MTU of 1,500 bytes, also with IPv6. The library's default is QUIC's minimum of 1,200 bytes. */
     static final int MAX_DATAGRAM_BYTES = 1452;
 
-    /** The initial flow control window of a connection, which its streams share. The library enlarges it as needed. */
-    private static final int WINDOW_BYTES = 2 << 20;
+    private static final int SOCKET_BUFFER_BYTES = 2 << 20;
 
     private static final int MIN_STREAM_WINDOW_BYTES = 64 << 10;
 
     private static final int KEEP_ALIVES_PER_LIVENESS = 5;
 
     private final int streamCount;
+    private final int windowBytes;
     private final Duration liveness;
     private final KeyDirectory keys;
     private @Nullable QuicSslContext clientTls; // created by the first connect
@@ -47,11 +47,13 @@ final class QuicNode extends LoopNode {
     QuicNode(
             final LoopSettings settings,
             final int streamCount,
+            final int windowBytes,
             final Duration liveness,
             final KeyDirectory keys,
             final NodeContext context) {
         super(settings, context);
         this.streamCount = streamCount;
+        this.windowBytes = windowBytes;
         this.liveness = liveness;
         this.keys = keys;
     }
@@ -100,8 +102,8 @@ final class QuicNode extends LoopNode {
 
     private Channel newSocket() {
         final Channel socket = settings().io().newDatagramChannel();
-        socket.config().setOption(ChannelOption.SO_RCVBUF, WINDOW_BYTES);
-        socket.config().setOption(ChannelOption.SO_SNDBUF, WINDOW_BYTES);
+        socket.config().setOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES);
+        socket.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES);
         return socket;
     }
 
@@ -109,12 +111,12 @@ final class QuicNode extends LoopNode {
         // The first keep-alive after the peer's death restarts the idle timer (RFC 9000, section 10.1).
         final long idleTimeoutNs = liveness.toNanos() - keepAliveIntervalNs();
         // A paused receiver buffered up to the sum of the stream windows, whatever the connection's window was.
-        final int streamWindowBytes = Math.max(MIN_STREAM_WINDOW_BYTES, WINDOW_BYTES / streamCount);
+        final int streamWindowBytes = Math.max(MIN_STREAM_WINDOW_BYTES, windowBytes / streamCount);
         return builder.sslContext(tls)
                 .maxIdleTimeout(idleTimeoutNs, TimeUnit.NANOSECONDS)
                 .maxSendUdpPayloadSize(MAX_DATAGRAM_BYTES)
                 .maxRecvUdpPayloadSize(MAX_DATAGRAM_BYTES)
-                .initialMaxData(WINDOW_BYTES)
+                .initialMaxData(windowBytes)
                 .initialMaxStreamDataBidirectionalLocal(streamWindowBytes)
                 .initialMaxStreamDataBidirectionalRemote(streamWindowBytes)
                 .initialMaxStreamsBidirectional(streamCount)

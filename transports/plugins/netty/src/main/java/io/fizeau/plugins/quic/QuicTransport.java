@@ -1,5 +1,6 @@
 package io.fizeau.plugins.quic;
 
+import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
@@ -35,6 +36,14 @@ public final class QuicTransport extends LoopTransport {
     private static final Option<Duration> LIVENESS =
             StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofHours(1));
 
+    private static final int MAX_WINDOW_BYTES = 16 << 20; // the library's limit for a stream
+    private static final Option<Integer> WINDOW = Option.bytes(
+            "windowBytes",
+            2 << 20,
+            64 << 10,
+            MAX_WINDOW_BYTES,
+            "initial flow control window of a connection, which the library can enlarge; unless set explicitly, it grows with pathBytes");
+
     /** Creates the transport. Called by the service loader. */
     public QuicTransport() {}
 
@@ -52,7 +61,7 @@ public final class QuicTransport extends LoopTransport {
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(List.of(STREAMS));
         options.addAll(super.options());
-        options.addAll(List.of(LIVENESS, KeyDirectory.KEYS));
+        options.addAll(List.of(WINDOW, LIVENESS, KeyDirectory.KEYS));
         return List.copyOf(options);
     }
 
@@ -98,10 +107,27 @@ public final class QuicTransport extends LoopTransport {
     }
 
     @Override
+    protected Settings resolve(final Settings settings) {
+        return settings.withDefault(WINDOW, (int) Math.max(
+                WINDOW.defaultValue(),
+                Math.min(
+                        MAX_WINDOW_BYTES,
+                        NetworkPath.of(settings)
+                                .map(NetworkPath::receiveWindowBytes)
+                                .orElse(0L))));
+    }
+
+    @Override
+    public int windowBytes(final Settings settings) {
+        return resolve(settings).get(WINDOW);
+    }
+
+    @Override
     public Node open(final Settings settings, final NodeContext context) {
         return new QuicNode(
                 loopSettings(settings),
                 settings.get(STREAMS),
+                resolve(settings).get(WINDOW),
                 settings.get(LIVENESS),
                 KeyDirectory.openOrCreate(settings),
                 context);

@@ -29,12 +29,12 @@ public final class BalancingSelfTest extends SelfTest {
 
     @Override
     public List<SelfTestOutcome> run(final SelfTestRunner runner) {
-        final Experiment experiment =
-                SelfTestExperiments.overTcp("BalancingBenchmark.balanced", "policy=two-choices", "load=0.9");
+        final Experiment experiment = SelfTestExperiments.overTcp(
+                "BalancingBenchmark.balanced", "policy=two-choices", "load=0.9", "service=exponential:50ms");
         final var fork =
                 runner.run(name(), experiment, WARM_UP_TIME, MEASUREMENT_TIME).fork();
         return List.of(Expectation.withinPercent(fork.metric("balancing:expected") / NS_PER_MS, TOLERANCE_PERCENT, "ms")
-                .withSensitivity(StallSensitivity.MEAN_LATENCY)
+                .withSensitivity(StallSensitivity.PROPORTIONAL)
                 .evaluate(
                         name(),
                         "mean, by queueing model",

@@ -40,8 +40,8 @@ public final class EchoTrial extends Trial {
             contexts.add(context.withNode(fixture.openNode()));
         }
         this.echoLoad = fixture.register(new MultiConnectionEchoLoad(contexts, fixture.threads()));
-        this.verifiedPerConnection = Math.max(1, TOTAL_VERIFIED_MESSAGES / connections);
-        echoLoad.verify(VERIFIED_MESSAGES);
+        this.verifiedPerConnection = fixture.verifiedMessages(Math.max(1, TOTAL_VERIFIED_MESSAGES / connections));
+        echoLoad.verify(fixture.verifiedMessages(VERIFIED_MESSAGES));
         prime();
         final int initialConnections = echoLoad.connectionCount();
         final MemoryGrowth growth = new MemoryGrowth(fixture.server());

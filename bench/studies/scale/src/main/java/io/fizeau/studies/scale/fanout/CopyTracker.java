@@ -20,7 +20,6 @@ final class CopyTracker {
     private final long deadlineNs;
     private final ResponseTracker lastCopies;
     private final PendingCopies pendingCopies;
-    private final StandingQueue standingQueue;
     private final LatencyRecorder copyLatencies = LatencyRecorder.withEpisodes();
     private final long[] nextSequences; // per subscriber
 
@@ -38,7 +37,6 @@ final class CopyTracker {
         // Twice the messages of one deadline; older copies are late anyway.
         this.pendingCopies = new PendingCopies(
                 settings.subscribers(), (long) (2 * settings.arrivals().ratePerSecond() * deadlineNs / NS_PER_SECOND));
-        this.standingQueue = new StandingQueue(maxMessages);
         this.nextSequences = new long[settings.subscribers()];
     }
 
@@ -46,7 +44,6 @@ final class CopyTracker {
     synchronized void reset() {
         lastCopies.open();
         pendingCopies.clear();
-        standingQueue.reset();
         copyLatencies.reset();
         Arrays.fill(nextSequences, 0);
         copyCount = 0;
@@ -73,7 +70,6 @@ final class CopyTracker {
         copyCount++;
         copyLatencies.recordConcurrent(intendedNs, nowNs);
         if (pendingCopies.isComplete(sequence)) {
-            standingQueue.record(sequence, pendingCopies.lastArrivalNs(sequence) - intendedNs);
             lastCopies.onResponse(sequence, intendedNs, pendingCopies.lastArrivalNs(sequence));
         }
     }
@@ -130,9 +126,5 @@ final class CopyTracker {
         final long missingCount = missingCopyCount(scheduledCount);
         copyLatencies.recordMissing(missingCount, Math.min(1, missingCount), deadlineNs);
         return copyLatencies.drain();
-    }
-
-    synchronized double standingQueueFraction(final long scheduledCount, final long durationNs) {
-        return standingQueue.fractionOf(scheduledCount, durationNs);
     }
 }

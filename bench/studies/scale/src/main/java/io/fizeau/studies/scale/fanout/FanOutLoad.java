@@ -74,8 +74,7 @@ public final class FanOutLoad implements AutoCloseable {
                 System::nanoTime,
                 new PublisherSink(context.settings().messageBytes()));
         this.tracker = new CopyTracker(sender, settings, maxMessages);
-        this.slow = settings.slow()
-                .map(subscription -> new SlowSubscriber(context, phase, tracker, subscription, maxMessages));
+        this.slow = settings.slow().map(subscription -> new SlowSubscriber(context, phase, tracker, subscription));
         this.connections = new FanOutConnections(context, settings, phase, tracker, slow);
     }
 
@@ -162,8 +161,7 @@ public final class FanOutLoad implements AutoCloseable {
                 tracker.drainCopyLatencies(scheduledCount),
                 tracker.missingCopyCount(scheduledCount),
                 deliveredCount * NS_PER_SECOND / durationNs,
-                tracker.standingQueueFraction(scheduledCount, durationNs),
-                slow.map(subscriber -> subscriber.report(sender.accepted(), durationNs)));
+                slow.map(subscriber -> subscriber.report(sender, durationNs)));
     }
 
     /**

@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param anyCopy the latency from the intended send time to each subscriber; a missing copy counts as the deadline.
  * @param missingCopies the number of copies that did not arrive.
  * @param deliveredPerSecond the rate at which messages reached all subscribers while the publisher was sending.
- * @param standingQueueFraction the standing queue as a fraction of the phase's duration, from 0 to 1.
  */
 public record FanOutReport(
         PhaseReport lastCopy,
@@ -21,5 +20,4 @@ public record FanOutReport(
         LatencyDistribution anyCopy,
         long missingCopies,
         double deliveredPerSecond,
-        double standingQueueFraction,
         Optional<SlowSubscriberReport> slow) {}

@@ -90,12 +90,14 @@ public final class FanOutTrial extends Trial {
                 .with(Metrics.RECEIVER, report.anyCopy())
                 .with(List.of(
                         SecondaryMetric.count(FanOutMetrics.MISSING_COPIES.id(), (double) report.missingCopies()),
-                        SecondaryMetric.mean(FanOutMetrics.DELIVERY_RATE, report.deliveredPerSecond()),
-                        SecondaryMetric.mean(Metrics.STANDING_QUEUE, report.standingQueueFraction())))
+                        SecondaryMetric.mean(FanOutMetrics.DELIVERY_RATE, report.deliveredPerSecond())))
+                .with(fixture.saturationMetrics(report.lastCopy(), false))
                 .with(report.slow().map(FanOutTrial::metrics).orElse(List.of()))
                 .publish();
         if (isMeasuring) {
-            report.slow().ifPresent(slow -> checkSlowSubscriber(slow, report.standingQueueFraction()));
+            report.slow()
+                    .ifPresent(
+                            slow -> checkSlowSubscriber(slow, report.lastCopy().standingQueueFraction()));
         }
         fixture.endIteration();
     }

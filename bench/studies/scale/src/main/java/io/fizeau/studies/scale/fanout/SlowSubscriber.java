@@ -2,6 +2,8 @@ package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.LoadConnection;
+import io.fizeau.bench.fork.load.PacedSender;
+import io.fizeau.bench.fork.load.StandingQueue;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.transport.Delivery;
@@ -25,7 +27,7 @@ final class SlowSubscriber extends LoadConnection {
     private final boolean isDropping;
     private final boolean isReliable;
     private final long intervalNs;
-    private final StandingQueue standingQueue;
+    private final StandingQueue standingQueue = new StandingQueue();
 
     private long nextConsumeNs = System.nanoTime(); // this and the following fields are guarded by this
     private long consumedCount;
@@ -36,15 +38,13 @@ final class SlowSubscriber extends LoadConnection {
             final ClientContext context,
             final FanOutPhase phase,
             final CopyTracker tracker,
-            final SlowSubscription subscription,
-            final long maxMessages) {
+            final SlowSubscription subscription) {
         super(context);
         this.phase = phase;
         this.tracker = tracker;
         this.isDropping = subscription.isDropping();
         this.isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
         this.intervalNs = Math.round(NS_PER_SECOND / subscription.ratePerSecond());
-        this.standingQueue = new StandingQueue(maxMessages);
     }
 
     ServerRole role() {
@@ -73,7 +73,7 @@ final class SlowSubscriber extends LoadConnection {
             return Delivery.RETRY;
         }
         consumedCount++;
-        standingQueue.record(sequence, nowNs - BenchmarkFrame.intendedNs(buffer, offset));
+        standingQueue.record(BenchmarkFrame.intendedNs(buffer, offset), nowNs);
         return Delivery.CONSUMED;
     }
 
@@ -104,15 +104,15 @@ final class SlowSubscriber extends LoadConnection {
     /**
      * Returns the results of a drained phase.
      *
-     * @param acceptedCount the number of messages published.
+     * @param sender the publisher.
      * @param durationNs the time from the start of the phase to the end of the load.
      */
-    synchronized SlowSubscriberReport report(final long acceptedCount, final long durationNs) {
+    synchronized SlowSubscriberReport report(final PacedSender sender, final long durationNs) {
         return new SlowSubscriberReport(
                 consumedUnderLoadCount * NS_PER_SECOND / durationNs,
                 drainedCount,
-                Math.max(0, acceptedCount - arrivalCount()),
-                standingQueue.fractionOf(acceptedCount, durationNs),
+                Math.max(0, sender.accepted() - arrivalCount()),
+                standingQueue.fractionOf(sender),
                 isReliable && !isDropping);
     }
 }

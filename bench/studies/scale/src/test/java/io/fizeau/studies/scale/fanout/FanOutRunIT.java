@@ -66,7 +66,7 @@ class FanOutRunIT {
         JsonNode p50 = find("1", "p50");
         assertThat(p50.path("value").asDouble()).isCloseTo(1e9, withinPercentage(1));
         assertThat(p50.path("lower_bound").asBoolean()).isTrue();
-        assertThat(p50.path("findings").toString()).contains("HELD_BACK").doesNotContain("RATE_NOT_REACHED");
+        assertThat(p50.path("findings").toString()).contains("HELD_BACK").doesNotContain("SATURATED");
         assertThat(value("1", "missing")).isGreaterThan(900);
     }
 

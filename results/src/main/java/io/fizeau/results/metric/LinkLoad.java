@@ -1,0 +1,55 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The load of an emulated link during a fork's measurement. Every predicate is false for a fork without these metrics.
+ *
+ * @param scores returns the score of a secondary result, by its label.
+ */
+public record LinkLoad(ToDoubleFunction<String> scores) {
+    /** The fraction of the time in which the emulator's thread had packets to forward. */
+    public static final Metric RELAY_BUSY = Metrics.fraction("link:relayBusy");
+
+    /** The fraction of the rate limit that the busier direction used; 0 without a rate limit. */
+    public static final Metric UTILIZATION = Metrics.fraction("link:utilization");
+
+    /** The bytes towards the server per configured RTT. */
+    public static final Metric BYTES_PER_RTT = Metric.descriptive("link:bytesPerRtt", "B");
+
+    /** The most that the transport can have in flight on a connection; 0 if that is unknown. */
+    public static final Metric WINDOW = Metric.descriptive("link:window", "B");
+
+    private static final double FULL_UTILIZATION = 0.95;
+    private static final double MAX_RELAY_BUSY = 0.75;
+    /** Window updates and buffer overhead leave up to half of a window unused. */
+    private static final double MIN_USED_WINDOW = 0.5;
+
+    /** Returns the load during a stored fork. */
+    public static LinkLoad of(final ForkResult fork) {
+        return new LinkLoad(label -> ForkMetrics.secondary(fork, label));
+    }
+
+    /** Returns one of the metrics above. */
+    public double get(final Metric metric) {
+        return scores.applyAsDouble(metric.id());
+    }
+
+    /** Returns whether the rate limit was the bottleneck. */
+    public boolean isFull() {
+        return get(UTILIZATION) >= FULL_UTILIZATION;
+    }
+
+    /** Returns whether the emulator's thread was the bottleneck, and not the rate limit. */
+    public boolean isRelayLimited() {
+        return !isFull() && get(RELAY_BUSY) > MAX_RELAY_BUSY;
+    }
+
+    /** Returns whether the rate was about one window per RTT, and below that of the link. */
+    public boolean isWindowLimited() {
+        return !isFull() && get(WINDOW) > 0 && get(BYTES_PER_RTT) > MIN_USED_WINDOW * get(WINDOW);
+    }
+}
