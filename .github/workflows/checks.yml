@@ -34,7 +34,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [known-answers, tck, hosts, libraries, commands, examples, jdk25, jcstress, source-roots, reproducible, archive, notebooks]
+        step: [known-answers, tcp-goodput, udp-goodput, share, capacity, recovery-time, tck, hosts, libraries, commands,
+               examples, jdk25, jcstress, source-roots, reproducible, archive, notebooks]
     steps:
       - uses: actions/checkout@v4
         with:

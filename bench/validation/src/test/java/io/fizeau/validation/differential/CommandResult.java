@@ -1,0 +1,126 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.cli.FizeauProcess;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+/**
+ * What a user gets from one round of a command.
+ *
+ * @param text the plan and the result.
+ * @param table the output of {@code show --format json}.
+ */
+record CommandResult(Path folder, String text, JsonNode table) {
+    /** The findings that say that this host cannot emulate a link. */
+    private static final Set<String> REFUSALS = Set.of("LINK_DELAY_INACCURATE", "LINK_EMULATOR_LIMITED");
+
+    private static final Pattern ESTIMATE = Pattern.compile("forks?, about (?:(\\d+) min)? ?(?:(\\d+) s)?;");
+
+    static CommandResult of(Path directory, String commandLine) throws IOException, InterruptedException {
+        Path home = Files.createTempDirectory(directory, "home");
+        Files.createSymbolicLink(
+                home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
+        String command = commandLine.replaceFirst(" ", " --rounds 1 --skip-tck ");
+        System.out.println("  ./fizeau " + command.replaceAll("\\S*[?&]\\S*", "'$0'"));
+        String text = execute(home, command.split(" ", -1));
+        try (Stream<Path> files = Files.walk(home)) {
+            Path folder = files.filter(file -> file.endsWith("manifest.json"))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError(text))
+                    .getParent();
+            return new CommandResult(
+                    folder,
+                    text,
+                    new ObjectMapper().readTree(execute(home, "show", folder.toString(), "--format=json")));
+        }
+    }
+
+    private static String execute(Path home, String... arguments) throws IOException, InterruptedException {
+        try (FizeauProcess fizeau = FizeauProcess.start(home, FizeauProcess::withDefaultJit, arguments)) {
+            fizeau.exitStatus();
+            return fizeau.out() + fizeau.err();
+        }
+    }
+
+    /** Returns a metric of the only row, which must be valid or refused. */
+    double value(String metric) {
+        findings().filter(Finding::invalidates).forEach(finding -> {
+            assertThat(finding.kind().name()).as(finding.text()).isIn(REFUSALS);
+            refuse(finding.text());
+        });
+        return table.path("records")
+                .valueStream()
+                .filter(record -> record.path("metric").asText().equals(metric))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text))
+                .path("value")
+                .asDouble();
+    }
+
+    /** Returns the text of a finding of the only row. */
+    Optional<String> finding(String kind) {
+        return findings()
+                .filter(finding -> finding.kind().name().equals(kind))
+                .map(Finding::text)
+                .findFirst();
+    }
+
+    private Stream<Finding> findings() {
+        Run run = RunReader.read(folder);
+        return Validity.of(run, run.rows().get(0)).findings().stream()
+                .filter(finding -> !finding.kind().equals(FindingKind.TCK_NOT_RUN));
+    }
+
+    static void refuse(String reason) {
+        abort("refused: " + reason);
+    }
+
+    /** Returns JMH's {@code warmupTime} or {@code measurementTime}, rounded up. */
+    int seconds(String name) throws IOException {
+        TimeValue time =
+                TimeValue.fromString(read("jmh.json").path(0).path(name).asText());
+        return (int) Math.ceil(time.convertTo(TimeUnit.MILLISECONDS) / 1e3);
+    }
+
+    /** Asserts that the plan's estimate was within a factor of two. */
+    void assertEstimate() throws IOException {
+        Matcher estimate = ESTIMATE.matcher(text);
+        assertThat(estimate.find()).as(text).isTrue();
+        double plannedSeconds = 60.0 * Integer.parseInt(Objects.requireNonNullElse(estimate.group(1), "0"))
+                + Integer.parseInt(Objects.requireNonNullElse(estimate.group(2), "0"));
+        JsonNode manifest = read("manifest.json");
+        double seconds = Duration.between(
+                                Instant.parse(manifest.path("startedAt").asText()),
+                                Instant.parse(manifest.path("endedAt").asText()))
+                        .toMillis()
+                / 1e3;
+        System.out.printf(Locale.ROOT, "  took %.0f s, planned %.0f s%n", seconds, plannedSeconds);
+        assertThat(seconds).as("the duration").isBetween(plannedSeconds / 2, plannedSeconds * 2);
+    }
+
+    private JsonNode read(String file) throws IOException {
+        return new ObjectMapper().readTree(folder.resolve(file).toFile());
+    }
+}

@@ -1,0 +1,145 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.statistics.descriptive.StandardDeviation;
+import org.apache.commons.statistics.distribution.TDistribution;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * The base class of the tests that compare one quantity with an independent reference. A case that passes is right, one that
+ * fails is wrong, and one that is aborted was refused by Fizeau for a reason of this host.
+ *
+ * <p>The environment variable {@code FIZEAU_SEED} repeats a draw. {@code FIZEAU_CASE} selects cases by their names, separated
+ * by commas; it may also name numbers beyond the default cases.
+ */
+@Tag("alone")
+@Tag("differential")
+abstract class DifferentialCases {
+    private static final long SEED =
+            Long.parseLong(System.getenv().getOrDefault("FIZEAU_SEED", "" + new SplittableRandom().nextInt(1_000_000)));
+    private static final int MAX_REFUSED = 2;
+    private static final int REFERENCE_RUNS = 5;
+
+    /** Every transport streams more than twice this many messages per second on loopback. */
+    private static final double LOW_MESSAGE_RATE = 50_000;
+
+    @TempDir
+    Path home;
+
+    private int refusedCount;
+
+    /** Returns the cases that once gave wrong results, by name. */
+    abstract Map<String, Executable> fixedCases();
+
+    /** Draws and checks a case. Cases are numbered from 1, so that they can take transports in turn. */
+    abstract void checkDrawn(SplittableRandom random, int number) throws Exception;
+
+    int drawnCaseCount() {
+        return 5;
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldAgreeWithTheReference() {
+        String selection = System.getenv().getOrDefault("FIZEAU_CASE", "");
+        Stream<String> names = selection.isEmpty()
+                ? Stream.concat(
+                        fixedCases().keySet().stream().sorted(),
+                        IntStream.rangeClosed(1, drawnCaseCount()).mapToObj(Integer::toString))
+                : Stream.of(selection.split(",", -1));
+        return names.map(name -> DynamicTest.dynamicTest(name, () -> check(name)));
+    }
+
+    private void check(String name) throws Throwable {
+        System.out.printf("%n%s FIZEAU_SEED=%d FIZEAU_CASE=%s%n", getClass().getSimpleName(), SEED, name);
+        try {
+            if (name.matches("\\d+")) {
+                long caseSeed =
+                        new SplittableRandom(SEED).nextLong() + (getClass().getSimpleName() + name).hashCode();
+                checkDrawn(new SplittableRandom(caseSeed), Integer.parseInt(name));
+            } else {
+                assertThat(fixedCases()).containsKey(name);
+                fixedCases().get(name).execute();
+            }
+            System.out.println("  right");
+        } catch (TestAbortedException e) {
+            System.out.println("  " + e.getMessage());
+            assertThat(++refusedCount).as("refused cases").isLessThanOrEqualTo(MAX_REFUSED);
+            throw e;
+        } catch (AssertionError e) {
+            System.out.println("  WRONG: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    /** Runs a command line, in which {@code %s} stands for a value. */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not a dependency
+    final CommandResult fizeau(String format, Object... values) throws Exception {
+        return CommandResult.of(home, format.formatted(values));
+    }
+
+    /** Returns whether a link needs at most half the message rate that a transport reaches on loopback. */
+    final boolean isWithinReach(String transport, int messageBytes, DrawnLink link) throws Exception {
+        double needed = link.mbit() * 1e6 / 8 / messageBytes;
+        return needed < LOW_MESSAGE_RATE
+                || needed
+                        < fizeau("run --suites throughput --transports %s --sizes %s", transport, messageBytes)
+                                        .value("throughput")
+                                / 2;
+    }
+
+    static double logUniform(SplittableRandom random, double min, double max) {
+        return min * Math.pow(max / min, random.nextDouble());
+    }
+
+    static void assertBetween(double measured, double low, double high) {
+        System.out.println("  measured " + text(measured) + ", expected " + text(low) + " to " + text(high));
+        assertThat(measured).isBetween(low, high);
+    }
+
+    /**
+     * Asserts that a value is near that of a reference run, or else within the 99% prediction interval of several.
+     *
+     * @param tolerance returns the allowed difference from a reference value.
+     */
+    static void assertNearOrWithinSpread(
+            double measured, IntToDoubleFunction referenceRun, DoubleUnaryOperator tolerance) {
+        double[] references = new double[REFERENCE_RUNS];
+        references[0] = referenceRun.applyAsDouble(0);
+        double centre = references[0];
+        double allowed = tolerance.applyAsDouble(centre);
+        if (Math.abs(measured - centre) > allowed) {
+            for (int run = 1; run < REFERENCE_RUNS; run++) {
+                references[run] = referenceRun.applyAsDouble(run);
+            }
+            System.out.println("  reference runs: "
+                    + DoubleStream.of(references)
+                            .mapToObj(DifferentialCases::text)
+                            .toList());
+            centre = DoubleStream.of(references).average().orElseThrow();
+            double spread = TDistribution.of(REFERENCE_RUNS - 1).inverseCumulativeProbability(0.995)
+                    * StandardDeviation.of(references).getAsDouble()
+                    * Math.sqrt(1 + 1.0 / REFERENCE_RUNS);
+            allowed = Math.max(tolerance.applyAsDouble(centre), spread);
+        }
+        assertBetween(measured, centre - allowed, centre + allowed);
+    }
+
+    private static String text(double value) {
+        return String.format(Locale.ROOT, "%.2f", value);
+    }
+}

@@ -1,0 +1,98 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Compares the recovery time with the time from a planted loss to its retransmission, as {@code tshark} reads them. */
+@Tag("recovery-time")
+class RecoveryTimeIT extends DifferentialCases {
+    private static final double MAX_BYTES_PER_SECOND = 2.5e6;
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        return Map.of("high-rate", () -> check("aeron-udp", "delay=10ms", 256, 10_000, "gap"));
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        // The rate gives Aeron a window that holds the load.
+        String link = "delay=" + Math.round(500 * logUniform(random, 5, 200)) + "us:rate=1gbit:queue=1m";
+        int messageBytes = (int) logUniform(random, 32, 16_384);
+        int rate = (int) logUniform(random, 50, Math.min(5_000, MAX_BYTES_PER_SECOND / messageBytes));
+        check(
+                number % 2 == 0 ? "aeron-udp" : "tcp-nio",
+                link,
+                messageBytes,
+                rate,
+                random.nextInt(3) == 0 ? "tail" : "gap");
+    }
+
+    private void check(String transport, String link, int messageBytes, int rate, String pattern) throws Exception {
+        CommandResult result = fizeau(
+                "run --suites recovery --transports %s --sizes %s --rates %s --impair %s --pcap -- -p pattern=%s",
+                transport, messageBytes, rate, link, pattern);
+        double measuredMs = result.value("recovery:time") / 1e6;
+        List<Double> timesMs = retransmissionTimesMs(result.folder());
+        // The first losses belong to the warm-up.
+        List<Double> sortedMs = timesMs.stream()
+                .skip(Math.max(0, timesMs.size() - (long) result.value("recovery:losses")))
+                .sorted()
+                .toList();
+        assertThat(sortedMs).isNotEmpty();
+        double medianMs = sortedMs.get(sortedMs.size() / 2);
+        double toleranceMs = Math.max(0.5, 0.03 * medianMs);
+        assertBetween(measuredMs, medianMs - toleranceMs, medianMs + toleranceMs);
+        result.assertEstimate();
+    }
+
+    private static List<Double> retransmissionTimesMs(Path folder) throws Exception {
+        Map<String, Double> lossTimesMs = new HashMap<>();
+        List<Double> timesMs = new ArrayList<>();
+        for (String line : dataPackets(folder)) {
+            String[] fields = line.split("\t", -1);
+            double timeMs = 1e3 * Double.parseDouble(fields[0]);
+            // Bytes 8 to 23 of Aeron's data header are the term offset and the IDs of session, stream and term.
+            String position = fields[4].isEmpty() ? fields[2] + ':' + fields[3] : fields[4].substring(16, 48);
+            if (fields[1].equals("dropped: planted")) {
+                lossTimesMs.put(position, timeMs);
+            } else if (lossTimesMs.containsKey(position)) {
+                timesMs.add(timeMs - lossTimesMs.remove(position));
+            }
+        }
+        return timesMs;
+    }
+
+    private static List<String> dataPackets(Path folder) throws Exception {
+        try (Stream<Path> captures = Files.list(folder.resolve("pcap"))) {
+            List<String> command = new ArrayList<>(List.of(
+                    "tshark",
+                    "-r",
+                    captures.findFirst().orElseThrow().toString(),
+                    "-Y",
+                    "tcp.len > 0 || udp.length >= 72",
+                    "-Tfields"));
+            for (String field :
+                    List.of("frame.time_relative", "frame.comment", "tcp.srcport", "tcp.seq_raw", "udp.payload")) {
+                command.addAll(List.of("-e", field));
+            }
+            Process tshark = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            List<String> lines =
+                    tshark.inputReader(StandardCharsets.UTF_8).lines().toList();
+            assertThat(tshark.waitFor()).as("the exit status of tshark").isZero();
+            return lines;
+        }
+    }
+}

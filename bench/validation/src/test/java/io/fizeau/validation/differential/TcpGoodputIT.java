@@ -1,0 +1,67 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Compares the goodput of the TCP transports with that of {@code iperf3} on the same link. */
+@Tag("tcp-goodput")
+class TcpGoodputIT extends DifferentialCases {
+    private static final List<String> SPECS = List.of("tcp-nio", "tcp-blocking", "tls-nio", "netty");
+    private static final DrawnLink LONG_LINK = new DrawnLink(100_000, 200_000, 8 << 20, 0);
+
+    /** A full TLS 1.3 record has a header, a content type and a tag (RFC 8446, section 5.2). */
+    private static final double TLS_PAYLOAD_FRACTION = 16_384.0 / (16_384 + 5 + 1 + 16);
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        return Map.of(
+                "long-link-32", () -> check("tcp-nio", 32, LONG_LINK, " -- -w 5s -r 4s"),
+                "long-link-64", () -> check("tcp-nio", 64, LONG_LINK, " -- -w 5s -r 4s"),
+                "congestion-control", this::checkCongestionControl);
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        String transport = SPECS.get(number % SPECS.size());
+        DrawnLink link;
+        int messageBytes;
+        do {
+            link = DrawnLink.draw(random, 200, 200, 0.5)
+                    .withLoss(random.nextBoolean() ? 0 : logUniform(random, 0.02, 2));
+            messageBytes = (int) logUniform(random, 32, 65_536);
+        } while (!isWithinReach(transport, messageBytes, link));
+        check(transport, messageBytes, link, "");
+    }
+
+    private void check(String transport, int messageBytes, DrawnLink link, String times) throws Exception {
+        CommandResult result = fizeau(
+                "run --suites goodput --transports %s --sizes %s --impair %s%s", transport, messageBytes, link, times);
+        // A longer warm-up of the reference exposes one that Fizeau has made too short.
+        int warmUpSeconds = result.seconds("warmupTime") * 2;
+        // The intervals of iperf3 may end during the repair of a loss, which only a long measurement makes negligible.
+        int seconds = times.isEmpty() ? result.seconds("measurementTime") : 25;
+        double payloadFraction =
+                messageBytes / (messageBytes + 4.0) * (transport.equals("tls-nio") ? TLS_PAYLOAD_FRACTION : 1);
+        assertNearOrWithinSpread(
+                result.value("goodput"),
+                run -> payloadFraction * Iperf3.goodput(link, run, 1, warmUpSeconds, seconds)[0],
+                reference -> 0.05 * reference);
+        result.assertEstimate();
+    }
+
+    /** After an idle period, CUBIC's window holds only half of the message, which then takes two round trips. BBR takes 1.5. */
+    private void checkCongestionControl() throws Exception {
+        for (String suite : List.of("openloop", "LossRecoveryBenchmark.offered")) {
+            CommandResult result = fizeau(
+                    "run --suites %s --transports tcp-nio --sizes 64KiB/32 --rates 2 --impair delay=25ms", suite);
+            assertBetween(result.value("p50") / 1e6, 100, 110);
+            assertThat(result.text()).contains("congestion=cubic");
+            result.assertEstimate();
+        }
+    }
+}
