@@ -111,11 +111,15 @@ public final class ConfiguredTransport {
                 new SpecPart(spec.transport().name(), stack.get(0).options().formattedValues()), layerParts);
     }
 
-    /** Returns the options whose effective values differ from their listed defaults, except those of the path. */
+    /**
+     * Returns the options whose effective values differ from their listed defaults. Omits those that describe the path, and
+     * those whose default is {@code auto}, which promises no value.
+     */
     public List<String> nonDefaultOptions() {
         return transport.effectiveSettings(settings).options().nonDefaultOptions().stream()
                 .filter(option -> !List.of(CommonOptions.PATH_BYTES, CommonOptions.PATH_QUEUE)
                         .contains(option))
+                .filter(option -> !option.defaultText().equals("auto"))
                 .map(Option::name)
                 .toList();
     }

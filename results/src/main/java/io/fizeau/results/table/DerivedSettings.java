@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +29,7 @@ final class DerivedSettings {
 
     /** Returns a line for each suite in which an option is neither in a row's spec nor at its listed default. */
     static Stream<LabeledText> lines(final Run run) {
-        final Map<String, Map<String, Map<String, Set<String>>>> bySuite = new LinkedHashMap<>();
+        final Map<String, Map<String, Map<String, Set<String>>>> bySuite = new TreeMap<>();
         for (final Row row : run.rows()) {
             for (final ForkResult fork : row.forks()) {
                 final Map<String, Set<String>> valuesByOption = bySuite.computeIfAbsent(

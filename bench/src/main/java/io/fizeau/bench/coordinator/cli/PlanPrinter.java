@@ -18,6 +18,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.settings.Terminal;
@@ -156,8 +157,11 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String goal = experiment.has(PRECISION)
                 ? "a precision of " + PRECISION.format(experiment.get(PRECISION))
                 : "a verdict";
-        final String bound = limit.compareTo(schedule.estimatedDuration()) < 0
+        final String excess = experiment.has(TIME_LIMIT)
                 ? "but the first " + schedule.rounds() + " rounds already exceed --time-limit"
+                : "if the first " + schedule.rounds() + " take less than " + NumberFormats.estimate(limit);
+        final String bound = limit.compareTo(schedule.estimatedDuration()) < 0
+                ? excess
                 : "for at most " + NumberFormats.estimate(limit) + " in total";
         println("Then: more rounds until " + goal + ", " + bound);
     }
