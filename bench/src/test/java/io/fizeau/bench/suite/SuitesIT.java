@@ -152,7 +152,9 @@ class SuitesIT extends ShortJmhRuns {
             final RunResult result = run("GoodputBenchmark.oneWay", transport, 8192);
             assertThat(secondary(result, "goodput")).isPositive();
             assertThat(secondary(result, "goodput:lost")).isZero();
-            assertThat(secondary(result, "wire:perPayloadByte")).isGreaterThan(1);
+            // The flow never drains, and here the socket buffers outweigh the headers. ImpairedSuitesIT checks the
+            // value.
+            assertThat(secondary(result, "wire:perPayloadByte")).isPositive();
         }
     }
 

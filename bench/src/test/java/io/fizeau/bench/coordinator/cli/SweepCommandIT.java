@@ -30,16 +30,21 @@ class SweepCommandIT {
             assertThat(manifest.get("preset").asText()).isEqualTo("sweep");
             assertThat(manifest.get("complete").asBoolean()).isTrue();
             assertThat(manifest.get("host").get("hostName").asText()).isEqualTo("<host>");
-            assertThat(manifest.get("forks")).hasSize(1);
-            JsonNode fork = manifest.get("forks").get(0);
+            // A busy host can be saturated at the first rate, and the sweep then tries lower ones.
+            JsonNode forks = manifest.get("forks");
+            assertThat(forks.findValuesAsText("sweep")).containsOnly("fail");
+            JsonNode fork = forks.get(0);
             assertThat(fork.get("params").get("rate").asText()).isEqualTo("2000");
-            assertThat(fork.get("notes").get("sweep").asText()).isEqualTo("fail");
             assertThat(runFolder().resolve(fork.get("file").asText())).exists();
             JsonNode bracket = manifest.get("sweep").get("brackets").get(0);
             assertThat(bracket.get("state").asText()).isEqualTo("NONE_SUSTAINED");
-            assertThat(bracket.get("failedPerSecond").asDouble()).isEqualTo(2_000);
+            assertThat(bracket.get("failedPerSecond").asDouble())
+                    .isEqualTo(forks.get(forks.size() - 1)
+                            .get("params")
+                            .get("rate")
+                            .asDouble());
             assertThat(bracket.get("params").has("rate")).isFalse();
-            assertThat(json("jmh.json")).hasSize(1);
+            assertThat(json("jmh.json")).hasSameSizeAs(forks);
             // On a busy host, the reason may be schedule lag instead of the SLO.
             assertThat(fizeau.out()).contains("the rate or max=1ns");
             assertThat(fizeau.err()).contains("32 B at 2000/s ... fail: ");
