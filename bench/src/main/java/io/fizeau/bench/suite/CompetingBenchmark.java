@@ -36,6 +36,7 @@ import org.openjdk.jmh.runner.IterationType;
  * <p>Both send towards the server as fast as they can. They run without a pause from the warm-up to the end, because a
  * pause would hand the link to the other flow. The secondary results are the goodput of each, and the mean time that a
  * packet spends in the bottleneck's queue, including its serialisation. An iteration goes on while the share is moving.
+ * The goodputs then cover its end, and the queue's metrics all of it.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)
@@ -44,7 +45,7 @@ public class CompetingBenchmark extends BulkStreamState {
     /** Two Ethernet frames, which a delayed ACK releases at once. */
     private static final long BURST_BITS = 2 * 1514 * Byte.SIZE;
 
-    /** How much longer than JMH's time an iteration may run, until the share has settled. */
+    /** How much longer than JMH's time an iteration may run, until the share has converged. */
     @Param(IterationExtension.DEFAULT_LIMIT)
     public String maxExtension;
 
@@ -89,15 +90,15 @@ public class CompetingBenchmark extends BulkStreamState {
         return count;
     }
 
-    /** Goes on until the share has settled, and publishes the metrics. */
+    /** Goes on until the share has converged, and publishes the metrics. */
     @TearDown(Level.Iteration)
     public void endIteration(final BenchmarkParams params, final IterationParams iteration) {
         if (iteration.getType() == IterationType.MEASUREMENT) {
-            settle(params)
+            converge(params)
                     .ifPresent(reason -> trial.fixture()
                             .report()
                             .add(new ForkFinding(
-                                    "SHARE_UNSETTLED", ForkImpact.DISTORTION, "share not converged", reason)));
+                                    "SHARE_NOT_CONVERGED", ForkImpact.DISTORTION, "share not converged", reason)));
         }
         trial.finish();
         final FlowShares.Progress period = shares.lastPeriod();
@@ -123,8 +124,8 @@ public class CompetingBenchmark extends BulkStreamState {
                 .publish();
     }
 
-    /** Returns why the share may still be moving. It changes only at a loss, so a short period looks settled by mistake. */
-    private Optional<String> settle(final BenchmarkParams params) {
+    /** Returns why the share may still be moving. It changes only at a loss, so a short period looks converged by mistake. */
+    private Optional<String> converge(final BenchmarkParams params) {
         final IterationTimes needed = CompetingSuite.minTimes(trial.fixture().linkModel());
         if (params.getWarmup().getCount() * params.getWarmup().getTime().convertTo(TimeUnit.MILLISECONDS)
                         < needed.warmUp().toMillis()
@@ -134,8 +135,8 @@ public class CompetingBenchmark extends BulkStreamState {
                     + NumberFormats.duration((double) needed.warmUp().toNanos()) + " and a measurement of "
                     + NumberFormats.duration((double) needed.measurement().toNanos()) + ": omit -w and -r");
         }
-        IterationExtension.run(maxExtension, this::oneWay, shares::isSettled);
-        return shares.isSettled()
+        IterationExtension.run(maxExtension, this::oneWay, shares::hasConverged);
+        return shares.hasConverged()
                 ? Optional.empty()
                 : Optional.of("the share moved from " + NumberFormats.percent(shares.earlyShare()) + " to "
                         + NumberFormats.percent(shares.lateShare())

@@ -23,9 +23,9 @@ final class CompetingSuite extends Suite {
 
     private static final int FLOWS = 2;
     /** Each common loss shrinks the difference between two windows by about 30%. */
-    private static final int CONVERGENCE_CYCLES = 6;
+    private static final int CONVERGENCE_EPOCHS = 6;
 
-    private static final int MIN_MEASURED_CYCLES = 3;
+    private static final int MIN_MEASURED_EPOCHS = 3;
 
     CompetingSuite() {
         super(SuiteDescriptor.builder("competing", "CompetingBenchmark.oneWay", "Competing flow")
@@ -44,7 +44,7 @@ final class CompetingSuite extends Suite {
     /** Returns the shortest times after which a share can be valid. */
     static IterationTimes minTimes(final LinkModel link) {
         return new IterationTimes(
-                link.cycleTime(CONVERGENCE_CYCLES, FLOWS), link.cycleTime(MIN_MEASURED_CYCLES, FLOWS));
+                link.epochTime(CONVERGENCE_EPOCHS, FLOWS), link.epochTime(MIN_MEASURED_EPOCHS, FLOWS));
     }
 
     @Override

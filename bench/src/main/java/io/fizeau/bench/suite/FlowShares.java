@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /** The progress of two flows, of which the latest period of a fixed length is the result. Not thread-safe. */
 final class FlowShares {
-    /** The largest difference between the shares in the two halves of a settled period. */
+    /** The largest difference between the shares in the two halves of a converged period. */
     private static final double MAX_DRIFT = 0.1;
 
     private final long periodNs;
@@ -43,7 +43,7 @@ final class FlowShares {
         return before(0).since(before(periodNs / 2)).share();
     }
 
-    boolean isSettled() {
+    boolean hasConverged() {
         return Math.abs(lateShare() - earlyShare()) <= MAX_DRIFT;
     }
 

@@ -32,10 +32,10 @@ public final class TransportSuites implements SuiteProvider {
     private static final SuiteColumn RETRANSMISSIONS = SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS);
     private static final SuiteColumn MODEL_RATIO = SuiteColumn.of("/model", Metrics.MODEL_RATIO);
 
-    /** Each random loss starts a cycle of the congestion window. The mean of this many cycles is within about 10%. */
+    /** Each random loss starts an epoch of the congestion window. The mean of this many epochs is within about 10%. */
     private static final int MEASURED_LOSSES = 30;
-    /** Beyond this time, further rounds average the cycles better, because they also narrow the confidence interval. */
-    private static final Duration MAX_CYCLE_TIME = Duration.ofSeconds(30);
+    /** Beyond this time, further rounds average the epochs better, because they also narrow the confidence interval. */
+    private static final Duration MAX_EPOCH_TIME = Duration.ofSeconds(30);
     /** The messages behind a lost one arrive up to two RTTs late, which must be a small part of a stream's measurement. */
     private static final int MEASURED_ROUND_TRIPS = 30;
 
@@ -179,11 +179,11 @@ public final class TransportSuites implements SuiteProvider {
         if (link.impairment().isNone()) {
             return IterationTimes.ZERO;
         }
-        final Duration cycleTime = link.cycleTime(link.isLossLimited() ? MEASURED_LOSSES : 1, 1);
+        final Duration epochTime = link.epochTime(link.isLossLimited() ? MEASURED_LOSSES : 1, 1);
         final Duration operationTime =
                 link.transferTime(messagesPerOperation * OpenLoopParams.parseLong(params, "messageBytes", 0));
         return new IterationTimes(link.rampUpTime(), link.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
-                .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(cycleTime, MAX_CYCLE_TIME))))
+                .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(epochTime, MAX_EPOCH_TIME))))
                 .atLeast(new IterationTimes(operationTime, operationTime));
     }
 

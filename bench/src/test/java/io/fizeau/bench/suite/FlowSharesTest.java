@@ -6,15 +6,15 @@ import org.junit.jupiter.api.Test;
 
 class FlowSharesTest {
     @Test
-    void shouldSettleOnlyOnceTheLastPeriodHasOneShare() {
+    void shouldConvergeOnlyOnceTheLastPeriodHasOneShare() {
         FlowShares shares = new FlowShares(10);
         shares.add(0, 0, 0);
         shares.add(5, 20, 80);
         shares.add(10, 70, 130);
-        assertThat(shares.isSettled()).isFalse();
+        assertThat(shares.hasConverged()).isFalse();
 
         shares.add(15, 120, 180);
-        assertThat(shares.isSettled()).isTrue();
+        assertThat(shares.hasConverged()).isTrue();
         assertThat(shares.lastPeriod()).isEqualTo(new FlowShares.Progress(10, 100, 100));
     }
 }

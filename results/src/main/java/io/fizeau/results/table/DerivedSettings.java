@@ -8,6 +8,7 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
@@ -42,10 +43,14 @@ final class DerivedSettings {
                                         ? row.key().transport()
                                         : row.key().variant(),
                                 any -> new LinkedHashMap<>());
-                final Map<String, String> derived = options(fork.note(SETTINGS_NOTE));
+                final Map<String, String> derived = new TreeMap<>(
+                        TransportParameter.parse(fork.note(SETTINGS_NOTE)).options());
                 derived.keySet()
                         .retainAll(List.of(fork.note("clientNonDefaultOptions").split(",", -1)));
-                derived.keySet().removeAll(options(row.key().transport()).keySet());
+                derived.keySet()
+                        .removeAll(TransportParameter.parse(row.key().transport())
+                                .options()
+                                .keySet());
                 derived.forEach((name, value) -> valuesByOption
                         .computeIfAbsent(name, any -> new LinkedHashSet<>())
                         .add(value));
@@ -76,18 +81,6 @@ final class DerivedSettings {
         return options.entrySet().stream()
                 .map(option -> option.getKey() + '=' + String.join(",", option.getValue()))
                 .collect(Collectors.joining(" "));
-    }
-
-    /** Returns the options of the transport in a spec, without those of its layers. */
-    private static Map<String, String> options(final String spec) {
-        final Map<String, String> options = new LinkedHashMap<>();
-        for (final String part : spec.split("\\+", -1)[0].split("[?&]", -1)) {
-            final String[] nameAndValue = part.split("=", 2);
-            if (nameAndValue.length == 2) {
-                options.put(nameAndValue[0], nameAndValue[1]);
-            }
-        }
-        return options;
     }
 
     /** Returns a sentence for each group of compared rows whose specs differ, but not their effective settings. */

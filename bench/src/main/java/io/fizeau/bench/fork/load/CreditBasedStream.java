@@ -183,7 +183,7 @@ public final class CreditBasedStream implements AutoCloseable {
     }
 
     /** Returns the number of messages for which the server sends one credit in the next phase. */
-    public long messagesPerCredit() {
+    long messagesPerCredit() {
         return messagesPerCredit;
     }
 

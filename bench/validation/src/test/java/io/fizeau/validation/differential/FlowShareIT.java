@@ -33,7 +33,7 @@ class FlowShareIT extends DifferentialCases {
     private void check(String transport, int messageBytes, DrawnLink link) throws Exception {
         CommandResult result =
                 fizeau("run --suites competing --transports %s --sizes %s --impair %s", transport, messageBytes, link);
-        result.finding("SHARE_UNSETTLED").ifPresent(CommandResult::refuse);
+        result.finding("SHARE_NOT_CONVERGED").ifPresent(CommandResult::refuse);
         int warmUpSeconds = result.seconds("warmupTime");
         int seconds = result.seconds("measurementTime");
         assertNearOrWithinSpread(
