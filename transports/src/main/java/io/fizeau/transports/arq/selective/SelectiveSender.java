@@ -115,7 +115,7 @@ final class SelectiveSender extends SegmentSender {
             }
             hasMore = sendSegment(segment, nowNs);
         }
-        if (bytesInFlight == 0 && ptoCount == 0) {
+        if (bytesInFlight == 0) {
             // With nothing in flight, the timer runs only while credit is exhausted, in case the window update is lost.
             if (nextUnsent >= queue.end()) {
                 probeTimerStartNs = ReliabilityProtocol.NEVER;

@@ -48,7 +48,7 @@ abstract class ProtocolSchedules {
         }
     }
 
-    private void run(final long seed, final boolean checksFootprint) {
+    final void run(final long seed, final boolean checksFootprint) {
         final SimulationSchedule schedule = SimulationSchedule.of(seed, kind);
         final ArqSimulation simulation = new ArqSimulation(schedule);
         try {
