@@ -26,6 +26,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * including all headers. {@code goodput:retransmissions} counts all retransmissions, and {@code goodput:spurious} the
  * spurious ones. The baseline is the same row with {@code loss} 0; the {@code model:} results are model predictions
  * ({@link ModelMetrics}).
+ *
+ * <p>The flow never drains, so the wire bytes are exact only to the change of the data in flight over an iteration.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 /** NAK sender. Retransmits only on a NAK, and sends heartbeats while it is idle with unacknowledged segments. */
 final class NakSender extends SegmentSender {
     private final FecSendHook fecHook;
-    private final int window;
     private final long[] retransmitTimesNs; // last retransmission time of each segment, or NEVER
     private final byte[] retransmissionBits; // flag bits of each segment's latest transmission
     private final boolean[] isRetransmitPending;
@@ -35,7 +34,6 @@ final class NakSender extends SegmentSender {
         super(environment, NakCodec.OVERHEAD_BYTES, payloadBytes);
         final ProtocolSettings settings = environment.settings();
         this.fecHook = fecHook;
-        this.window = settings.windowDatagrams();
         this.retransmitTimesNs = new long[queue.capacity()];
         Arrays.fill(retransmitTimesNs, ReliabilityProtocol.NEVER);
         this.retransmissionBits = new byte[queue.capacity()];
@@ -122,7 +120,7 @@ final class NakSender extends SegmentSender {
     }
 
     private boolean sendNewSegments(final long nowNs) {
-        final long end = Math.min(queue.end(), Math.min(queue.first() + window, credit));
+        final long end = Math.min(queue.end(), credit);
         while (nextUnsent < end) {
             final long sequence = nextUnsent;
             if (!send(sequence, 0)) {

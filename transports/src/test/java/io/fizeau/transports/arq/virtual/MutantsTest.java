@@ -32,18 +32,32 @@ class MutantsTest {
                     "nextUnsent >= Math.min(queue.end(), credit)",
                     "nextUnsent >= queue.end()");
         }
-        final boolean isCumulative = kind == StopAndWait.class || kind == GoBackN.class;
+        if (kind == StopAndWait.class || kind == GoBackN.class) {
+            return new Mutant(
+                    fault,
+                    kind,
+                    "cumulative/CumulativeSender.java",
+                    "Math.min(queue.first() + window, credit)",
+                    "queue.first() + window");
+        }
         return new Mutant(
                 fault,
                 kind,
-                isCumulative ? "cumulative/CumulativeSender.java" : "nak/NakSender.java",
-                "Math.min(queue.end(), Math.min(queue.first() + window, credit))",
-                "Math.min(queue.end(), queue.first() + window)");
+                "nak/NakSender.java",
+                "Math.min(queue.end(), credit)",
+                "Math.min(queue.end(), queue.first() + " + ProtocolScenarios.SMALL_WINDOW + ")");
     }
 
     static Stream<Mutant> mutants() {
         return Stream.of(
                         cumulative(StopAndWait.class),
+                        // In the other protocols, the credit never exceeds the sender's window.
+                        List.of(new Mutant(
+                                "sends one beyond the window",
+                                StopAndWait.class,
+                                "cumulative/CumulativeSender.java",
+                                "Math.min(queue.first() + window, credit)",
+                                "Math.min(queue.first() + window + 1, credit)")),
                         cumulative(GoBackN.class),
                         selective(),
                         nak(NakBased.class),
@@ -72,12 +86,6 @@ class MutantsTest {
                         "cumulative/CumulativeSender.java",
                         "Math.min(queue.first() + window, credit)",
                         "Math.min(queue.first() + window, credit + 1)"),
-                new Mutant(
-                        "sends one beyond the window",
-                        kind,
-                        "cumulative/CumulativeSender.java",
-                        "Math.min(queue.first() + window, credit)",
-                        "Math.min(queue.first() + window + 1, credit)"),
                 new Mutant(
                         "does not back off the RTO",
                         kind,
@@ -182,14 +190,8 @@ class MutantsTest {
                         "sends one beyond the credit",
                         kind,
                         "nak/NakSender.java",
-                        "Math.min(queue.first() + window, credit)",
-                        "Math.min(queue.first() + window, credit + 1)"),
-                new Mutant(
-                        "sends one beyond the window",
-                        kind,
-                        "nak/NakSender.java",
-                        "Math.min(queue.first() + window, credit)",
-                        "Math.min(queue.first() + window + 1, credit)"),
+                        "Math.min(queue.end(), credit)",
+                        "Math.min(queue.end(), credit + 1)"),
                 new Mutant(
                         "does not back off the heartbeat interval",
                         kind,

@@ -11,11 +11,10 @@ import io.fizeau.transports.link.impair.LinkDirection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.agrona.BitUtil;
 
 /** Scenarios that each check one protocol rule, by observing datagrams and counters. */
 final class ProtocolScenarios {
-    private static final int SMALL_WINDOW = 3;
+    static final int SMALL_WINDOW = 3;
     private static final long STALL_NS = 500 * FixedSchedules.MS;
     private static final int MESSAGES = 60;
     private static final int MAX_RETRIES = 60;
@@ -153,7 +152,6 @@ final class ProtocolScenarios {
     private static long allowed(final ReliabilityProtocolFactory kind, final int window) {
         return switch (kind.protocolId()) {
             case STOP_AND_WAIT -> 1;
-            case SELECTIVE -> BitUtil.findNextPositivePowerOfTwo(window); // limited only by the credit
             default -> window;
         };
     }

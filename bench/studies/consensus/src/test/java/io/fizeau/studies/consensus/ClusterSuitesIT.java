@@ -137,7 +137,7 @@ class ClusterSuitesIT {
                 },
                 arguments.split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
-            assertThat(fizeau.out()).contains("invalid: not linearizable", "an older version");
+            assertThat(fizeau.out()).containsIgnoringWhitespaces("invalid: not linearizable", "an older version");
         }
     }
 
