@@ -34,7 +34,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [known-answers, tcp-goodput, udp-goodput, share, capacity, recovery-time, tck, hosts, libraries, commands,
+        step: [known-answers, tcp-goodput, udp-goodput, share, capacity, recovery-time, jmh-scores, gate, tck, hosts, libraries, commands,
                examples, jdk25, jcstress, source-roots, reproducible, archive, notebooks]
     steps:
       - uses: actions/checkout@v4

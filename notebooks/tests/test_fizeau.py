@@ -46,7 +46,7 @@ class AgreementTest(unittest.TestCase):
                 if len(forks) == most_forks:  # a row that left the run early is scaled to the baseline's rounds
                     self.assertAlmostEqual(np.exp(np.log(forks.value).mean()) / record.value, 1, places=3)
                 line = re.search(
-                    rf"(?m)^  {record.transport} +(([\d.]+) (\w+)).*? (baseline|faster|slower|same|unclear)", terminal
+                    rf"(?m)^  {record.transport} +\*?(([\d.]+) (\w+)).*? (baseline|faster|slower|same|unclear)", terminal
                 )
                 printed, number, unit, verdict = line.groups()
                 self.assertAlmostEqual(float(number) * NS_PER_UNIT[unit] / record.value, 1, delta=0.005)

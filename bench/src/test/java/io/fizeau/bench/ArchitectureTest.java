@@ -198,7 +198,7 @@ class ArchitectureTest {
                 .filteredOn(name -> name.startsWith("io.fizeau."))
                 .allMatch(name -> name.matches(
                         "io.fizeau.(bench.(engine|agent)|core.(host|random|process.DetachedShell)|results.(run|compare)).*"
-                                + "|.*[.](RunResults|Metric|MetricValue)"));
+                                + "|.*[.](RatioEstimate|Metric|MetricValue)"));
     }
 
     @Test

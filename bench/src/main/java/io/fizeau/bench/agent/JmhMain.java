@@ -1,28 +1,33 @@
 package io.fizeau.bench.agent;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.BenchmarkException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.VerboseMode;
+import org.openjdk.jmh.util.Utils;
 
 /**
  * Runs one fork of one benchmark, with the JMH on the class path. Unlike JMH's own main class, it takes parameters and JVM
  * options that contain commas or spaces, and reports the cause of a failure in {@link ForkFile#FAILURE}.
+ *
+ * <p>JMH starts a lone fork as it always does. A sliced fork is this JVM itself, which has the fork's options.
  */
 public final class JmhMain {
     /** The prefix of the settings with JMH's command line, which are numbered from 0. */
@@ -34,6 +39,9 @@ public final class JmhMain {
     /** The prefix of a benchmark parameter's name. */
     public static final String PARAM = "param.";
 
+    /** The setting of a sliced fork with the number of slices that make one iteration of its result. */
+    public static final String SLICES_PER_ITERATION = "slicesPerIteration";
+
     private JmhMain() {}
 
     /** Takes the fork's directory. */
@@ -43,39 +51,43 @@ public final class JmhMain {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
-        final Properties settings = new Properties();
-        try (Reader reader = Files.newBufferedReader(ForkFile.SETTINGS.in(directory))) {
-            settings.load(reader);
-        }
+        final Properties settings = ForkFile.SETTINGS.read(directory);
+        final int slicesPerIteration = Integer.parseInt(settings.getProperty(SLICES_PER_ITERATION, "0"));
         try {
             final ChainedOptionsBuilder options = new OptionsBuilder()
-                    .parent(new CommandLineOptions(numbered(settings, ARGUMENT)))
+                    .parent(new CommandLineOptions(
+                            ForkFile.list(settings, ARGUMENT).toArray(new String[0])))
                     .jvmArgsPrepend()
-                    .jvmArgs(numbered(settings, JVM_OPTION))
+                    .jvmArgs(ForkFile.list(settings, JVM_OPTION).toArray(new String[0]))
                     .jvmArgsAppend()
-                    .forks(1)
+                    .forks(slicesPerIteration > 0 ? 0 : 1)
                     .warmupForks(0)
-                    .shouldFailOnError(true)
-                    .resultFormat(ResultFormatType.JSON)
-                    .result(ForkFile.RESULT.in(directory).toString());
+                    .shouldFailOnError(true);
             for (final String key : settings.stringPropertyNames()) {
                 if (key.startsWith(PARAM)) {
                     options.param(key.substring(PARAM.length()), settings.getProperty(key));
                 }
             }
-            new Runner(options.build()).run();
+            // Formatting the score of each slice would keep the compilers busy, and change the profiles of the JDK's
+            // code.
+            final VerboseMode verbosity = slicesPerIteration > 0 ? VerboseMode.SILENT : VerboseMode.NORMAL;
+            final RunResult result = new Runner(
+                            options.build(), OutputFormatFactory.createFormatInstance(System.out, verbosity))
+                    .run()
+                    .iterator()
+                    .next();
+            ResultFormatFactory.getInstance(
+                            ResultFormatType.JSON, ForkFile.RESULT.in(directory).toString())
+                    .writeOut(List.of(
+                            slicesPerIteration > 0
+                                    ? SliceExecutor.merge(result.getParams(), slicesPerIteration)
+                                    : result));
         } catch (final RunnerException | CommandLineOptionException | RuntimeException | LinkageError e) {
             Files.writeString(ForkFile.FAILURE.in(directory), describe(rootCause(e)));
+            System.err.println(Utils.throwableToString(e));
             System.exit(1);
         }
-    }
-
-    private static String[] numbered(final Properties settings, final String prefix) {
-        final List<String> values = new ArrayList<>();
-        while (settings.containsKey(prefix + values.size())) {
-            values.add(settings.getProperty(prefix + values.size()));
-        }
-        return values.toArray(new String[0]);
+        System.exit(0); // the benchmark may have left threads running
     }
 
     /** JMH wraps a benchmark's exception several times, partly as a suppressed exception. */

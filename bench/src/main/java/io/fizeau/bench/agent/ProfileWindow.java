@@ -2,10 +2,8 @@ package io.fizeau.bench.agent;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -85,8 +83,8 @@ public final class ProfileWindow implements InternalProfiler {
                 .forEach((key, ns) -> window.setProperty(key, Long.toString(ns - cpuNsAtStart.getOrDefault(key, 0L))));
         window.setProperty(START_MS, Long.toString(startMs));
         window.setProperty(OPERATIONS, Long.toString(operationCount));
-        try (Writer writer = Files.newBufferedWriter(ForkFile.WINDOW.in(directory))) {
-            window.store(writer, null);
+        try {
+            ForkFile.WINDOW.write(directory, window);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,14 +1,11 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.results.RunResults;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.Metric;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,12 +83,14 @@ public final class Engine {
                 && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
         int rounds = schedule.rounds();
         int plannedForks = schedule.forkCount();
+        Duration recordedTime = Duration.ZERO;
         sequentialStop.ifPresent(stop -> writer.onStoppingStatus(stop.status(), schedule.rounds()));
         for (int round = 0; round < rounds && !isStopped() && !areAllAbandoned(); round++) {
-            final Duration roundTime = runRound(round, isNeeded, onResult);
+            recordedTime = recordedTime.plus(runRound(round, isNeeded, onResult));
             if (sequentialStop.isPresent() && !isStopped()) {
                 final SequentialStop stop = sequentialStop.get();
-                final List<String> estimates = stop.onRoundEnd(writer.path(), round + 1, roundTime, forkTimes);
+                final List<String> estimates =
+                        stop.onRoundEnd(writer, round + 1, recordedTime.plus(scenarioRunner.controlTime()), forkTimes);
                 rounds = stop.plannedRounds(round + 1);
                 writer.onStoppingStatus(stop.status(), rounds);
                 final int forksPerRound =
@@ -100,6 +99,7 @@ public final class Engine {
                 progress.onEstimates(estimates, rounds, plannedForks);
             }
         }
+        scenarioRunner.close();
         final boolean isComplete = !isStopped();
         final String forkCountText = writer.forkCount() + " of " + plannedForks + " forks";
         writer.finish(isComplete, isComplete ? "" : RunOutcome.stopReason(forkCountText, writer.writeError()));
@@ -142,7 +142,7 @@ public final class Engine {
             if (isStopped()) {
                 return elapsedTime;
             }
-            final Duration scenarioTime = wallClockTime(outcomes);
+            final Duration scenarioTime = ForkOutcome.wallClockTime(outcomes);
             rows.forEach(row -> forkTimes.put(row, scenarioTime.dividedBy(rows.size())));
             elapsedTime = elapsedTime.plus(scenarioTime);
         }
@@ -151,23 +151,9 @@ public final class Engine {
         return elapsedTime;
     }
 
-    /** Returns the time during which at least one of the forks was running. The forks must be sorted by start time. */
-    private static Duration wallClockTime(final List<ForkOutcome> forks) {
-        Duration elapsedTime = Duration.ZERO;
-        Instant coveredEnd = Instant.MIN;
-        for (final ForkOutcome fork : forks) {
-            final Instant coveredStart = Collections.max(List.of(coveredEnd, fork.startedAt()));
-            coveredEnd = Collections.max(List.of(coveredStart, fork.endedAt()));
-            elapsedTime = elapsedTime.plus(Duration.between(coveredStart, coveredEnd));
-        }
-        return elapsedTime;
-    }
-
     /** Reads the fork back from the run folder, so that the progress and the tables show the same value. */
     private MetricValue lastValue() {
-        return writer.writeError().isEmpty()
-                ? RunResults.lastForkValue(writer.path()).orElse(NO_VALUE)
-                : NO_VALUE;
+        return writer.writeError().isEmpty() ? writer.lastForkValue().orElse(NO_VALUE) : NO_VALUE;
     }
 
     private void recordOutcome(final PlannedRow row, final ForkOutcome outcome) {
@@ -181,6 +167,7 @@ public final class Engine {
         if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
             progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures"
                     + (outcome.notes().containsKey(Slices.GROUP_NOTE)
+                                    && !schedule.controlledRows().contains(row)
                             ? "; --no-slices shows whether SIGSTOP causes them"
                             : ""));
             writer.abandon(row, outcome.reason());

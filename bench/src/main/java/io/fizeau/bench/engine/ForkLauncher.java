@@ -21,4 +21,9 @@ public interface ForkLauncher {
      * @throws IOException if the fork's control socket cannot be created.
      */
     GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) throws IOException;
+
+    /** Returns whether the first turn of a sliced fork may overlap that of others. Its outcome must then state its resident memory. */
+    default boolean startsConcurrently() {
+        return false;
+    }
 }

@@ -3,6 +3,8 @@ package io.fizeau.bench.engine;
 import io.fizeau.results.run.ForkFinding;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +30,9 @@ public record ForkOutcome(
         Map<String, String> serverMetadata,
         Instant startedAt,
         Instant endedAt) {
+    /** The note with the fork's resident memory in bytes, if the fork knows it. */
+    public static final String RESIDENT_BYTES_NOTE = "residentBytes";
+
     /** Returns whether the fork produced a result. */
     public boolean isOk() {
         return result != null;
@@ -59,5 +64,22 @@ public record ForkOutcome(
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
     public ForkOutcome asInterrupted() {
         return new ForkOutcome(null, "interrupted", notes, findings, serverMetadata, startedAt, Instant.now());
+    }
+
+    /** Returns whether the fork produced a result, and saw no violation. */
+    boolean isSound() {
+        return isOk() && !hasViolation();
+    }
+
+    /** Returns the time during which at least one of the forks was running. The forks must be sorted by start time. */
+    static Duration wallClockTime(final Collection<ForkOutcome> forks) {
+        Duration elapsedTime = Duration.ZERO;
+        Instant coveredEnd = Instant.MIN;
+        for (final ForkOutcome fork : forks) {
+            final Instant coveredStart = Collections.max(List.of(coveredEnd, fork.startedAt()));
+            coveredEnd = Collections.max(List.of(coveredStart, fork.endedAt()));
+            elapsedTime = elapsedTime.plus(Duration.between(coveredStart, coveredEnd));
+        }
+        return elapsedTime;
     }
 }

@@ -3,7 +3,7 @@ package io.fizeau.bench.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.BiFunction;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
@@ -19,15 +19,16 @@ public final class MemoizedResults {
      * about fifty.
      */
     public static RunResult memoize(final RunResult result) {
-        return memoize(result, iteration -> List.of());
+        return memoize(result, (index, iteration) -> List.of());
     }
 
     /**
      * Like {@link #memoize(RunResult)}, but also adds secondary results.
      *
-     * @param extraResults returns the additional results of an iteration, given the iteration's index in the fork.
+     * @param extraResults returns the additional results of an iteration, given its index in the fork and its result.
      */
-    public static RunResult memoize(final RunResult result, final IntFunction<List<Result<?>>> extraResults) {
+    public static RunResult memoize(
+            final RunResult result, final BiFunction<Integer, IterationResult, List<Result<?>>> extraResults) {
         return new RunResult(
                 result.getParams(),
                 result.getBenchmarkResults().stream()
@@ -41,11 +42,11 @@ public final class MemoizedResults {
     }
 
     private static BenchmarkResult memoize(
-            final BenchmarkResult fork, final IntFunction<List<Result<?>>> extraResults) {
+            final BenchmarkResult fork, final BiFunction<Integer, IterationResult, List<Result<?>>> extraResults) {
         final List<IterationResult> iterations = new ArrayList<>();
         fork.getIterationResults()
-                .forEach(iteration ->
-                        iterations.add(new MemoizedIterationResult(iteration, extraResults.apply(iterations.size()))));
+                .forEach(iteration -> iterations.add(
+                        new MemoizedIterationResult(iteration, extraResults.apply(iterations.size(), iteration))));
         final BenchmarkResult memoized = new BenchmarkResult(fork.getParams(), iterations, fork.getMetadata());
         fork.getBenchmarkResults().values().forEach(memoized::addBenchmarkResult);
         return memoized;

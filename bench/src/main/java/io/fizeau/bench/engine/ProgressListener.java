@@ -10,7 +10,7 @@ public interface ProgressListener extends AutoCloseable {
         return rows.get(0).scenarioLabel() + ": " + rows.size() + " forks in time slices";
     }
 
-    /** Reports the start of a step that precedes the rounds. */
+    /** Reports the start of a step other than a recorded fork. */
     void onStep(String description);
 
     /** Reports progress within a step, as a short phrase. Only interactive terminals show it. */

@@ -2,6 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.results.run.Slices;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -18,7 +20,7 @@ import java.util.function.LongSupplier;
  * Measures the rows of one scenario in one round: in time slices where possible, and otherwise one fork at a time. It
  * remembers the rows that cannot be sliced. Used by one thread.
  */
-final class ScenarioRunner {
+final class ScenarioRunner implements AutoCloseable {
     /**
      * The minimum estimate of the memory that one fork and its child processes need. The estimate grows if a larger fork is
      * observed.
@@ -34,8 +36,12 @@ final class ScenarioRunner {
     private final LongSupplier availableBytes;
     private final ProgressListener progress;
     private final BooleanSupplier isStopped;
+    private final SpareGroups spareGroups;
     private final Map<PlannedRow, String> unsliceableReasons = new HashMap<>();
+    private final Set<PlannedRow> confirmedRows = new HashSet<>(); // their control has agreed with the slices
+    private final Map<PlannedRow, Long> residentBytesByRow = new HashMap<>();
     private long forkMemoryBytes = MIN_FORK_MEMORY_BYTES;
+    private Duration controlTime = Duration.ZERO;
 
     /** The receiver of outcomes, in the order of the forks' indexes. */
     interface ForkOutcomeConsumer {
@@ -62,6 +68,7 @@ final class ScenarioRunner {
         this.availableBytes = availableBytes;
         this.progress = progress;
         this.isStopped = isStopped;
+        this.spareGroups = new SpareGroups(writer);
         unsliceableReasons.putAll(schedule.unslicedReasons());
         if (!JobControl.isAvailable()) {
             schedule.slicedRows()
@@ -80,15 +87,20 @@ final class ScenarioRunner {
         final List<PlannedRow> unslicedRows = new ArrayList<>(rows);
         unslicedRows.removeAll(slicedRows);
         final Set<PlannedRow> distortionSuspects = new HashSet<>();
-        int index = firstIndex;
+        final SliceControl control = new SliceControl();
+        int index = firstIndex + useSpareGroup(slicedRows, firstIndex, round, consumer);
         boolean isLowOnMemory = false;
         while (slicedRows.size() > 1 && !isStopped.getAsBoolean()) {
-            if (availableBytes.getAsLong() < 2 * forkMemoryBytes) {
+            final Map<PlannedRow, ForkOutcome> lone =
+                    fitsTwoForks(slicedRows) ? runControl(slicedRows, index, round) : Map.of();
+            // The control has shown how much memory the forks need.
+            if (!fitsTwoForks(slicedRows) && lone.values().stream().allMatch(ForkOutcome::isSound)) {
                 isLowOnMemory = true;
                 break;
             }
-            final int suspensionCount = JobControl.awaitRunning();
+
             progress.onGroupStart(round, slicedRows);
+            final int suspensionCount = JobControl.awaitRunning();
             final List<GroupMember> forks = runGroup(slicedRows, index, round, suspensionCount);
             final boolean wasSuspended = suspensionCount != JobControl.suspensionCount();
             if (wasSuspended) {
@@ -98,8 +110,10 @@ final class ScenarioRunner {
                         + " forks run together, so the confidence intervals are wider.");
                 isLowOnMemory = true;
             }
-            final Map<PlannedRow, ForkOutcome> kept =
-                    keptOutcomes(slicedRows, forks, index, wasSuspended, distortionSuspects);
+            final Map<PlannedRow, ForkOutcome> usable =
+                    usableOutcomes(slicedRows, forks, wasSuspended, distortionSuspects);
+            applyControl(control, lone, usable, slicedRows, index);
+            final Map<PlannedRow, ForkOutcome> kept = keep(usable, slicedRows, forks.size(), index);
             kept.forEach(consumer::accept);
             slicedRows.removeAll(kept.keySet());
             index += kept.size();
@@ -109,22 +123,21 @@ final class ScenarioRunner {
         unslicedRows.addAll(0, slicedRows);
         for (final PlannedRow row : unslicedRows) {
             if (!isStopped.getAsBoolean()) {
-                consumer.accept(
-                        row,
-                        runUnsliced(row, index++, round, isLowOnMemory ? "too little memory for the whole group" : ""));
+                final Optional<ForkOutcome> failure = control.unexplainedFailure(row);
+                final String reason = isLowOnMemory ? "too little memory for the whole group" : "";
+                consumer.accept(row, failure.isPresent() ? failure.get() : runUnsliced(row, index, round, reason));
+                index++;
             }
         }
     }
 
     /**
-     * Returns the outcomes of a group that count, and deletes the files of the others. If the run was suspended or slices
-     * distorted a fork, the group is repeated, so that its forks remain paired. A fork that failed for any other reason is
-     * never repeated.
+     * Returns the outcomes of a group that count. If the run was suspended or slices
+     * distorted a fork, the group is repeated, so that its forks remain paired. A fork that failed for any other reason counts.
      */
-    private Map<PlannedRow, ForkOutcome> keptOutcomes(
+    private Map<PlannedRow, ForkOutcome> usableOutcomes(
             final List<PlannedRow> rows,
             final List<GroupMember> forks,
-            final int firstIndex,
             final boolean wasSuspended,
             final Set<PlannedRow> distortionSuspects) {
         final List<ForkOutcome> outcomes =
@@ -144,19 +157,141 @@ final class ScenarioRunner {
                 mustRepeat = true;
             }
         }
-        final Map<String, String> notes = forks.size() > 1
+        final Map<PlannedRow, ForkOutcome> usable = new LinkedHashMap<>();
+        for (int i = 0; i < forks.size(); i++) {
+            if (!mustRepeat || isFailure[i]) {
+                usable.put(rows.get(i), outcomes.get(i));
+            }
+        }
+        return usable;
+    }
+
+    /** Numbers the forks of a group that count, and deletes the files of the others. */
+    private Map<PlannedRow, ForkOutcome> keep(
+            final Map<PlannedRow, ForkOutcome> usable,
+            final List<PlannedRow> rows,
+            final int groupSize,
+            final int firstIndex) {
+        final Map<String, String> notes = groupSize > 1
                 ? Map.of(Slices.GROUP_NOTE, Integer.toString(firstIndex))
                 : Map.of(Slices.UNSLICED_NOTE, "too little memory for two forks");
         final Map<PlannedRow, ForkOutcome> kept = new LinkedHashMap<>();
-        for (int i = 0; i < forks.size(); i++) {
-            if (mustRepeat && !isFailure[i]) {
+        for (int i = 0; i < rows.size(); i++) {
+            final ForkOutcome outcome = usable.get(rows.get(i));
+            if (outcome == null) {
                 writer.discardFork(firstIndex + i);
             } else {
                 writer.renumberFork(firstIndex + i, firstIndex + kept.size());
-                kept.put(rows.get(i), outcomes.get(i).withNotes(notes));
+                kept.put(rows.get(i), outcome.withNotes(notes));
             }
         }
         return kept;
+    }
+
+    /** Runs a lone fork of each row that still needs its control, and keeps none of its files. */
+    private Map<PlannedRow, ForkOutcome> runControl(final List<PlannedRow> rows, final int index, final int round) {
+        final Map<PlannedRow, ForkOutcome> lone = new LinkedHashMap<>();
+        for (final PlannedRow row : rows) {
+            if (needsControl(row) && !isStopped.getAsBoolean()) {
+                progress.onStep("Control without time slices: " + row);
+                final ForkOutcome outcome = launcher(row).run(row, index, round);
+
+                writer.discardFork(index);
+                lone.put(row, outcome);
+                residentBytesByRow.put(
+                        row, Long.parseLong(outcome.notes().getOrDefault(ForkOutcome.RESIDENT_BYTES_NOTE, "0")));
+            }
+        }
+        controlTime = controlTime.plus(ForkOutcome.wallClockTime(lone.values()));
+        return lone;
+    }
+
+    /** Removes the outcomes that lone forks contradict. A failed lone fork and a violation always count. */
+    private void applyControl(
+            final SliceControl control,
+            final Map<PlannedRow, ForkOutcome> lone,
+            final Map<PlannedRow, ForkOutcome> usable,
+            final List<PlannedRow> rows,
+            final int firstIndex) {
+        final Map<PlannedRow, ForkOutcome> sliced = new LinkedHashMap<>(usable);
+        sliced.entrySet()
+                .removeIf(fork ->
+                        !lone.containsKey(fork.getKey()) || fork.getValue().hasViolation());
+        if (!sliced.isEmpty() && !isStopped.getAsBoolean()) {
+            final SliceControl.Conclusion conclusion = control.add(sliced, lone);
+            if (conclusion.mustRepeat()) {
+                setAside(usable, conclusion, rows, firstIndex);
+                usable.entrySet()
+                        .removeIf(fork -> sliced.containsKey(fork.getKey())
+                                || fork.getValue().isSound());
+            } else {
+                sliced.keySet().stream()
+                        .filter(row -> !conclusion.failures().containsKey(row))
+                        .forEach(confirmedRows::add);
+            }
+            if (!conclusion.distortion().isEmpty()) {
+                progress.onMessage("Measuring " + rows.get(0).scenarioLabel() + " without time slices: "
+                        + conclusion.distortion());
+                rows.forEach(row -> unsliceableReasons.put(row, conclusion.distortion()));
+            }
+            addFailures(conclusion.failures(), usable);
+        }
+        addFailures(lone, usable);
+    }
+
+    private void setAside(
+            final Map<PlannedRow, ForkOutcome> forks,
+            final SliceControl.Conclusion conclusion,
+            final List<PlannedRow> rows,
+            final int firstIndex) {
+        controlTime = controlTime.plus(ForkOutcome.wallClockTime(forks.values()));
+        if (conclusion.distortion().isEmpty()) {
+            progress.onMessage("The control differs from the slices: repeating both, to tell a distortion from noise.");
+            if (forks.size() == rows.size() && forks.values().stream().allMatch(ForkOutcome::isSound)) {
+                spareGroups.add(forks, firstIndex);
+            }
+        }
+    }
+
+    /** Removes the rows for which a spare group could be recorded, and returns their number. */
+    private int useSpareGroup(
+            final List<PlannedRow> rows, final int firstIndex, final int round, final ForkOutcomeConsumer consumer) {
+        final Map<PlannedRow, ForkOutcome> forks =
+                rows.stream().anyMatch(this::needsControl) ? Map.of() : spareGroups.take(Set.copyOf(rows), firstIndex);
+        if (!forks.isEmpty()) {
+            progress.onGroupStart(round, rows);
+            controlTime = controlTime.minus(ForkOutcome.wallClockTime(forks.values()));
+            keep(forks, List.copyOf(forks.keySet()), forks.size(), firstIndex).forEach(consumer::accept);
+            rows.clear();
+        }
+        return forks.size();
+    }
+
+    private boolean needsControl(final PlannedRow row) {
+        return schedule.controlledRows().contains(row) && !confirmedRows.contains(row);
+    }
+
+    private static void addFailures(
+            final Map<PlannedRow, ForkOutcome> forks, final Map<PlannedRow, ForkOutcome> usable) {
+        forks.forEach((row, outcome) -> {
+            if (!outcome.isSound()) {
+                usable.merge(row, outcome, (kept, failure) -> kept.hasViolation() ? kept : failure);
+            }
+        });
+    }
+
+    private boolean fitsTwoForks(final List<PlannedRow> rows) {
+        return availableBytes.getAsLong()
+                >= Math.max(2 * forkMemoryBytes, knownMemoryBytes(rows.get(0)) + knownMemoryBytes(rows.get(1)));
+    }
+
+    private long knownMemoryBytes(final PlannedRow row) {
+        return (long) (MEMORY_GROWTH_FACTOR * residentBytesByRow.getOrDefault(row, 0L));
+    }
+
+    /** Returns the time that all controls have taken, with their groups that are not recorded. */
+    Duration controlTime() {
+        return controlTime;
     }
 
     /** Host noise can look like distortion, so it must be detected twice in one round before the row runs unsliced. */
@@ -177,9 +312,13 @@ final class ScenarioRunner {
         final BooleanSupplier isAborted =
                 () -> isStopped.getAsBoolean() || suspensionCount != JobControl.suspensionCount();
         final List<GroupMember> forks = new ArrayList<>();
+        long reservedBytes = 0; // for the forks that have not grown to their known size yet
+        final long initialBytes = availableBytes.getAsLong();
         try (SliceGroup group = new SliceGroup(isAborted)) {
             for (final PlannedRow row : rows) {
-                if (isAborted.getAsBoolean() || (!forks.isEmpty() && availableBytes.getAsLong() < forkMemoryBytes)) {
+                reservedBytes += knownMemoryBytes(row);
+                final boolean fits = reservedBytes <= initialBytes && availableBytes.getAsLong() >= forkMemoryBytes;
+                if (isAborted.getAsBoolean() || (!forks.isEmpty() && !fits)) {
                     break;
                 }
                 final GroupMember fork;
@@ -192,7 +331,10 @@ final class ScenarioRunner {
                 }
                 forks.add(fork);
                 group.add(fork);
-                forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR * fork.residentBytes()));
+                if (!launcher(row).startsConcurrently()) {
+                    group.awaitStarts();
+                    forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR * fork.residentBytes()));
+                }
             }
             group.run(new Random(schedule.seed() + ((long) round << Integer.SIZE) + firstIndex));
         }
@@ -209,5 +351,10 @@ final class ScenarioRunner {
 
     private ForkLauncher launcher(final PlannedRow row) {
         return Objects.requireNonNull(launchers.get(row.variant()));
+    }
+
+    @Override
+    public void close() {
+        spareGroups.close();
     }
 }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param seed determines the order of the forks and of their slices.
  * @param forkTime the estimated mean duration of a fork, including its start-up.
  * @param slicedRows the rows that alternate in time slices with the other such rows of their scenario.
+ * @param controlledRows the sliced rows whose code is not known to tolerate slices, so that lone forks must confirm their results.
  * @param unslicedReasons for other rows, the reason that the result should state.
  */
 public record Schedule(
@@ -27,14 +28,19 @@ public record Schedule(
         long seed,
         Duration forkTime,
         Set<PlannedRow> slicedRows,
+        Set<PlannedRow> controlledRows,
         Map<PlannedRow, String> unslicedReasons) {
     /** The increment of SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014). */
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
+
+    /** The typical cost of a row's control on a shared host, in forks: one lone fork, and one repetition of both kinds. */
+    private static final long CONTROL_FORKS = 3;
 
     /** Copies the collections. */
     public Schedule {
         scenarios = scenarios.stream().map(List::copyOf).toList();
         slicedRows = Set.copyOf(slicedRows);
+        controlledRows = Set.copyOf(controlledRows);
         unslicedReasons = Map.copyOf(unslicedReasons);
     }
 
@@ -50,7 +56,7 @@ public record Schedule(
 
     /** Returns the estimated duration of all forks. */
     public Duration estimatedDuration() {
-        return forkTime.multipliedBy(forkCount());
+        return forkTime.multipliedBy(forkCount() + CONTROL_FORKS * controlledRows.size());
     }
 
     /**

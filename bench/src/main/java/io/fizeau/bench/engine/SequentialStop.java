@@ -1,14 +1,13 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.RunResults;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +15,15 @@ import java.util.Set;
 
 /** The progress of a sequential run: which rows need more rounds, and when to stop. Not thread-safe. */
 public final class SequentialStop {
+    /**
+     * A growing time limit is at least this multiple of the time up to the first analysis. Twenty benchmarks with 4% of noise per round
+     * need about three.
+     */
+    public static final int LIMIT_FACTOR = 4;
+
     private final SequentialStoppingRule rule;
-    private final Duration timeLimit;
+    private final boolean growsWithWork;
+    private Duration timeLimit;
     private StoppingStatus status;
     private Optional<Set<RowKey>> unresolvedRows = Optional.empty();
     private Duration elapsed = Duration.ZERO;
@@ -25,16 +31,14 @@ public final class SequentialStop {
     /**
      * Creates the stopping state. Only time spent in forks counts towards the time limit. The first interim analysis
      * takes place even if the limit has been exceeded.
+     *
+     * @param growsWithWork whether {@link #LIMIT_FACTOR} can raise the limit.
      */
-    public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit) {
+    public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit, final boolean growsWithWork) {
         this.rule = rule;
+        this.growsWithWork = growsWithWork;
         this.timeLimit = timeLimit;
         this.status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), StoppingState.RUNNING);
-    }
-
-    /** Returns the time after which no more rounds are added. */
-    public Duration timeLimit() {
-        return timeLimit;
     }
 
     StoppingStatus status() {
@@ -66,14 +70,18 @@ public final class SequentialStop {
      * @param forkTimes how long a fork of each row takes.
      */
     List<String> onRoundEnd(
-            final Path folder,
+            final RunWriter writer,
             final int finishedRounds,
-            final Duration roundTime,
+            final Duration totalTime,
             final Map<PlannedRow, Duration> forkTimes) {
-        elapsed = elapsed.plus(roundTime);
+        elapsed = totalTime;
+        if (growsWithWork && finishedRounds == rule.roundsAtNextLook(0)) {
+            timeLimit = Collections.max(List.of(timeLimit, elapsed.multipliedBy(LIMIT_FACTOR)));
+            status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), status.state());
+        }
         final RunEvaluation evaluation;
         try {
-            evaluation = RunResults.evaluateInterim(folder);
+            evaluation = writer.evaluateInterim();
         } catch (final ResultsException e) {
             // The folder is unreadable. The final report explains that.
             update(finishedRounds, forkTimes, Set.of(), false);

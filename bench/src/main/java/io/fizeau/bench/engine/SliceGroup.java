@@ -29,16 +29,23 @@ final class SliceGroup implements AutoCloseable {
     private final List<GroupMember> forks = new ArrayList<>();
     private final BooleanSupplier isAborted;
     private long previousSliceEndNs; // written by run
+    private int startedCount; // written by awaitStarts
 
     /** Creates an empty group. All methods return early once {@code isAborted} is true. */
     SliceGroup(final BooleanSupplier isAborted) {
         this.isAborted = isAborted;
     }
 
-    /** Takes ownership of a fork, and blocks until it waits for its first turn or has failed. */
+    /** Takes ownership of a fork that is running its first turn. */
     void add(final GroupMember fork) {
         forks.add(fork);
-        awaitTurnEnd(fork);
+    }
+
+    /** Blocks until each fork waits for its next turn or has failed. */
+    void awaitStarts() {
+        for (; startedCount < forks.size(); startedCount++) {
+            awaitTurnEnd(forks.get(startedCount));
+        }
     }
 
     /**
@@ -47,6 +54,7 @@ final class SliceGroup implements AutoCloseable {
      * turn.
      */
     void run(final Random random) {
+        awaitStarts();
         final List<GroupMember> order = new ArrayList<>(forks);
 
         while (order.stream().anyMatch(GroupMember::isStopped) && !isAborted.getAsBoolean()) {

@@ -2,6 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceReady;
+import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.agent.SliceTurn;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.Slices;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.ScalarResult;
@@ -57,7 +59,7 @@ public final class SlicedFork implements GroupMember {
     private final List<Slice> slices = new ArrayList<>();
     private long previousEndNs;
     private long sliceEndNs;
-    private boolean wasStopped;
+    private long iterationCount; // at the last stop
     private String abortReason = "";
     private boolean lacksReaper;
     private boolean hasExitedByItself;
@@ -121,6 +123,8 @@ public final class SlicedFork implements GroupMember {
             final SocketChannel accepted = Objects.requireNonNull(listener.accept());
             channel = new SliceChannel(accepted);
             accepted.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+            // The time for which the group has waited for another fork does not count against this one.
+            transitionTo(SlicedForkState.RUNNING);
             return;
         }
         final SliceReady ready = channel.awaitReady();
@@ -129,8 +133,9 @@ public final class SlicedFork implements GroupMember {
             slices.add(new Slice(
                     ready.endNs() - ready.startNs(), previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs));
         }
-        final boolean isGuarded = wasStopped || fork.processes().guard();
-        wasStopped = true;
+        // The trial's setup runs in the first iteration, and may start processes.
+        final boolean isGuarded = iterationCount > 1 || fork.processes().guard();
+        iterationCount = ready.iterationCount();
         if (!isGuarded) {
             lacksReaper = true;
             abort("cannot start the process reaper");
@@ -190,22 +195,32 @@ public final class SlicedFork implements GroupMember {
     public ForkOutcome outcome() {
         final ForkOutcome outcome = fork.outcome();
         final RunResult result = outcome.result();
-        if (lacksReaper || (result != null && !wasStopped)) {
+        if (lacksReaper || (result != null && iterationCount == 0)) {
             final String reason = lacksReaper ? abortReason : "the benchmark never waited for its turn";
             return outcome.withResult(null, reason).withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
         }
         if (result == null) {
             return abortReason.isEmpty() ? outcome : outcome.withResult(null, abortReason);
         }
-        return outcome.withResult(MemoizedResults.memoize(result, index -> results(slices.get(index))), "");
+        return slices.isEmpty()
+                ? outcome
+                : outcome.withResult(
+                        MemoizedResults.memoize(result, (index, iteration) -> results(slices.get(index), iteration)),
+                        "");
     }
 
     /**
      * Returns the JMH results of a slice. The coordinator creates them, because serializing them in the fork would
      * lengthen the gap between slices.
      */
-    private static List<Result<?>> results(final Slice slice) {
-        return List.of(result(Slices.DURATION, slice.durationNs), result(Slices.BOUNDARY, slice.boundaryNs));
+    private static List<Result<?>> results(final Slice slice, final IterationResult iteration) {
+        final double measuredNs = SliceSum.timeNs(
+                iteration.getPrimaryResult(),
+                iteration.getMetadata().getMeasuredOps(),
+                iteration.getBenchmarkParams().getTimeUnit());
+        return List.of(
+                result(Slices.DURATION, measuredNs > 0 ? Math.round(measuredNs) : slice.durationNs),
+                result(Slices.BOUNDARY, slice.boundaryNs));
     }
 
     private static Result<?> result(final String label, final long valueNs) {

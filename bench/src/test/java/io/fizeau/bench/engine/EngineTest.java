@@ -11,12 +11,15 @@ import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.RunRecorder;
 import io.fizeau.bench.coordinator.runfolder.VariantEntry;
 import io.fizeau.bench.engine.FakeForks.Fate;
+import io.fizeau.results.compare.GateOutcome;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
@@ -29,15 +32,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +56,7 @@ class EngineTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private List<String> variants = List.of("a", "b");
     private List<String> benchmarks = List.of("x.Bench.one");
+    private boolean isControlled;
     private BooleanSupplier isInterrupted = () -> false;
     private LongSupplier availableBytes = () -> Long.MAX_VALUE;
 
@@ -128,6 +136,75 @@ class EngineTest {
     }
 
     @Test
+    void shouldRunOneControlIfItAgrees() {
+        isControlled = true;
+
+        assertThat(run(3).manifest().forks())
+                .hasSize(6)
+                .allMatch(entry -> entry.notes().containsKey(Slices.GROUP_NOTE));
+        assertThat(forks.events).containsOnlyOnce("unsliced a", "unsliced b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0.6", "1.3, 1.3", "0.93, 1.07"})
+    void shouldRecordNoSlicesThatChangeAScoreOrARatio(double factorOfA, double factorOfB) {
+        isControlled = true;
+        forks.sliceFactor = row -> row.name().equals("a") ? factorOfA : factorOfB;
+
+        assertThat(run(2).rows()).flatMap(Row::forks).hasSize(4).allSatisfy(fork -> {
+            assertThat(ForkMetrics.timeNs(fork)).isEqualTo(100);
+            assertThat(fork.note(Slices.UNSLICED_NOTE)).startsWith("slices change the score of");
+        });
+    }
+
+    @Test
+    void shouldUseTheGroupOfARepeatedControlAsTheNextRound() {
+        isControlled = true;
+        forks.sliceFactor = row -> Collections.frequency(forks.events, "unsliced a") == 1 ? 2 : 1;
+
+        assertThat(run(3).rows())
+                .hasSize(2)
+                .allSatisfy(
+                        row -> assertThat(row.forks()).map(ForkMetrics::timeNs).containsExactly(100.0, 200.0, 100.0));
+        assertThat(Collections.frequency(forks.events, "slice a")).isEqualTo(3 * FakeForks.SLICES);
+    }
+
+    @Test
+    void shouldDropTheSlicesIfOnlySlicedForksCrash() {
+        isControlled = true;
+        forks.script("b", Fate.CRASHES, Fate.CRASHES);
+
+        assertThat(run(2).manifest().forks())
+                .hasSize(4)
+                .allMatch(entry ->
+                        entry.ok() && entry.notes().get(Slices.UNSLICED_NOTE).contains("CRASHES"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRASHES, false", "CRASHES, true", "SUCCEEDS, true", "REFUSES_SLICES, true", "CORRUPTS, false"})
+    void shouldNotLetTheControlHideAFailure(Fate firstSlicedFork, boolean crashesAlone) {
+        isControlled = true;
+        forks.script("b", firstSlicedFork);
+        if (crashesAlone) {
+            forks.crashingAlone.add("b");
+        }
+
+        Run run = run(1);
+
+        assertThat(entries(run, "a")).extracting(ForkEntry::ok).containsExactly(true);
+        assertThat(entries(run, "b")).extracting(ForkEntry::ok).containsExactly(false);
+    }
+
+    @Test
+    void shouldKeepACrashThatTheControlCouldNotExamine() {
+        isControlled = true;
+        forks.script("b", Fate.CRASHES);
+        availableBytes = () -> forks.events.contains("slice b") ? 0 : Long.MAX_VALUE;
+
+        assertThat(entries(run(1), "b")).extracting(ForkEntry::reason).containsExactly("CRASHES");
+    }
+
+    @Test
     void shouldShrinkTheGroupWhenMemoryIsShort() {
         variants = List.of("a", "b", "c");
         availableBytes = () -> forks.liveCount < 2 && forks.events.isEmpty() ? Long.MAX_VALUE : 0;
@@ -159,14 +236,77 @@ class EngineTest {
                 row.name().equals("a") ? 100 : row.benchmark().endsWith("clear") ? 120 : count[0]++ % 2 == 0 ? 50 : 200;
         Run run = run(
                 4,
-                Optional.of(
-                        new SequentialStop(new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250))));
+                Optional.of(new SequentialStop(
+                        new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250), false)));
 
         // Four rounds take about 165 s, and each further one about 21 s.
         assertThat(RunEvaluation.of(run).comparisons())
                 .extracting(comparison -> comparison.ratio().pairs(), MetricComparison::verdict)
                 .containsExactlyInAnyOrder(tuple(4, Verdict.WORSE), tuple(8, Verdict.INCONCLUSIVE));
         assertThat(run.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0.04, 200", "20, 0.04, 2"})
+    void shouldKeepTheGatesErrorRates(int benchmarkCount, double noise, int trials) {
+        Run template = run(1);
+        benchmarks = IntStream.range(0, benchmarkCount)
+                .mapToObj(i -> "x.Bench.b" + i)
+                .toList();
+        isControlled = true;
+
+        List<GateOutcome> same = simulateGates(template, noise, 1, trials);
+        List<GateOutcome> justBeyond = simulateGates(template, noise, 1.101, trials);
+
+        assertThat(fraction(same, GateOutcome.REGRESSED)).isLessThanOrEqualTo(0.05);
+        assertThat(fraction(justBeyond, GateOutcome.PASSED)).isLessThanOrEqualTo(0.05);
+        if (benchmarkCount <= 20 && noise <= 0.04) {
+            assertThat(fraction(same, GateOutcome.PASSED)).isGreaterThanOrEqualTo(0.9);
+            assertThat(fraction(simulateGates(template, noise, 1.25, trials), GateOutcome.REGRESSED))
+                    .isGreaterThanOrEqualTo(0.9);
+        }
+    }
+
+    @Tag("release")
+    @Tag("gate")
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0.005, 400",
+        "1, 0.04, 400",
+        "1, 0.1, 400",
+        "20, 0.005, 60",
+        "20, 0.04, 60",
+        "20, 0.1, 60",
+        "200, 0.005, 20",
+        "200, 0.1, 20"
+    })
+    void shouldKeepTheGatesErrorRatesForAnySizeAndNoise(int benchmarkCount, double noise, int trials) {
+        shouldKeepTheGatesErrorRates(benchmarkCount, noise, trials);
+    }
+
+    /** The noise is the standard deviation of one round's ratio. The time limit has no fixed part, as for slow forks. */
+    private List<GateOutcome> simulateGates(Run template, double noise, double slowdownOfFirst, int trials) {
+        SplittableRandom random = new SplittableRandom(67);
+        forks.timeNs = row -> 100
+                * Math.exp(noise / Math.sqrt(2) * random.nextGaussian())
+                * (row.name().equals("b") && row.benchmark().equals(benchmarks.get(0)) ? slowdownOfFirst : 1);
+        List<GateOutcome> outcomes = new ArrayList<>();
+        for (int trial = 0; trial < trials; trial++) {
+            MemoryRun run = new MemoryRun(template);
+            run(
+                    schedule(Verdict.MIN_ROUNDS),
+                    run,
+                    Optional.of(
+                            new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), Duration.ZERO, true)));
+            outcomes.add(run.evaluateInterim().gate().outcome());
+            forks.events.clear();
+            output.reset();
+        }
+        return outcomes;
+    }
+
+    private static double fraction(List<GateOutcome> outcomes, GateOutcome outcome) {
+        return Collections.frequency(outcomes, outcome) / (double) outcomes.size();
     }
 
     private static List<ForkEntry> entries(Run run, String variant) {
@@ -179,7 +319,7 @@ class EngineTest {
         return run(rounds, Optional.empty());
     }
 
-    private Run run(int rounds, Optional<SequentialStop> stop) {
+    private Schedule schedule(int rounds) {
         List<List<PlannedRow>> scenarios = new ArrayList<>();
         for (String benchmark : benchmarks) {
             scenarios.add(variants.stream()
@@ -188,7 +328,11 @@ class EngineTest {
                     .toList());
         }
         Set<PlannedRow> rows = scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
-        Schedule schedule = new Schedule(scenarios, rounds, 1, Duration.ZERO, rows, Map.of());
+        return new Schedule(scenarios, rounds, 1, Duration.ZERO, rows, isControlled ? rows : Set.of(), Map.of());
+    }
+
+    private Run run(int rounds, Optional<SequentialStop> stop) {
+        Schedule schedule = schedule(rounds);
         BuildInfo build = new BuildInfo("", "", "", "", Map.of());
         List<VariantEntry> entries = variants.stream()
                 .map(name -> new VariantEntry(
@@ -208,15 +352,19 @@ class EngineTest {
                 List.of(),
                 entries,
                 RunChecks.DEFAULT);
+        run(schedule, new RunRecorder(folder, schedule, "", Map.of(), metadata), stop);
+        return RunReader.read(folder.path());
+    }
+
+    private void run(Schedule schedule, RunWriter writer, Optional<SequentialStop> stop) {
         new Engine(
                         schedule,
                         variants.stream().collect(Collectors.toMap(name -> name, name -> forks)),
-                        new RunRecorder(folder, schedule, "", Map.of(), metadata),
+                        writer,
                         new PlainProgress(
                                 new PrintStream(output, true, StandardCharsets.UTF_8), schedule, () -> forks.nowNs),
                         isInterrupted,
                         availableBytes)
                 .run(stop, (row, result) -> {});
-        return RunReader.read(folder.path());
     }
 }

@@ -12,8 +12,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
@@ -58,6 +60,12 @@ public final class FakeForks implements ForkLauncher {
     final Map<String, Deque<Fate>> fates = new HashMap<>();
 
     public ToDoubleFunction<PlannedRow> timeNs = row -> 100;
+    /** The factor by which slices change a row's time. */
+    ToDoubleFunction<PlannedRow> sliceFactor = row -> 1;
+
+    /** The names of the rows whose lone forks crash. */
+    final Set<String> crashingAlone = new HashSet<>();
+
     Duration warmUp = Duration.ofMillis(100);
     long nowNs;
     int liveCount;
@@ -71,7 +79,9 @@ public final class FakeForks implements ForkLauncher {
         events.add("unsliced " + row.name());
         long startNs = nowNs;
         nowNs += warmUp.toNanos();
-        return outcome(result(row), "", Map.of(), List.of(), startNs);
+        return crashingAlone.contains(row.name())
+                ? outcome(null, "crashed alone", Map.of(), List.of(), startNs)
+                : outcome(result(row, 1), "", Map.of(), List.of(), startNs);
     }
 
     @Override
@@ -115,8 +125,8 @@ public final class FakeForks implements ForkLauncher {
         return outcome(result, "", Map.of(), List.of(), nowNs);
     }
 
-    private RunResult result(PlannedRow row) {
-        long totalNs = Math.round(1_000 * timeNs.applyAsDouble(row));
+    private RunResult result(PlannedRow row, double factor) {
+        long totalNs = Math.round(1_000 * factor * timeNs.applyAsDouble(row));
         return result(
                 row,
                 Mode.AverageTime,
@@ -239,7 +249,7 @@ public final class FakeForks implements ForkLauncher {
             List<ForkFinding> findings =
                     fate == Fate.CORRUPTS ? List.of(ForkFinding.deliveryFault("corrupt")) : List.of();
             return fate == Fate.SUCCEEDS && hasExited
-                    ? FakeForks.this.outcome(result(row), "", notes, findings, startNs)
+                    ? FakeForks.this.outcome(result(row, sliceFactor.applyAsDouble(row)), "", notes, findings, startNs)
                     : FakeForks.this.outcome(
                             null, abortReason.isEmpty() ? fate.name() : abortReason, notes, findings, startNs);
         }

@@ -66,7 +66,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Mixin
     private FormatOption formatOption = new FormatOption();
 
-    @Option(names = "--all", description = "show all lines of text output, including those that do not fit on a screen")
+    @Option(names = "--all", description = "show all lines of the table, including those that do not fit on a screen")
     private boolean showAll;
 
     @Option(

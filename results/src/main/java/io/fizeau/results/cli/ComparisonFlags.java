@@ -14,7 +14,7 @@ final class ComparisonFlags {
             split = ",",
             paramLabel = "ID",
             description =
-                    "the metrics to compare, such as p99.9 (default: those of the run, or else the primary metrics of each suite)")
+                    "the metrics to compare, such as p99.9, or COUNTER=higher|lower|ignore for a jar's @AuxCounters (default: those of the run, or else the primary metrics of each suite)")
     private List<String> metrics = new ArrayList<>();
 
     @Option(
@@ -22,13 +22,13 @@ final class ComparisonFlags {
             paramLabel = "PERCENT",
             converter = ThresholdConverter.class,
             description =
-                    "the equivalence and non-inferiority margin, such as 2%% (default: that of the run, or else as in 'fizeau run')")
+                    "the regression that the gate tolerates or, without a gate, the equivalence margin, such as 2%% (default: that of the run, or else as in 'fizeau run')")
     private @Nullable Double threshold;
 
     @Option(
             names = "--fail-on-regression",
             description =
-                    "exit with 1 on a significant regression or a failed fork, and with 3 unless a regression beyond --threshold is excluded")
+                    "exit with 1 on a regression beyond --threshold or a failed fork, and with 3 unless such a regression is excluded")
     private @Nullable Boolean isGated;
 
     /** Returns the given checks, with the options of the command line in place of theirs. */

@@ -1,6 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
@@ -11,7 +12,6 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.stats.HolmCorrection;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
@@ -21,6 +21,7 @@ import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.FindingKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,26 +35,24 @@ import java.util.stream.Stream;
  * Turns {@link RowPairing}s into verdicts. All comparisons pass through this class: variants or parameter values within
  * a run, two runs, and several runs per side.
  *
- * <p>Holm's correction treats CPU time and allocation as a separate family of tests, so that they do not reduce the
- * statistical power for the primary metrics. It applies where a user looks for any change among many comparisons. A table of
- * different transports has no such family: each row answers its own question. See {@code docs/decisions/0043-the-first-result.md}.
+ * <p>Where a user looks for any change among many comparisons, their intervals are simultaneous (O. J. Dunn, "Multiple comparisons
+ * among means", JASA 56, 1961). Costs and counters are a second family, and the larger family sets the level of all intervals.
+ * A table of different transports has no family: each row answers its own question.
  */
 final class ComparisonEngine {
     /** The significance level of a run with a fixed number of rounds. */
     static final double SIGNIFICANCE = 0.05;
 
     private final ComparisonDesign design;
-    private final double significance;
 
-    private ComparisonEngine(final ComparisonDesign design, final double significance) {
+    private ComparisonEngine(final ComparisonDesign design) {
         this.design = design;
-        this.significance = significance;
     }
 
     /**
      * Returns one comparison for each selected metric of each pairing, in that order.
      *
-     * @param isFamily whether Holm's correction applies.
+     * @param isFamily whether Bonferroni's correction applies.
      */
     static List<MetricComparison> compare(
             final List<RowPairing> pairings,
@@ -61,62 +60,45 @@ final class ComparisonEngine {
             final double significance,
             final ComparisonMetricSelector metricSelector,
             final boolean isFamily) {
-        final ComparisonEngine engine = new ComparisonEngine(design, significance);
-        final List<MetricComparison> comparisons = new ArrayList<>();
+        final ComparisonEngine engine = new ComparisonEngine(design);
+        final List<MetricComparison> estimates = new ArrayList<>();
+        final List<Double> resolutions = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
-            metricSelector
-                    .select(pairing)
-                    .forEach(metric -> comparisons.add(engine.estimate(pairing, metric, metricSelector.checks())));
+            for (final Metric metric : metricSelector.select(pairing)) {
+                final MetricComparison estimate = engine.estimate(pairing, metric, metricSelector.checks());
+                estimates.add(estimate);
+                resolutions.add(relativeResolution(pairing, estimate));
+            }
         }
-        IntStream.range(0, comparisons.size())
-                .filter(i -> comparisons.get(i).verdict().isTested())
-                .boxed()
-                .collect(Collectors.<Integer, Object>groupingBy(
-                        i -> isFamily ? (Object) (comparisons.get(i).metric().kind() == MetricKind.COST) : i))
-                .values()
-                .forEach(family -> engine.applyTests(comparisons, family));
-        return List.copyOf(comparisons);
+        final double alpha = significance / (isFamily ? familySize(estimates) : 1);
+        return IntStream.range(0, estimates.size())
+                .mapToObj(i -> estimates.get(i).tested(alpha, resolutions.get(i), isFamily))
+                .toList();
+    }
+
+    private static long familySize(final List<MetricComparison> estimates) {
+        final Map<Boolean, Long> sizes = estimates.stream()
+                .filter(estimate -> estimate.verdict().isTested())
+                .map(estimate -> estimate.metric().kind())
+                .collect(Collectors.partitioningBy(
+                        kind -> kind == MetricKind.COST || kind == MetricKind.COUNTER, Collectors.counting()));
+        return Math.max(1, Collections.max(sizes.values()));
+    }
+
+    private static double relativeResolution(final RowPairing pairing, final MetricComparison estimate) {
+        final double resolutionNs = pairing.rows()
+                .mapToDouble(side -> ClockResolution.ofMetric(side.run(), side.row(), estimate.metric()))
+                .max()
+                .orElse(0);
+        return resolutionNs
+                / Math.min(estimate.value().value(), estimate.baselineValue().value());
     }
 
     /** Returns the candidate's value of any metric, at the host's speed in the baseline's rounds of a sequential run. */
     static MetricValue scaledValue(final RowPairing pairing, final Metric metric) {
-        return new ComparisonEngine(ComparisonDesign.SEQUENTIAL, SIGNIFICANCE)
+        return new ComparisonEngine(ComparisonDesign.SEQUENTIAL)
                 .estimate(pairing, metric, RunChecks.DEFAULT)
                 .value();
-    }
-
-    /** Replaces the comparisons at the given indexes with their tested versions. */
-    private void applyTests(final List<MetricComparison> comparisons, final List<Integer> family) {
-        final double[] pValues = family.stream()
-                .mapToDouble(i -> comparisons.get(i).ratio().pValue())
-                .toArray();
-        final double[] adjustedPValues = HolmCorrection.adjust(pValues);
-        final double[] alphas = HolmCorrection.levels(significance, pValues);
-        for (int i = 0; i < adjustedPValues.length; i++) {
-            final MetricComparison comparison = comparisons.get(family.get(i));
-            final Metric metric = comparison.metric();
-            final Verdict verdict = Verdict.of(
-                    comparison.ratio(), adjustedPValues[i] < significance, metric.better(), metric.threshold());
-            final boolean hasUncertainFork = Stream.of(comparison.value(), comparison.baselineValue())
-                    .anyMatch(value -> value.forks().uncertainCount() > 0 || value.isLowerBound());
-            comparisons.set(
-                    family.get(i),
-                    comparison.withTest(
-                            adjustedPValues.length,
-                            alphas[i],
-                            adjustedPValues[i],
-                            (verdict == Verdict.EQUIVALENT && hasUncertainFork)
-                                            || restsOnLowerBound(comparison, verdict)
-                                    ? Verdict.INCONCLUSIVE
-                                    : verdict));
-        }
-    }
-
-    /** Returns whether a difference is unproven, because the smaller value is only a lower bound. */
-    private static boolean restsOnLowerBound(final MetricComparison comparison, final Verdict verdict) {
-        final MetricValue smallerValue =
-                comparison.ratio().ratio() < 1 ? comparison.value() : comparison.baselineValue();
-        return verdict.isDifference() && smallerValue.isLowerBound();
     }
 
     /**
@@ -129,12 +111,13 @@ final class ComparisonEngine {
         final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
-        final RatioEstimate ratio = hasRatio ? samples.ratio().withConfidence(1 - significance) : RatioEstimate.NONE;
+        final RatioEstimate ratio = hasRatio ? samples.ratio() : RatioEstimate.NONE;
         // If the baseline went on without the candidate, both values refer to the host's speed in all the baseline's
         // rounds.
         final double hostFactor = design == ComparisonDesign.SEQUENTIAL
                 ? geometricMean(List.copyOf(baseline.valuesByRound.values())) / geometricMean(samples.baseline())
                 : 1;
+        final boolean isDescriptive = metric.better() == MetricDirection.NEITHER && metric.kind() != MetricKind.COUNTER;
         final Verdict verdict;
         if (isInvalid(pairing.candidate())) {
             verdict = Verdict.INVALID;
@@ -142,7 +125,7 @@ final class ComparisonEngine {
             verdict = Verdict.INVALID_BASELINE;
         } else if (baseline.value.isPresent() != candidate.value.isPresent()) {
             verdict = baseline.value.isPresent() ? Verdict.MISSING : Verdict.NO_BASELINE;
-        } else if (baseline.value.isPresent() && (metric.better() == MetricDirection.NEITHER || !isAveraged)) {
+        } else if (baseline.value.isPresent() && (isDescriptive || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
         } else if (hasRatio && metric.kind() == MetricKind.TAIL && isSlicedUnequally(pairing, baseline, candidate)) {
             verdict = Verdict.SLICED_TAIL;
@@ -158,15 +141,15 @@ final class ComparisonEngine {
                         ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
                         : baseline.value,
                 hasRatio
-                        ? candidate.value.withGeometricMean(geometricMean(samples.candidate()) * hostFactor)
+                        ? candidate
+                                .value
+                                .withGeometricMean(geometricMean(samples.candidate()))
+                                .rescaled(hostFactor)
                         : candidate.value,
                 design,
                 samples,
                 ratio,
-                Double.NaN,
-                1,
-                significance,
-                significance,
+                SIGNIFICANCE,
                 verdict,
                 notes(pairing, baseline, candidate));
     }

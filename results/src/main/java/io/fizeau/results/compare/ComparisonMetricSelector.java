@@ -4,9 +4,12 @@ import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +51,7 @@ final class ComparisonMetricSelector {
      */
     List<Metric> select(final RowPairing pairing) {
         final List<Metric> selected = new ArrayList<>();
-        for (final String id :
-                new LinkedHashSet<>(options.metrics().isEmpty() ? defaultMetricIds(pairing) : options.metrics())) {
+        for (final String id : metricIds(pairing)) {
             final List<Metric> foundMetrics =
                     pairing.rows().flatMap(run -> find(run, id).stream()).toList();
             final Set<String> units =
@@ -58,12 +60,7 @@ final class ComparisonMetricSelector {
                 errors.add(pairing.key() + ": " + id + " has the units " + String.join(" and ", units)
                         + ", which cannot be converted; not compared");
             } else if (!foundMetrics.isEmpty()) {
-                selected.add(foundMetrics
-                        .get(0)
-                        .withThreshold(
-                                options.threshold() > 0
-                                        ? options.threshold()
-                                        : foundMetrics.get(0).threshold()));
+                configure(foundMetrics, pairing).ifPresent(selected::add);
             }
         }
         if (pairing.rows().allMatch(run -> RowMetrics.firstPrimary(run.row()).isEmpty()) && selected.isEmpty()) {
@@ -73,6 +70,45 @@ final class ComparisonMetricSelector {
         }
         checkMode(pairing);
         return selected;
+    }
+
+    /** A selection replaces the default metrics, except what JMH itself reports for a jar. */
+    private Set<String> metricIds(final RowPairing pairing) {
+        final Set<String> ids = new LinkedHashSet<>();
+        if (options.selectedMetrics().isEmpty() || isJar(pairing)) {
+            ids.addAll(defaultMetricIds(pairing));
+        }
+        ids.addAll(options.selectedMetrics());
+        return ids;
+    }
+
+    private static boolean isJar(final RowPairing pairing) {
+        return pairing.rows().anyMatch(side -> side.run().manifest().isJarRun());
+    }
+
+    /** Applies the user's options to the sides' declarations of a metric. Returns nothing for an ignored counter. */
+    private Optional<Metric> configure(final List<Metric> declarations, final RowPairing pairing) {
+        final Metric declared = Collections.min(declarations, Comparator.comparingDouble(Metric::floor));
+        final Metric metric = declared.withThreshold(options.margin(declared.threshold()));
+        if (metric.kind() != MetricKind.COUNTER) {
+            return Optional.of(
+                    isJar(pairing) && Metrics.PERCENTILES.contains(metric.id())
+                            ? metric.withKind(MetricKind.TAIL)
+                            : metric);
+        }
+        return switch (options.counterDirection(metric.label())) {
+            case "higher" -> Optional.of(metric.withDirection(MetricDirection.HIGHER));
+            case "lower" -> Optional.of(metric.withDirection(MetricDirection.LOWER));
+            case "ignore" -> Optional.empty();
+            default -> Optional.of(metric);
+        };
+    }
+
+    /** Returns what {@code --metric} takes for a metric. */
+    private static Stream<String> spellings(final Metric metric) {
+        return metric.kind() == MetricKind.COUNTER
+                ? RunChecks.COUNTER_DIRECTIONS.stream().map(word -> metric.label() + '=' + word)
+                : Stream.of(metric.id());
     }
 
     private List<String> defaultMetricIds(final RowPairing pairing) {
@@ -125,10 +161,19 @@ final class ComparisonMetricSelector {
     List<String> errors() {
         final List<String> allErrors = new ArrayList<>(errors);
         for (final String id : options.metrics()) {
-            if (runs().allMatch(run -> find(run, id).isEmpty())) {
+            final List<Metric> counters = runs().flatMap(run -> RowMetrics.primaryMetrics(run.row()).stream())
+                    .filter(metric -> metric.kind() == MetricKind.COUNTER)
+                    .toList();
+            if (counters.stream().anyMatch(counter -> id.equals(counter.id()) || id.equals(counter.label()))) {
+                allErrors.add("metric " + id + ": a counter needs a direction, as in " + id.replace(":", "") + '='
+                        + String.join("|", RunChecks.COUNTER_DIRECTIONS));
+            } else if (runs().allMatch(run -> find(run, id).isEmpty())
+                    && counters.stream()
+                            .flatMap(ComparisonMetricSelector::spellings)
+                            .noneMatch(id::equals)) {
                 allErrors.add("metric " + id + ": no compared row has it; known metrics: "
                         + runs().flatMap(run -> RowMetrics.of(run.row()).stream())
-                                .map(RowMetric::id)
+                                .flatMap(metric -> spellings(metric.metric()))
                                 .distinct()
                                 .collect(Collectors.joining(", ")));
             }

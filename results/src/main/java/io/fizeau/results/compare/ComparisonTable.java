@@ -37,8 +37,7 @@ public final class ComparisonTable {
                 GridColumn.right("candidate"),
                 GridColumn.right("ratio"),
                 GridColumn.leftJoined(intervalHeading(comparisons)),
-                GridColumn.right(
-                        comparisons.stream().anyMatch(comparison -> comparison.familySize() > 1) ? "p Holm" : "p"),
+                GridColumn.right("p"),
                 GridColumn.right("rank p"),
                 GridColumn.right("delta"),
                 GridColumn.right("MDE"),
@@ -74,7 +73,7 @@ public final class ComparisonTable {
         return grid;
     }
 
-    private static String intervalHeading(final List<MetricComparison> comparisons) {
+    static String intervalHeading(final List<MetricComparison> comparisons) {
         return comparisons.stream()
                 .map(MetricComparison::intervalHeading)
                 .findFirst()
@@ -90,9 +89,12 @@ public final class ComparisonTable {
                         Verdict::explanation,
                         LinkedHashMap::new,
                         Collectors.mapping(
-                                verdict -> verdict.isDifference()
-                                        ? (verdict == Verdict.WORSE ? "slower, worse" : "faster, better")
-                                        : verdict.label(),
+                                verdict -> switch (verdict) {
+                                    case WORSE -> "slower, worse";
+                                    case BETTER -> "faster, better";
+                                    case CHANGED -> "lower, higher";
+                                    default -> verdict.label();
+                                },
                                 Collectors.joining(", "))))
                 .entrySet()
                 .stream()
@@ -109,7 +111,8 @@ public final class ComparisonTable {
                 comparison.value().text(),
                 NumberFormats.significant(comparison.reportedRatio()),
                 comparison.intervalText(),
-                formatPValue(comparison.holmPValue()),
+                formatPValue(
+                        comparison.verdict().isTested() ? comparison.ratio().pValue() : Double.NaN),
                 formatPValue(ranks.pValue()),
                 Double.isNaN(ranks.cliffsDelta())
                         ? NumberFormats.NONE

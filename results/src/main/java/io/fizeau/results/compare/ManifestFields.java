@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fizeau.results.document.Json;
+import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ final class ManifestFields {
     /** Fields that vary without any configuration change. */
     private static final Set<String> VOLATILE_FIELDS = Set.of(
             "host.cgroup",
+            "host." + ClockResolution.HOST_FIELD,
             "host.cpuMhzNow",
             "host.loadAverage",
             "host.pressureCpu",

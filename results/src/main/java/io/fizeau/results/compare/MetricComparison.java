@@ -11,6 +11,9 @@ import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -21,11 +24,9 @@ import java.util.stream.Stream;
  * @param baseline the baseline's row; the same key as {@code row} if two runs are compared.
  * @param metric the metric, with the threshold that was applied.
  * @param checks the options of the user.
- * @param ratio the estimate of {@code value} divided by {@code baselineValue}.
- * @param holmPValue the p-value after Holm's correction; NaN if there was no test.
- * @param familySize the number of comparisons that were corrected together; 1 if there was no test.
- * @param significance the significance level of the family.
- * @param alpha the significance level that this comparison had in Holm's procedure.
+ * @param ratio the estimate of {@code value} divided by {@code baselineValue}. Its interval is the only one: tables, charts,
+ *     the verdict, the stopping rule and the gate all use it.
+ * @param alpha 1 minus the confidence level of that interval.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
 public record MetricComparison(
@@ -38,22 +39,26 @@ public record MetricComparison(
         ComparisonDesign design,
         ComparisonSamples samples,
         RatioEstimate ratio,
-        double holmPValue,
-        int familySize,
-        double significance,
+
         double alpha,
         Verdict verdict,
         List<String> notes) {
     /** More than slices raised any percentile in {@code docs/methodology/time-slices.md}. */
     private static final double MAX_SLICE_BIAS = 2;
 
-    /** What a shared host can exclude within minutes; see {@code docs/decisions/0038-the-gate-fails-closed.md}. */
-    private static final double DEFAULT_GATE_THRESHOLD = 0.10;
-
-    MetricComparison withTest(
-            final int testFamilySize, final double testAlpha, final double adjustedP, final Verdict testVerdict) {
-        final boolean ranksDiffer =
-                testVerdict == Verdict.INCONCLUSIVE && samples.ranks().pValue() < significance / testFamilySize;
+    /**
+     * Returns the comparison with its final interval and verdict.
+     *
+     * @param resolution the clock's resolution as a fraction of the values, which limits how narrow the interval can be.
+     * @param looksForChanges whether a large difference of an uncertain percentile gets a verdict.
+     */
+    MetricComparison tested(final double testAlpha, final double resolution, final boolean looksForChanges) {
+        final RatioEstimate interval = ratio.withConfidence(1 - testAlpha).withMinHalfWidth(resolution);
+        final Verdict testVerdict =
+                verdict.isTested() || (looksForChanges && exceedsUncertainty(interval)) ? verdictOf(interval) : verdict;
+        final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
+                && interval.pValue() >= testAlpha
+                && samples.ranks().pValue() < testAlpha;
         final Stream<String> rankNote = ranksDiffer
                 ? Stream.of(String.format(
                         Locale.ROOT,
@@ -69,13 +74,30 @@ public record MetricComparison(
                 value,
                 design,
                 samples,
-                ratio,
-                adjustedP,
-                testFamilySize,
-                significance,
+                interval,
                 testAlpha,
                 testVerdict,
                 Stream.concat(notes.stream(), rankNote).toList());
+    }
+
+    private Verdict verdictOf(final RatioEstimate interval) {
+        final Verdict result = Verdict.of(interval, metric.better(), metric.threshold());
+        final boolean isUnproven = result == Verdict.EQUIVALENT
+                ? Stream.of(value, baselineValue)
+                        .anyMatch(side -> side.forks().uncertainCount() > 0 || side.isLowerBound())
+                : (interval.ratio() < 1 ? value : baselineValue).isLowerBound();
+        return isUnproven ? Verdict.INCONCLUSIVE : result;
+    }
+
+    /** Returns whether a percentile does not qualify for a test, but is worse by more than the reason for that can explain. */
+    private boolean exceedsUncertainty(final RatioEstimate interval) {
+        final double factor = interval.low() / (1 + checks.gateThreshold());
+        return switch (verdict) {
+            // Few messages make a percentile noisy, but the interval over the forks includes that noise.
+            case UNCERTAIN -> factor > 1 && !baselineValue.isLowerBound();
+            case SLICED_TAIL -> factor > MAX_SLICE_BIAS && interval.pairs() >= Verdict.MIN_ROUNDS;
+            default -> false;
+        };
     }
 
     /**
@@ -104,25 +126,14 @@ public record MetricComparison(
                 : NumberFormats.significant(reportedRatio());
     }
 
-    /**
-     * Returns the interval to show, which always agrees with the verdict. That of a difference, or of its absence, is widened
-     * by Holm's correction. Equivalence needs no correction, and {@link #ratio()} has its interval.
-     */
-    public RatioEstimate interval() {
-        return verdict == Verdict.EQUIVALENT || familySize == 1 ? ratio : ratio.withConfidence(confidence());
-    }
-
-    private double confidence() {
-        return 1 - (verdict == Verdict.EQUIVALENT ? significance : alpha);
-    }
-
     /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
     public String intervalHeading() {
-        return intervalHeading(significance);
-    }
-
-    static String intervalHeading(final double significance) {
-        return Math.round(100 * (1 - significance)) + "% CI";
+        // Rounding must not overstate the level.
+        final BigDecimal percent = BigDecimal.valueOf(alpha)
+                .movePointRight(2)
+                .round(new MathContext(9))
+                .round(new MathContext(2, RoundingMode.UP));
+        return BigDecimal.valueOf(100).subtract(percent).stripTrailingZeros().toPlainString() + "% CI";
     }
 
     /** Returns the verdict with the change and its interval, such as {@code 7% slower (2-13%)}. */
@@ -137,7 +148,7 @@ public record MetricComparison(
 
     /** Returns the verdict in a word or two: faster, slower, same, unclear, or why there was no test. */
     public String verdictText() {
-        return verdict.isDifference() ? OutcomeText.word(metric, verdict == Verdict.BETTER) : verdict.label();
+        return verdict.isDifference() ? OutcomeText.word(metric, ratio.ratio()) : verdict.label();
     }
 
     /** Returns how a terminal highlights the outcome. */
@@ -152,9 +163,7 @@ public record MetricComparison(
 
     /** Returns the confidence interval, such as {@code 0.712-1.119}, or an empty string if there is none. */
     public String intervalText() {
-        return hasInterval()
-                ? NumberFormats.interval(interval().low(), interval().high(), ratio.ratio())
-                : "";
+        return hasInterval() ? NumberFormats.interval(ratio.low(), ratio.high(), ratio.ratio()) : "";
     }
 
     /** Returns the metric, both values and the change, such as {@code p50 2.00 us vs. 1.00 us, 2.0x slower}. */
@@ -165,9 +174,7 @@ public record MetricComparison(
 
     /** Returns the minimum detectable effect as a fraction, or NaN without an interval. */
     public double detectableEffect() {
-        return hasInterval()
-                ? ratio.detectableEffect((int) Math.round(familySize * Verdict.SIGNIFICANCE / significance))
-                : Double.NaN;
+        return hasInterval() ? ratio.detectableEffect((int) Math.round(Verdict.SIGNIFICANCE / alpha)) : Double.NaN;
     }
 
     /** Returns the logarithm of the ratio, signed so that a regression is positive; 0 without a ratio. */
@@ -178,50 +185,58 @@ public record MetricComparison(
 
     /** Returns whether the regression gate passes only if this comparison does. Any comparison can fail the gate. */
     public boolean isRequired() {
-        return metric.kind() == MetricKind.CENTRAL || checks.metrics().contains(metric.id());
+        return metric.kind() == MetricKind.CENTRAL
+                || checks.selectedMetrics().contains(metric.id())
+                || (metric.kind() == MetricKind.COUNTER && !hasUnknownDirection());
     }
 
-    /** Returns the regression that the confidence interval must exclude for the gate to pass, as a fraction. */
-    public double gateThreshold() {
-        return checks.threshold() > 0 ? checks.threshold() : Math.max(DEFAULT_GATE_THRESHOLD, metric.threshold());
+    /** Returns whether this is an auxiliary counter of which the user has not said whether lower or higher is better. */
+    boolean hasUnknownDirection() {
+        return metric.kind() == MetricKind.COUNTER && metric.better() == MetricDirection.NEITHER;
+    }
+
+    /** Returns whether the estimate is worse by more than the gate's threshold, or may be if the direction is unknown. */
+    boolean looksBeyondThreshold() {
+        return isBeyondThreshold(ratio.ratio());
+    }
+
+    /** Returns whether the same holds for the whole interval. */
+    boolean isWhollyBeyondThreshold() {
+        return verdict.isDifference() && isBeyondThreshold(ratio.low()) && isBeyondThreshold(ratio.high());
+    }
+
+    private boolean isBeyondThreshold(final double someRatio) {
+        return metric.better() != (someRatio < 1 ? MetricDirection.LOWER : MetricDirection.HIGHER)
+                && OutcomeText.size(someRatio) > checks.gateThreshold();
     }
 
     /** Returns what this comparison shows to the regression gate. */
     public GateOutcome gateOutcome() {
-        if (verdict == Verdict.NO_BASELINE) {
+        // A counter that counted nothing has no time per operation.
+        if (verdict == Verdict.NO_BASELINE && metric.kind() != MetricKind.COUNTER) {
             return GateOutcome.PASSED; // a new row cannot have regressed
         }
-        if (isWorseWithoutVerdict()) {
+        if (verdict == Verdict.WORSE && isWhollyBeyondThreshold()) {
             return GateOutcome.REGRESSED;
         }
-        final GateOutcome outcome =
-                verdict.isTested() ? GateOutcome.of(ratio, verdict, metric, gateThreshold()) : GateOutcome.UNDECIDED;
-        return outcome == GateOutcome.PASSED && value.isLowerBound() ? GateOutcome.UNDECIDED : outcome;
-    }
-
-    /** Returns whether a percentile has no verdict, but is worse by more than the reason for that can explain. */
-    private boolean isWorseWithoutVerdict() {
-        final double limit = switch (verdict) {
-            // Few messages make a percentile noisy, but the interval over the forks includes that noise.
-            case UNCERTAIN -> 1 + gateThreshold();
-            case SLICED_TAIL ->
-                ratio.pairs() < Verdict.MIN_ROUNDS ? Double.POSITIVE_INFINITY : MAX_SLICE_BIAS * (1 + gateThreshold());
-            default -> Double.POSITIVE_INFINITY;
-        };
-        return metric.better() == MetricDirection.LOWER && ratio.low() > limit;
+        return verdict.isTested()
+                        && !value.isLowerBound()
+                        && !isBeyondThreshold(ratio.low())
+                        && !isBeyondThreshold(ratio.high())
+                ? GateOutcome.PASSED
+                : GateOutcome.UNDECIDED;
     }
 
     /** Returns the CSV columns for the ratio, the test and the verdict. */
     public Fields columns() {
-        final RatioEstimate reportedEstimate = hasInterval() ? interval() : RatioEstimate.NONE;
+        final RatioEstimate reportedEstimate = hasInterval() ? ratio : RatioEstimate.NONE;
         return new Fields()
                 .with("ratio", reportedRatio())
                 .with("ratio_low", reportedEstimate.low())
                 .with("ratio_high", reportedEstimate.high())
-                .with("confidence", hasInterval() ? confidence() : Double.NaN)
+                .with("confidence", hasInterval() ? 1 - alpha : Double.NaN)
                 .with("pairs", ratio.pairs())
                 .with("p", verdict == Verdict.RUN_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
-                .with("p_holm", holmPValue)
                 .with("threshold", metric.threshold())
                 .with("detectable", detectableEffect())
                 .with("verdict", verdict.name());

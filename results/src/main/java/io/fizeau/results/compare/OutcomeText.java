@@ -23,9 +23,9 @@ final class OutcomeText {
     /** Returns the verdict with the change and its confidence interval. */
     static String of(final MetricComparison comparison) {
         final Metric metric = comparison.metric();
-        final RatioEstimate interval = comparison.interval();
+        final RatioEstimate interval = comparison.ratio();
         return switch (comparison.verdict()) {
-            case BETTER, WORSE -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
+            case BETTER, WORSE, CHANGED -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
             case EQUIVALENT ->
                 "same (within "
                         + BigDecimal.valueOf(100 * metric.threshold())
@@ -34,7 +34,7 @@ final class OutcomeText {
                                 .toPlainString()
                         + "%)";
             case INCONCLUSIVE -> {
-                if (interval.low() > 1 || interval.high() < 1 || interval.isWithin(metric.threshold())) {
+                if (interval.isSignificant() || interval.isWithin(metric.threshold())) {
                     yield "unclear (a value is uncertain)";
                 }
                 final boolean isLowerBetter = metric.better() == MetricDirection.LOWER;
@@ -52,11 +52,20 @@ final class OutcomeText {
     /** Returns a ratio in words, without its interval. */
     static String change(final Metric metric, final double ratio) {
         final String amount = factor(ratio) >= MIN_FACTOR ? multiple(factor(ratio)) + 'x' : percent(ratio - 1) + '%';
-        return amount + ' ' + word(metric, (ratio < 1) == (metric.better() == MetricDirection.LOWER));
+        return amount + ' ' + word(metric, ratio);
     }
 
-    /** Returns "faster" or "slower" for a time or a rate, and otherwise "better" or "worse". */
-    static String word(final Metric metric, final boolean isBetter) {
+    /** Returns the amount that {@link #change} states, as a fraction: 0.07 for "7% slower", and 1 for "2.0x slower". */
+    static double size(final double ratio) {
+        return factor(ratio) >= MIN_FACTOR ? factor(ratio) - 1 : Math.abs(ratio - 1);
+    }
+
+    /** Returns "faster" or "slower" for a time or a rate, "lower" or "higher" for a counter, and otherwise "better" or "worse". */
+    static String word(final Metric metric, final double ratio) {
+        if (metric.kind() == MetricKind.COUNTER) {
+            return ratio < 1 ? "lower" : "higher";
+        }
+        final boolean isBetter = (ratio < 1) == (metric.better() == MetricDirection.LOWER);
         if (metric.kind() != MetricKind.COST && SPEED_UNITS.contains(metric.unit())) {
             return isBetter ? "faster" : "slower";
         }

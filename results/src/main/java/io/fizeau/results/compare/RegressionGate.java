@@ -4,6 +4,8 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.stats.Summary;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +20,7 @@ public final class RegressionGate {
     private final Set<String> doubts = new LinkedHashSet<>();
     private final List<String> unresolvedOptionalMetrics = new ArrayList<>();
     private int passedCount;
-    private double maxThreshold;
+    private double threshold;
 
     RegressionGate() {}
 
@@ -28,18 +30,40 @@ public final class RegressionGate {
             case PASSED -> {
                 if (comparison.verdict().isTested() && comparison.isRequired()) {
                     passedCount++;
-                    maxThreshold = Math.max(maxThreshold, comparison.gateThreshold());
+                    threshold = comparison.checks().gateThreshold();
                 }
             }
             case REGRESSED -> regressions.add("Worse: " + name + ": " + comparison.valuesText());
             case UNDECIDED -> {
-                if (comparison.isRequired() || comparison.verdict() == Verdict.INVALID) {
+                if (comparison.hasUnknownDirection()) {
+                    addCounter(name, comparison);
+                } else if (comparison.isRequired() || comparison.verdict() == Verdict.INVALID) {
                     addDoubt(name + ": " + comparison.metric().label() + ": " + doubt(comparison));
                 } else {
                     unresolvedOptionalMetrics.add(comparison.metric().id());
                 }
             }
         }
+    }
+
+    private void addCounter(final String name, final MetricComparison comparison) {
+        if (comparison.isWhollyBeyondThreshold()
+                || (comparison.value().value() > 0)
+                        != (comparison.baselineValue().value() > 0)
+                || (!comparison.verdict().isTested()
+                        && areDisjoint(
+                                comparison.value().forks(),
+                                comparison.baselineValue().forks()))) {
+            addDoubt(name + ": " + comparison.valuesText() + ": say which is better, with --metric "
+                    + comparison.metric().label() + '=' + String.join("|", RunChecks.COUNTER_DIRECTIONS));
+        } else {
+            unresolvedOptionalMetrics.add(comparison.metric().label());
+        }
+    }
+
+    /** The test for a counter without a ratio, because a fork's value is zero or negative. */
+    private static boolean areDisjoint(final Summary first, final Summary second) {
+        return first.min() > second.max() || second.min() > first.max();
     }
 
     /** Adds a reason why the gate cannot pass. */
@@ -79,7 +103,7 @@ public final class RegressionGate {
         final List<String> lines = new ArrayList<>();
         final String counts = outcome() == GateOutcome.PASSED
                 ? NumberFormats.pluralize(passedCount, "confidence interval") + " excluded a regression beyond "
-                        + NumberFormats.percent(maxThreshold)
+                        + NumberFormats.percent(threshold)
                 : regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed";
         lines.add("Regression gate: " + outcome() + ". " + counts + '.');
         regressions.forEach(line -> lines.add(line + '.'));
@@ -100,8 +124,7 @@ public final class RegressionGate {
         }
         return comparison.value().isLowerBound()
                 ? "the value is only a lower bound"
-                : "the ratio " + comparison.ratioText() + " (" + comparison.intervalText()
-                        + ") does not exclude a regression beyond "
-                        + NumberFormats.percent(comparison.gateThreshold());
+                : comparison.outcomeText() + " does not exclude a regression beyond "
+                        + NumberFormats.percent(comparison.checks().gateThreshold());
     }
 }

@@ -31,7 +31,7 @@ public record RunComparison(
     private static final String CSV_HEADER =
             "run_base,run_candidate,benchmark,variant,transport,message_bytes,rate,impair,"
                     + "params,metric,unit,better,value,min,max,baseline_value,baseline_min,baseline_max,ratio,ratio_low,"
-                    + "ratio_high,confidence,pairs,p,p_holm,threshold,detectable,verdict,rank_p,cliffs_delta,n_base,n_candidate,design,"
+                    + "ratio_high,confidence,pairs,p,threshold,detectable,verdict,rank_p,cliffs_delta,n_base,n_candidate,design,"
                     + "notes,benchmark_full";
 
     /** Returns the regression gate. */

@@ -2,10 +2,13 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.Validity;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,7 +99,7 @@ public final class RunEvaluation {
 
     /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
     public String intervalHeading() {
-        return MetricComparison.intervalHeading(significance());
+        return ComparisonTable.intervalHeading(comparisons);
     }
 
     private double significance() {
@@ -188,6 +193,7 @@ public final class RunEvaluation {
         comparisons.forEach(comparison -> gate.add(fullName(comparison.row()), comparison));
         metricErrors.forEach(gate::addDoubt);
         run.manifest().comparison().uncompared().forEach(name -> gate.addDoubt(name + " was not compared"));
+        variantsWithUnusedLibrary().forEach(name -> gate.addDoubt(name + " never loaded the library that it replaces"));
         if (!run.manifest().complete()) {
             gate.addDoubt("the run is incomplete");
         }
@@ -205,6 +211,20 @@ public final class RunEvaluation {
             }
         }
         return gate;
+    }
+
+    private Set<String> variantsWithUnusedLibrary() {
+        final Map<String, Boolean> isUnused = new TreeMap<>();
+        for (final Row row : run.rows()) {
+            for (final ForkResult fork : row.successfulForks()) {
+                isUnused.merge(
+                        row.key().variant(),
+                        !fork.note(Variant.UNUSED_LIBRARY_NOTE).isEmpty(),
+                        Boolean::logicalAnd);
+            }
+        }
+        isUnused.values().removeIf(Boolean.FALSE::equals);
+        return isUnused.keySet();
     }
 
     /** Returns whether the run asks if anything has changed. Its comparisons then include the costs, and form one family. */

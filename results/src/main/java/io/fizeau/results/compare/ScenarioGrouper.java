@@ -15,6 +15,7 @@ import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -96,7 +97,9 @@ final class ScenarioGrouper {
             final String name = isCompared ? row.key().simpleName() : "";
             return SuiteDescriptor.builder(name, name, name)
                     .compares(isCompared ? SuiteDescriptor.TRANSPORT : "")
-                    .primary(RowMetrics.primaryMetrics(row).toArray(Metric[]::new))
+                    .primary(RowMetrics.primaryMetrics(row).stream()
+                            .filter(metric -> metric.kind() != MetricKind.COUNTER)
+                            .toArray(Metric[]::new))
                     .table(
                             "",
                             SuiteColumn.of("JMH's median", Metrics.POOLED_MEDIAN),

@@ -1,6 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
@@ -56,8 +57,7 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
     }
 
     /**
-     * Returns the rows that need more rounds. In a family of tests, one verdict depends on the others, so a scenario goes on as
-     * a whole.
+     * Returns the rows that need more rounds. If the run looks for changes, a scenario goes on as a whole.
      */
     public Set<RowKey> unresolvedRows(final RunEvaluation evaluation) {
         return decidingComparisons(evaluation)
@@ -116,16 +116,18 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
     }
 
     private boolean decidesVerdict(final MetricComparison comparison, final boolean isLead) {
-        return !checks.metrics().isEmpty()
-                || (checks.failOnRegression() && comparison.isRequired())
-                || comparison.metric().id().equals(Metrics.P50.id())
+        final String id = comparison.metric().id();
+        final boolean isAwaited = checks.failOnRegression()
+                || !checks.selectedMetrics().isEmpty()
+                || id.equals(Metrics.P50.id())
+                || JarMetrics.isSecondary(id);
+        return (isAwaited && comparison.isRequired())
                 || (isLead && comparison.metric().kind() != MetricKind.COST);
     }
 
-    /** Returns whether more rounds have a fair chance to show a regression beyond the equivalence margin. */
+    /** Returns whether more rounds have a fair chance to show a regression beyond the gate's threshold. */
     private static boolean looksWorse(final MetricComparison comparison) {
-        return comparison.logRegression() > Math.log1p(comparison.metric().threshold())
-                && comparison.ratio().pValue() < PROMISING_P_VALUE;
+        return comparison.looksBeyondThreshold() && comparison.ratio().pValue() < PROMISING_P_VALUE;
     }
 
     /** Returns whether the row's last two forks have failed, after which the runner abandons it. */
@@ -139,8 +141,7 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
 
     private boolean isResolved(final MetricComparison comparison) {
         if (stopsAtGate()) {
-            return comparison.gateOutcome() == GateOutcome.REGRESSED
-                    || (comparison.gateOutcome() == GateOutcome.PASSED && !looksWorse(comparison));
+            return comparison.isWhollyBeyondThreshold() || comparison.gateOutcome() == GateOutcome.PASSED;
         }
         return comparison.verdict().isTested()
                 && isResolved(

@@ -9,6 +9,8 @@ public enum Verdict {
     WORSE("worse", "the confidence interval excludes 1"),
     /** Significantly better. */
     BETTER("better", "the confidence interval excludes 1"),
+    /** Significantly different, but it is unknown which direction is better. */
+    CHANGED("changed", "the confidence interval excludes 1"),
     /** Equivalent within the threshold. */
     EQUIVALENT("same", "the confidence interval lies within the threshold"),
     /** Neither a difference nor equivalence was shown. */
@@ -70,21 +72,21 @@ public enum Verdict {
 
     /** Returns whether this is a significant difference. */
     public boolean isDifference() {
-        return this == WORSE || this == BETTER;
+        return this == WORSE || this == BETTER || this == CHANGED;
     }
 
     /** Returns the result of the test. Equivalence has priority, because a significant difference may be negligible. */
-    static Verdict of(
-            final RatioEstimate ratio,
-            final boolean isSignificant,
-            final MetricDirection direction,
-            final double threshold) {
+    static Verdict of(final RatioEstimate ratio, final MetricDirection direction, final double threshold) {
+
         if (ratio.isWithin(threshold)) {
             return EQUIVALENT;
         }
-        if (isSignificant) {
-            return (ratio.ratio() < 1) == (direction == MetricDirection.LOWER) ? BETTER : WORSE;
+        if (!ratio.isSignificant()) {
+            return INCONCLUSIVE;
         }
-        return INCONCLUSIVE;
+        if (direction == MetricDirection.NEITHER) {
+            return CHANGED;
+        }
+        return (ratio.ratio() < 1) == (direction == MetricDirection.LOWER) ? BETTER : WORSE;
     }
 }

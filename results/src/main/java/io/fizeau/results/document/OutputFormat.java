@@ -21,7 +21,7 @@ public enum OutputFormat {
     /**
      * Renders the result in this format, ending with a line break.
      *
-     * @param isAbridged whether text output is truncated to one screen; the other formats are always complete.
+     * @param isAbridged whether text and Markdown are limited to one screen; the other formats are always complete.
      */
     public String render(final CommandOutput result, final boolean isAbridged) {
         return render(result, isAbridged, false);
@@ -41,7 +41,7 @@ public enum OutputFormat {
             case TEXT -> text(result.document(isAbridged), isColoured);
             case CSV -> csv(result.records());
             case JSON -> result.data().json().toPrettyString() + '\n';
-            case MARKDOWN -> markdown(result.document(false));
+            case MARKDOWN -> markdown(result.document(isAbridged));
         };
     }
 

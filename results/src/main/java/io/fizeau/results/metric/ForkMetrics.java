@@ -79,15 +79,10 @@ public final class ForkMetrics {
         return isSampled ? percentileNs(fork, 50) : score(fork) * nsPerUnit(fork);
     }
 
-    /**
-     * Returns the mean of the iterations of a SampleTime fork without a histogram, in nanoseconds.
-     *
-     * @return NaN if the fork has a histogram.
-     */
+    /** Returns JMH's score of a SampleTime fork in nanoseconds. Without a histogram, it is the mean of the iterations. */
     public static double sampledMeanNs(final ForkResult fork) {
-        final boolean hasHistogram =
-                fork.primary().map(data -> !data.samples().isEmpty()).orElse(false);
-        return hasHistogram ? Double.NaN : score(fork) * nsPerUnit(fork);
+        final Samples samples = fork.samples();
+        return (samples.count() > 0 ? samples.mean() : score(fork)) * nsPerUnit(fork);
     }
 
     /** Returns the throughput in operations per second, or NaN if the score is not a rate. */
@@ -96,20 +91,15 @@ public final class ForkMetrics {
     }
 
     /**
-     * Returns the primary score in JMH's unit: the mean of the iterations, as in JMH. Time slices are weighted by their
-     * duration. A median would hide periodic costs.
+     * Returns the primary score in JMH's unit: the mean of the iterations, as in JMH. Time slices give their total time
+     * and their total operations. A median would hide periodic costs.
      *
      * @return NaN if the fork failed.
      */
     public static double score(final ForkResult fork) {
         final double[] durationsNs = Slices.values(fork, Slices.DURATION);
         if (durationsNs.length == 0 || durationsNs.length != fork.iterationCount()) {
-            return fork.primary().stream()
-                    .flatMap(data -> data.iterations().stream())
-                    .filter(Double::isFinite)
-                    .mapToDouble(Double::doubleValue)
-                    .average()
-                    .orElse(Double.NaN);
+            return fork.primary().map(ForkData::mean).orElse(Double.NaN);
         }
         final List<Double> scores = fork.primary().orElseThrow().iterations();
         final boolean isRate = Double.isNaN(nsPerUnit(fork));

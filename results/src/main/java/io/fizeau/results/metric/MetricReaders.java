@@ -25,6 +25,9 @@ public final class MetricReaders {
         if (Metrics.PERCENTILES.contains(id)) {
             return Percentile.of(row, id);
         }
+        if (JarMetrics.isSecondary(id)) {
+            return JarMetrics.reader(metric);
+        }
         return switch (id) {
             case "mean" -> ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;

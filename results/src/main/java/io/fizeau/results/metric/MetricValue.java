@@ -17,8 +17,12 @@ import java.util.List;
  * @param forks the number, median and range of the forks' values.
  * @param isLowerBound whether the value of any fork is censored, because missing messages were recorded with the
  *     deadline as their latency, or because the fork was overloaded.
+ * @param isRescaled whether the value was not measured, but follows from the ratio to a baseline that ran for more rounds.
  */
-public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound) {
+public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound, boolean isRescaled) {
+    /** The prefix of a rescaled value. */
+    public static final String RESCALED_MARK = "*";
+
     private static final double NS_PER_MS = 1e6;
 
     /** Aggregates the values of the forks with the metric's {@link Aggregation}. */
@@ -29,12 +33,13 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
                         rowMetric.metric(),
                         forks.stream().mapToDouble(rowMetric::valueIn).toArray()),
                 ForkMetrics.summarize(forks, rowMetric.forkMetric()),
-                forks.stream().anyMatch(rowMetric.forkMetric()::isCensored));
+                forks.stream().anyMatch(rowMetric.forkMetric()::isCensored),
+                false);
     }
 
     /** Aggregates one value per fork. */
     public static MetricValue of(final Metric metric, final double... values) {
-        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), false);
+        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), false, false);
     }
 
     /** Skips values that are not finite. Uses the median instead of the geometric mean if a value is not positive. */
@@ -53,7 +58,13 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
 
     /** Returns a copy whose value is the given geometric mean. */
     public MetricValue withGeometricMean(final double mean) {
-        return new MetricValue(metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, isLowerBound);
+        return new MetricValue(
+                metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, isLowerBound, isRescaled);
+    }
+
+    /** Returns a copy that is multiplied by a factor, and marked unless that is 1. */
+    public MetricValue rescaled(final double factor) {
+        return factor == 1 ? this : new MetricValue(metric, value * factor, forks, isLowerBound, true);
     }
 
     /** Returns whether a comparison has raised this value to the metric's floor. */
@@ -77,8 +88,8 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
     }
 
     /**
-     * Returns the value with its unit, prefixed with {@code >=} if it is a lower bound or with {@code ~} if it is
-     * uncertain.
+     * Returns the value with its unit, prefixed with {@code >=} if it is a lower bound, with {@code ~} if it is
+     * uncertain, and with {@code *} if it is rescaled.
      */
     public String text() {
         if (!isPresent()) {
@@ -89,7 +100,8 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         }
         final boolean isRaised = isRaised();
         final String prefix = isRaised ? "<" : isLowerBound ? ">=" : isUncertain() ? "~" : "";
-        return prefix
+        return (isRescaled ? RESCALED_MARK : "")
+                + prefix
                 + switch (metric.unit()) {
                     case "ns", "ns/op" -> NumberFormats.duration(value);
                     case "ms" -> NumberFormats.duration(value * NS_PER_MS);
@@ -119,7 +131,8 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
                 .with("max", forks.max())
                 .with("forks", forks.count())
                 .with("uncertain", isUncertain())
-                .with("lower_bound", isLowerBound);
+                .with("lower_bound", isLowerBound)
+                .with("rescaled", isRescaled);
     }
 
     /** Returns the minimum and max over the forks, or an empty string for fewer than two forks. */

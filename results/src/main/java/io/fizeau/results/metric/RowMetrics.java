@@ -27,6 +27,7 @@ public final class RowMetrics {
                 .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));
         final Set<String> labels = new TreeSet<>();
         results(row).forEach(result -> labels.addAll(result.secondary().keySet()));
+        JarMetrics.of(row).forEach(metric -> labels.remove(metric.label()));
         labels.forEach(label -> findDeclaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
         return filterWithValues(row, metrics.values().stream()).toList();
     }
@@ -51,7 +52,9 @@ public final class RowMetrics {
         if (row.suite().isPresent()) {
             return row.suite().get().primaryMetrics();
         }
-        return row.mode().equals("sample") ? List.of(Metrics.P50, Metrics.P99, Metrics.SAMPLE_MEAN) : ofJmhMode(row);
+        final List<Metric> ofScore =
+                row.mode().equals("sample") ? List.of(Metrics.SAMPLE_MEAN, Metrics.P50, Metrics.P99) : ofJmhMode(row);
+        return Stream.concat(ofScore.stream(), JarMetrics.of(row).stream()).toList();
     }
 
     /** Returns the reader of a metric for a row. It yields NaN for a fork without a value. */
@@ -77,7 +80,12 @@ public final class RowMetrics {
             return Stream.concat(percentiles, Stream.of(Metrics.SEND_RATE)).toList();
         }
         if (row.mode().equals("sample")) {
-            return Stream.concat(percentiles, Stream.of(Metrics.SAMPLE_MEAN)).toList();
+            // A suite records every message, so the mean of JMH's samples adds nothing.
+            return Stream.concat(
+                            percentiles,
+                            Stream.of(Metrics.SAMPLE_MEAN)
+                                    .filter(mean -> row.suite().isEmpty()))
+                    .toList();
         }
         if (row.successfulForks().isEmpty() && !row.mode().isEmpty()) {
             return List.of(row.mode().equals("thrpt") ? Metrics.THROUGHPUT : Metrics.TIME);
@@ -106,6 +114,7 @@ public final class RowMetrics {
         return Stream.of(
                         row.suite().stream().flatMap(suite -> suite.metrics().stream()),
                         ofJmhMode(row).stream(),
+                        JarMetrics.of(row).stream(),
                         Metrics.PERCENTILES.stream().map(Metrics::percentile),
                         Metrics.common(id).filter(metric -> !isHarnessAllocation).stream())
                 .flatMap(stream -> stream)

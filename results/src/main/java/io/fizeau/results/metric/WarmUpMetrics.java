@@ -1,6 +1,7 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import java.util.Arrays;
 import java.util.List;
 
 /** The secondary results that describe a fork's warm-up. Stateless. */
@@ -14,7 +15,14 @@ public final class WarmUpMetrics {
     /** The CPU time of the JIT compilers during an iteration, as a fraction of the iteration's duration. */
     public static final String JIT = "warmup:jit";
 
+    /** The highest rate in the second half of a fork's measurement, divided by that in the first half. */
+    public static final String DRIFT = "warmup:drift";
+
     private static final double MAX_JIT_FRACTION = 0.05;
+    private static final double MAX_DRIFT = 1.1;
+
+    /** The host's speed drifts too, but not in the same direction in most of several forks. */
+    private static final int MIN_DRIFTING_FORKS = 4;
 
     private WarmUpMetrics() {}
 
@@ -26,6 +34,17 @@ public final class WarmUpMetrics {
         final long unsettledCount =
                 forks.stream().filter(WarmUpMetrics::isUnsettled).count();
         return unsettledCount > 0 && 2 * unsettledCount >= forks.size();
+    }
+
+    /** Returns whether the score rose during the measurement of three quarters of the forks, or fell in as many. */
+    public static boolean isDrifting(final List<ForkResult> forks) {
+        final double[] drifts = forks.stream()
+                .mapToDouble(fork -> ForkMetrics.secondary(fork, DRIFT))
+                .toArray();
+        final long count = Math.max(
+                Arrays.stream(drifts).filter(drift -> drift > MAX_DRIFT).count(),
+                Arrays.stream(drifts).filter(drift -> drift < 1 / MAX_DRIFT).count());
+        return count >= MIN_DRIFTING_FORKS && 4 * count >= 3L * forks.size();
     }
 
     private static boolean isUnsettled(final ForkResult fork) {

@@ -199,8 +199,8 @@ final class RatioPlot {
         return (hasInterval(comparison)
                         ? DoubleStream.of(
                                 comparison.reportedRatio(),
-                                comparison.interval().low(),
-                                comparison.interval().high())
+                                comparison.ratio().low(),
+                                comparison.ratio().high())
                         : DoubleStream.of(comparison.reportedRatio()))
                 .filter(RatioPlot::isPlausible);
     }

@@ -28,4 +28,13 @@ public record ForkData(List<Double> iterations, List<Samples> samples) {
         return Summary.of(iterations.stream().mapToDouble(Double::doubleValue).toArray())
                 .median();
     }
+
+    /** Returns the mean of the finite values of the iterations, or NaN if there are none. */
+    public double mean() {
+        return iterations.stream()
+                .filter(Double::isFinite)
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElse(Double.NaN);
+    }
 }

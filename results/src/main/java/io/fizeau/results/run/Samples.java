@@ -126,4 +126,13 @@ public final class Samples {
         final int index = Arrays.binarySearch(cumulativeCounts, Math.max(1, rank));
         return values[index >= 0 ? index : -index - 1];
     }
+
+    /** Returns the arithmetic mean, or NaN if there are no samples. */
+    public double mean() {
+        double sum = 0;
+        for (int i = 0; i < values.length; i++) {
+            sum += values[i] * (cumulativeCounts[i] - (i == 0 ? 0 : cumulativeCounts[i - 1]));
+        }
+        return sum / count();
+    }
 }

@@ -3,10 +3,10 @@ package io.fizeau.results.run;
 /**
  * Accessors for the data of a time-sliced fork. The forks of a slice group run interleaved, and each JMH iteration is
  * one slice. A cycle runs one slice of each fork, so slices with the same index belong to the same cycle. The secondary
- * results are in nanoseconds, and 0 if unknown. Stateless.
+ * results are in nanoseconds, and 0 if unknown. The fork of a JMH jar has none, because it merges its slices. Stateless.
  */
 public final class Slices {
-    /** The secondary result with the duration of a slice. */
+    /** The secondary result with the time that JMH measured in a slice, which is its weight. */
     public static final String DURATION = "slice:duration";
 
     /** The secondary result with the time from the end of the group's previous slice to the start of a slice's lead-in. */
@@ -25,7 +25,7 @@ public final class Slices {
 
     /** Returns whether a fork was time-sliced. */
     public static boolean isSliced(final ForkResult fork) {
-        return fork.secondary(DURATION).isPresent();
+        return fork.secondary(DURATION).isPresent() || !fork.note(GROUP_NOTE).isEmpty();
     }
 
     /** Returns a secondary result for each slice; empty if the fork was not sliced. */

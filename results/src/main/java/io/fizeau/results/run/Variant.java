@@ -41,6 +41,9 @@ public record Variant(
      */
     public static final String LIBRARIES_NOTE = "libraries";
 
+    /** The note of a fork that ran neither the replaced library that the user named, nor any other that differs. */
+    public static final String UNUSED_LIBRARY_NOTE = "unusedLibrary";
+
     /** Returns whether both variants run the same code with the same settings, as in an A/A run. */
     public boolean isIdenticalTo(final Variant other) {
         return transport.equals(other.transport)

@@ -13,7 +13,7 @@ public final class DetectableEffect {
 
     /**
      * Returns the minimum detectable effect of any t test: exp((t(1 - 0.025/m, &nu;) + t(0.80, &nu;)) &middot; e) - 1.
-     * It uses the Bonferroni level, which is the first and strictest step of Holm's procedure.
+     * It uses the Bonferroni level.
      *
      * <p>Source: H. S. Bloom, "Minimum detectable effects: a simple way to report the statistical power of experimental
      * designs", Evaluation Review 19 (1995). The sum of two central t quantiles approximates the noncentral t quantile,

@@ -168,8 +168,21 @@ public record RatioEstimate(
         if (!(standardError > 0)) {
             return this;
         }
-        final double factor = Math.exp(
-                TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError);
+        return withFactor(Math.exp(
+                TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError));
+    }
+
+    /** Returns a copy whose {@link #halfWidth} is at least the given fraction, for an error that repetition does not reduce. */
+    public RatioEstimate withMinHalfWidth(final double fraction) {
+        return halfWidth() < fraction ? withFactor(1 + fraction) : this;
+    }
+
+    /** Returns whether the interval excludes 1. */
+    public boolean isSignificant() {
+        return low > 1 + EPSILON || high < 1 - EPSILON;
+    }
+
+    private RatioEstimate withFactor(final double factor) {
         return new RatioEstimate(
                 pairs,
                 baseCount,
@@ -200,7 +213,7 @@ public record RatioEstimate(
     /**
      * Returns the {@linkplain DetectableEffect minimum detectable effect} as a fraction, or NaN without an interval.
      *
-     * @param comparisonCount the size of the family for Holm's correction.
+     * @param comparisonCount the size of the family for Bonferroni's correction.
      */
     public double detectableEffect(final int comparisonCount) {
         return DetectableEffect.ofStandardError(standardError, degreesOfFreedom, comparisonCount);

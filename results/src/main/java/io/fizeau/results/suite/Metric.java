@@ -106,6 +106,11 @@ public record Metric(
         return new Metric(id, label, unit, newKind, better, aggregation, threshold, floor, zeroText);
     }
 
+    /** Returns a copy with another direction. */
+    public Metric withDirection(final MetricDirection direction) {
+        return new Metric(id, label, unit, kind, direction, aggregation, threshold, floor, zeroText);
+    }
+
     /** Returns a copy with another floor. */
     public Metric withFloor(final double newFloor) {
         return new Metric(id, label, unit, kind, better, aggregation, threshold, newFloor, zeroText);

@@ -5,10 +5,13 @@ public enum MetricKind {
     /** A median, a mean or a rate. The gate passes only if it excludes a regression of this metric. */
     CENTRAL,
     /**
-     * The 99th or a higher percentile. It can fail the gate. A shared host rarely resolves it, so the gate waits for it only
+     * The 99th or a higher percentile, or any percentile beside the score of a JMH jar.
+     * It can fail the gate. A shared host rarely resolves it, so the gate waits for it only
      * if the user selects it.
      */
     TAIL,
     /** CPU time or memory. The gate treats it like a tail, and its tests are corrected as a separate family. */
-    COST
+    COST,
+    /** One of JMH's {@code @AuxCounters}. It is tested even if its direction is unknown, and the gate requires it once that is known. */
+    COUNTER
 }

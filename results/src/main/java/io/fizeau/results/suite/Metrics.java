@@ -32,7 +32,7 @@ public final class Metrics {
     /** Derived: the highest latency of all forks. */
     public static final Metric MAX = percentile("max");
 
-    /** Derived: the mean of JMH's samples, if JMH kept no histogram. */
+    /** Derived: the mean of JMH's samples, which is its score. */
     public static final Metric SAMPLE_MEAN = lowerIsBetter("mean", "mean time", NS);
 
     /** Derived: JMH's median over the samples of all forks, if JMH kept no histogram. */

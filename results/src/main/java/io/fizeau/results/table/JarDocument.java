@@ -16,13 +16,16 @@ import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The result of a run that compared JMH jars: one line per comparison, the largest changes first. Not thread-safe. */
+/** The result of a run that compared JMH jars: one line per comparison, the benchmarks with the largest changes first. Not thread-safe. */
 final class JarDocument {
     private final RunEvaluation evaluation;
     private final Run run;
@@ -33,10 +36,15 @@ final class JarDocument {
         this.evaluation = evaluation;
         this.run = evaluation.run();
         this.names = new JarRows(run.rows().stream().map(Row::key).toList());
+        final Comparator<MetricComparison> largestFirst = Comparator.comparing(
+                        (MetricComparison comparison) -> !comparison.verdict().isDifference())
+                .thenComparingDouble(comparison -> -Math.abs(comparison.logRegression()));
         this.comparisons = evaluation.comparisons().stream()
-                .sorted(Comparator.comparing((MetricComparison comparison) ->
-                                !comparison.verdict().isDifference())
-                        .thenComparingDouble(comparison -> -Math.abs(comparison.logRegression())))
+                .collect(Collectors.groupingBy(MetricComparison::row, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(ofRow -> Collections.min(ofRow, largestFirst), largestFirst))
+                .flatMap(List::stream)
                 .toList();
     }
 

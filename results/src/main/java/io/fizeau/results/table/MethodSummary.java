@@ -49,14 +49,19 @@ final class MethodSummary {
         unslicedSuites.removeAll(slicedSuites);
         slicedSuites.replaceAll(suite -> partlySlicedSuites.contains(suite) ? "part of " + suite : suite);
         return "Time-sliced: "
-                + String.join(", ", slicedSuites.stream().distinct().toList()) + " (median slice "
-                + NumberFormats.duration(medianNs(run, Slices.DURATION)) + ", boundary "
-                + NumberFormats.duration(medianNs(run, Slices.BOUNDARY)) + ")."
+                + String.join(", ", slicedSuites.stream().distinct().toList()) + describeTimes(run) + '.'
                 + (unslicedSuites.isEmpty()
                         ? ""
                         : " Not sliced: "
                                 + String.join(
                                         ", ", unslicedSuites.stream().distinct().toList()) + '.');
+    }
+
+    private static String describeTimes(final Run run) {
+        return run.manifest().isJarRun()
+                ? ""
+                : " (median slice " + NumberFormats.duration(medianNs(run, Slices.DURATION)) + ", boundary "
+                        + NumberFormats.duration(medianNs(run, Slices.BOUNDARY)) + ')';
     }
 
     private static double medianNs(final Run run, final String label) {

@@ -212,7 +212,8 @@ final class OutcomeTable {
         final MetricValue client = evaluation.value(member, Metrics.CLIENT_CPU);
         final MetricValue server = evaluation.value(member, Metrics.SERVER_CPU);
         if (client.isPresent() && server.isPresent()) {
-            return NumberFormats.duration(client.value() + server.value());
+            return (client.isRescaled() ? MetricValue.RESCALED_MARK : "")
+                    + NumberFormats.duration(client.value() + server.value());
         }
         if (client.isPresent() || server.isPresent()) {
             return client.isPresent() ? "client " + client.text() : "server " + server.text();

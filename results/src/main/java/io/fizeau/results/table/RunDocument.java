@@ -48,6 +48,9 @@ final class RunDocument {
     static final String UNCERTAINTY_LEGEND =
             "host stalls can determine it, some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
 
+    private static final String RESCALED_LEGEND =
+            "* marks a row that stopped early: its ratio times the baseline's value in all rounds.";
+
     /** The fraction of time from which host stalls get a note. They are a few percent on most virtual machines. */
     private static final double NOTABLE_STALLED_FRACTION = 0.10;
 
@@ -89,6 +92,9 @@ final class RunDocument {
         }
         if (hasUncertainValue(tables)) {
             notes.add(new LabeledText("note", "~ marks a value that host stalls or too few samples make uncertain."));
+        }
+        if (hasRescaledValue()) {
+            notes.add(new LabeledText("note", RESCALED_LEGEND));
         }
         if (JvmSummary.variantsDiffer(run)) {
             notes.addAll(JvmSummary.of(run));
@@ -157,6 +163,11 @@ final class RunDocument {
         lines.addAll(profileTables.footer());
         LabeledText.of("errors", run.problems()).forEach(lines::add);
         return lines;
+    }
+
+    private boolean hasRescaledValue() {
+        return evaluation.comparisons().stream()
+                .anyMatch(comparison -> comparison.value().isRescaled());
     }
 
     private static boolean hasUncertainValue(final List<DocumentTable> tables) {
@@ -328,7 +339,8 @@ final class RunDocument {
                 " ",
                 "Times and rates are geometric means over forks; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
-                hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
+                hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
+                hasRescaledValue() ? RESCALED_LEGEND : ""));
         evaluation.scenarios().forEach(scenario -> legend.add(scenario.suite().legend()));
         legend.add(ComparisonTable.verdictLegend(evaluation.comparisons()));
         return List.copyOf(legend);

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public record RunTable(RunEvaluation evaluation) implements CommandOutput {
     private static final String CSV_HEADER = "label,complete,suite,benchmark,scenario,compared,variant,transport,"
             + "message_bytes,rate,impair,params,wait_strategy,metric,primary,unit,better,aggregation,value,min,max,"
-            + "forks,uncertain,lower_bound,baseline,baseline_value,ratio,ratio_low,ratio_high,confidence,pairs,p,p_holm,threshold,"
+            + "forks,uncertain,lower_bound,rescaled,baseline,baseline_value,ratio,ratio_low,ratio_high,confidence,pairs,p,threshold,"
             + "detectable,verdict,valid,findings,reasons,warnings,benchmark_full";
 
     /** Returns the results of a run, compared with the baseline that its manifest names. */
@@ -177,7 +177,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
 
     private static Fields withoutComparison(final boolean isBaseline) {
         final Fields fields = new Fields();
-        Stream.of("ratio", "ratio_low", "ratio_high", "confidence", "pairs", "p", "p_holm", "threshold", "detectable")
+        Stream.of("ratio", "ratio_low", "ratio_high", "confidence", "pairs", "p", "threshold", "detectable")
                 .forEach(name -> fields.with(name, Double.NaN));
         return fields.with("verdict", isBaseline ? "BASELINE" : "");
     }

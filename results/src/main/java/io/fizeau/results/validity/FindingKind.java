@@ -202,6 +202,13 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "warm-up not settled",
             "warm-up had not settled; 'fizeau run' warms up longer with --preset standard or '-- -wi 10 -w 3s'");
 
+    /** The forks of a JMH jar were measured outside a steady state. */
+    public static final FindingKind NO_STEADY_STATE = new FindingKind(
+            "NO_STEADY_STATE",
+            FindingCategory.NOISE,
+            "no steady state",
+            "no steady state, because {reason}: warm up longer with '-- -wi N -w TIME'");
+
     /** Forks could not be time-sliced, so their ratios include the changes of host speed. */
     public static final FindingKind NOT_SLICED = new FindingKind(
             "NOT_SLICED",

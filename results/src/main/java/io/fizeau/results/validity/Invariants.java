@@ -32,8 +32,7 @@ final class Invariants {
         return Stream.of(
                         Stream.concat(forks.stream().flatMap(Invariants::percentiles), displayedPercentiles(row)),
                         forks.stream().flatMap(fork -> Stream.concat(durations(fork), counters(fork))),
-                        forks.stream().flatMap(fork -> linkRate(run, row, fork)),
-                        rounds(run, row))
+                        forks.stream().flatMap(fork -> linkRate(run, row, fork)))
                 .flatMap(violations -> violations.findFirst().stream());
     }
 
@@ -127,7 +126,8 @@ final class Invariants {
                         .isPresent();
     }
 
-    private static Stream<Finding> rounds(final Run run, final Row row) {
+    /** Checks that each fork belongs to a different planned round. */
+    static Stream<Finding> rounds(final Run run, final Row row) {
         final int plannedRounds = run.manifest().rounds().planned();
         if (!run.hasManifest() || plannedRounds == 0 || run.manifest().sweep().isPresent()) {
             return Stream.empty();

@@ -16,9 +16,12 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TckOutcome;
+import io.fizeau.results.run.Variant;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +42,12 @@ final class ValidityRules {
             ValidityRules::checkFailedForks,
             ValidityRules::checkMissingForks,
             ValidityRules::checkEmptyForks,
-            Invariants::findings,
+            exceptJars(Invariants::findings),
+            Invariants::rounds,
             ValidityRules::checkEmptyIterations,
-            ValidityRules::checkMessageLoss,
-            LinkRules::findings,
-            OpenLoopRules::findings,
+            exceptJars(ValidityRules::checkMessageLoss),
+            exceptJars(LinkRules::findings),
+            exceptJars(OpenLoopRules::findings),
             HostRules::spinningThreads,
             HostRules::noise,
             ValidityRules::checkTimeSlicing,
@@ -51,6 +55,11 @@ final class ValidityRules {
             ValidityRules::checkFallbacks);
 
     private ValidityRules() {}
+
+    /** The counters of a JMH jar may have the labels of the suites' results, without their meaning. */
+    private static BiFunction<Run, Row, Stream<Finding>> exceptJars(final BiFunction<Run, Row, Stream<Finding>> rule) {
+        return (run, row) -> run.manifest().isJarRun() ? Stream.empty() : rule.apply(run, row);
+    }
 
     /** Returns the findings, the most fundamental first. A skipped TCK comes last, because it is the cause of nothing. */
     static List<Finding> findings(final Run run, final Row row) {
@@ -171,6 +180,10 @@ final class ValidityRules {
         }
         final Set<Integer> missingRounds = run.rows().stream()
                 .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
+                // A scenario of a sequential run can pause, if a later analysis finds it unresolved again.
+                .filter(other -> run.manifest().stopping().isEmpty()
+                        || row.key().variant().isEmpty()
+                        || scenario(other).equals(scenario(row)))
                 .flatMap(other -> rounds(other).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         missingRounds.removeAll(rounds(row));
@@ -185,6 +198,12 @@ final class ValidityRules {
                         FindingKind.FORKS_MISSING,
                         missingRounds.size(),
                         missingRounds.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
+    }
+
+    private static Map<String, String> scenario(final Row row) {
+        final Map<String, String> params = new HashMap<>(row.key().params());
+        params.keySet().removeAll(List.of(Variant.PARAMETER, SuiteDescriptor.TRANSPORT));
+        return params;
     }
 
     private static Set<Integer> rounds(final Row row) {
@@ -247,8 +266,16 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
-        return WarmUpMetrics.isUnsettled(row.successfulForks())
-                ? Stream.of(Finding.warning(FindingKind.WARM_UP_UNSETTLED))
-                : Stream.empty();
+        if (WarmUpMetrics.isDrifting(row.successfulForks())) {
+            return Stream.of(Finding.warning(FindingKind.NO_STEADY_STATE, "the score was still drifting"));
+        }
+        if (!WarmUpMetrics.isUnsettled(row.successfulForks())) {
+            return Stream.empty();
+        }
+        return Stream.of(
+                run.manifest().isJarRun()
+                        ? Finding.warning(
+                                FindingKind.NO_STEADY_STATE, "the JVM was still compiling or growing its heap")
+                        : Finding.warning(FindingKind.WARM_UP_UNSETTLED));
     }
 }

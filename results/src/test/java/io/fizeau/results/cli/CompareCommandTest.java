@@ -135,7 +135,8 @@ class CompareCommandTest {
         final List<Path> worse = runs(1.3);
         assertThat(execute("compare", worse)).isZero();
         assertThat(execute("compare", worse, "--fail-on-regression")).isEqualTo(1);
-        final List<Path> swapped = List.of(worse.get(1), worse.get(0), worse.get(3), worse.get(2));
+        final List<Path> swapped =
+                List.of(worse.get(1), worse.get(0), worse.get(3), worse.get(2), worse.get(5), worse.get(4));
         assertThat(execute("compare", swapped, "--fail-on-regression")).isZero();
         // A threshold larger than the regression.
         assertThat(execute("compare", worse, "--fail-on-regression", "--threshold", "100%"))
@@ -204,7 +205,7 @@ class CompareCommandTest {
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
         assertThat(out.toString())
                 .containsPattern("p50 .*same")
-                .containsPattern("p99 +59.0 us +~2.43 ms .*uncertain")
+                .containsPattern("p99 +59.0 us +~2.43 ms .*slower")
                 .contains("candidate: p99 is uncertain in 6 of 12 forks: host stalls, too few messages");
     }
 
@@ -375,12 +376,11 @@ class CompareCommandTest {
         assertThat(line.path("verdict").asText()).isEqualTo("RUN_CONFOUNDED");
         assertThat(line.path("ratio").isNumber()).isTrue();
         assertThat(line.get("p").isNull()).isTrue();
-        assertThat(line.get("p_holm").isNull()).isTrue();
     }
 
     @Test
     void shouldWriteMarkdownWithAllLines() {
-        execute("compare", runs(2), "--format", "markdown");
+        execute("compare", runs(2), "--format", "markdown", "--all");
         assertThat(out.toString().lines().filter(line -> line.startsWith("|   ")))
                 .hasSize(3 * 12);
     }

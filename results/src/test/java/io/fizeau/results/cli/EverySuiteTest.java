@@ -266,7 +266,7 @@ class EverySuiteTest {
             for (MetricComparison comparison : RunEvaluation.of(
                             RunReader.read(run), "", new RunChecks(List.of(), 0, isGate, false))
                     .comparisons()) {
-                RatioEstimate interval = comparison.interval();
+                RatioEstimate interval = comparison.ratio();
                 boolean excludesOne = interval.low() > 1 || interval.high() < 1;
                 if (comparison.verdict().isDifference()) {
                     assertThat(excludesOne).as(comparison.outcomeText()).isTrue();

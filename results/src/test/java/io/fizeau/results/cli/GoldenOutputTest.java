@@ -24,7 +24,7 @@ class GoldenOutputTest {
             baseline     | show src/test/runs/kinds --baseline uds --fail-on-regression
             layers       | show src/test/runs/security
             failover     | show src/test/runs/failover
-            parameter    | show src/test/runs/caching --format markdown
+            parameter    | show src/test/runs/caching --format markdown --full
             link         | show src/test/runs/after --full
             csv          | show src/test/runs/by-hand-aeron-ipc --format csv
             why          | show src/test/runs/kinds --why shm

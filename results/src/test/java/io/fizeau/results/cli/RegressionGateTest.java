@@ -36,9 +36,12 @@ class RegressionGateTest {
         "1,    1,    0,    0, false",
         "0.5,  1.5,  0,    0, false", // a wide interval that excludes a regression
         "1.02, 1,    0,    0, false", // significant, but within the equivalence margin
-        "1.07, 1,    0,    1, false",
+        "1.07, 1,    0,    0, false", // slower, but within the threshold
+        "1.12, 1,    0,    1, false",
+        "1.12, 1.05, 0,    3, true", // slower, and perhaps beyond the threshold
+        "1.07, 1,    0.05, 1, false",
         "1.07, 1,    0.2,  0, false",
-        "1.035, 1.035, 0,    0, true", // within the threshold, but more rounds may show a regression
+        "1.035, 1.035, 0,  0, false",
         "1,    1.05, 0.02, 3, true",
         "8,    20,   0,    3, true"
     })

@@ -94,7 +94,6 @@ class RunComparisonsTest {
         assertThat(p50.verdict()).isEqualTo(Verdict.RUN_CONFOUNDED);
         assertThat(p50.ratio().ratio()).isCloseTo(2, within(0.1));
         assertThat(p50.ratio().low()).isLessThan(2);
-        assertThat(p50.holmPValue()).isNaN();
     }
 
     @Test
@@ -392,7 +391,7 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldExcludeInvalidRowFromVerdictsAndHolmFamily() {
+    void shouldExcludeInvalidRowFromVerdictsAndFamily() {
         final List<Path> runs = new ArrayList<>();
         for (final RunFolderBuilder builder : builders()) {
             builder.transport("aeron-udp", "spinning")
@@ -411,7 +410,7 @@ class RunComparisonsTest {
                         "candidate, excluded: run1: conformance tests failed: shouldKeepOrder",
                         "candidate, excluded: run3: conformance tests failed: shouldKeepOrder");
         assertThat(lines.get("tcp-nio").verdict()).isEqualTo(Verdict.EQUIVALENT);
-        assertThat(lines.get("tcp-nio").familySize()).isEqualTo(1);
+        assertThat(lines.get("tcp-nio").alpha()).isEqualTo(0.05);
     }
 
     @Test

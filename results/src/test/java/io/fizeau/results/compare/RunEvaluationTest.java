@@ -171,7 +171,7 @@ class RunEvaluationTest {
     }
 
     @Test
-    void shouldExcludeAnInvalidRowFromHolmsFamilyAndLeaveTheGateUndecided() {
+    void shouldExcludeAnInvalidRowFromTheFamilyAndLeaveTheGateUndecided() {
         transports("a", "b", "c");
         run.folder().tck(1, "FAILED", "shouldKeepOrder");
 
@@ -180,10 +180,10 @@ class RunEvaluationTest {
 
         assertThat(evaluation.comparisons().get(0).verdict()).isEqualTo(Verdict.INVALID);
         assertThat(evaluation.comparisons().get(0).reportedRatio()).isNaN();
-        assertThat(evaluation.comparisons().get(2).familySize()).isEqualTo(2);
-        assertThat(evaluate("").comparisons().get(2).familySize())
+        assertThat(evaluation.comparisons().get(2).intervalHeading()).isEqualTo("97.5% CI");
+        assertThat(evaluate("").comparisons().get(2).intervalHeading())
                 .as("without a gate")
-                .isEqualTo(1);
+                .isEqualTo("95% CI");
         assertThat(evaluation.gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
         assertThat(evaluation.gate().lines()).contains("Undecided: b (Round trip, 32 B): p50: the row is invalid.");
         assertThat(evaluate("b").comparisons())

@@ -84,7 +84,7 @@ class SequentialStoppingRuleTest {
             Arrays.fill(baseline, 1);
             RatioEstimate ratio = RatioEstimate.paired(baseline, Arrays.copyOf(candidate, rounds))
                     .withConfidence(1 - significance);
-            Verdict verdict = Verdict.of(ratio, ratio.pValue() < significance, MetricDirection.LOWER, THRESHOLD);
+            Verdict verdict = Verdict.of(ratio, MetricDirection.LOWER, THRESHOLD);
             if (isLast || rule.isResolved(ratio, verdict, THRESHOLD)) {
                 return verdict;
             }

@@ -84,7 +84,9 @@ class TimeSlicesTest {
             fork(run, round, "udp", 10_000, 16_000);
         }
 
-        assertThat(RunEvaluation.of(RunReader.read(run.write())).gate().outcome())
+        assertThat(RunEvaluation.of(RunReader.read(run.write()), "", new RunChecks(List.of(), 0, true, false))
+                        .gate()
+                        .outcome())
                 .isEqualTo(outcome);
     }
 

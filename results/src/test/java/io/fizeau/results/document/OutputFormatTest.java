@@ -57,8 +57,9 @@ class OutputFormatTest {
     }
 
     @Test
-    void shouldWriteCompleteMarkdownAndEscapeSpecialCharacters() {
-        assertThat(OutputFormat.MARKDOWN.render(RESULT, true))
+    void shouldAbridgeMarkdownLikeTextAndEscapeSpecialCharacters() {
+        assertThat(OutputFormat.MARKDOWN.render(RESULT, true)).doesNotContain("| more");
+        assertThat(OutputFormat.MARKDOWN.render(RESULT, false))
                 .contains("| name | time |\n| :-- | --: |\n| a\\|b | 8.30 us |\n| more")
                 .contains("- machine: two processors and a rather long description\n")
                 .doesNotContain("\u001b");

@@ -27,7 +27,7 @@ final class RowMetricsTest {
         final List<String> names =
                 RowMetrics.of(row).stream().map(RowMetric::id).toList();
 
-        assertThat(names).startsWith("p50").contains("max").noneMatch(name -> name.matches("p\\d\\.\\d+"));
+        assertThat(names).startsWith("mean", "p50").contains("max").noneMatch(name -> name.matches("p\\d\\.\\d+"));
         assertThat(RowMetrics.firstPrimary(row)).map(RowMetric::direction).contains(MetricDirection.LOWER);
     }
 

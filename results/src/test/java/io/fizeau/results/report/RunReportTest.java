@@ -51,10 +51,10 @@ class RunReportTest {
     void shouldLeaveAGapForAnUncertainPercentile() {
         final Summary uncertain = new Summary(1, 5, 5, 5, 1, true);
 
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, false), true, "")
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, false, false), true, "")
                         .y())
                 .isNaN();
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, true), true, "")
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, true, false), true, "")
                         .y())
                 .isEqualTo(5);
     }

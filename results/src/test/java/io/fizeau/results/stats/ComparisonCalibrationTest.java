@@ -3,7 +3,6 @@ package io.fizeau.results.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
@@ -147,19 +146,5 @@ class ComparisonCalibrationTest {
                 .isBetween(0.87, 0.93);
         assertThat(rejectionRate(roundEffects, ComparisonCalibrationTest::unpaired))
                 .isLessThan(0.02);
-    }
-
-    @Test
-    void shouldControlFamilyWiseErrorRate() {
-        final Random random = new Random(SEED);
-        final NoiseModel model = NoiseModel.of(1, 0.05);
-        int families = 0;
-        for (int trial = 0; trial < TRIALS / 5; trial++) {
-            final double[] pValues = new double[10];
-            Arrays.setAll(pValues, i -> paired(model.draw(random)).pValue());
-            families += Arrays.stream(HolmCorrection.adjust(pValues)).anyMatch(p -> p < 0.05) ? 1 : 0;
-        }
-        // Four standard errors of 0.5 % each.
-        assertThat(families / (TRIALS / 5.0)).isBetween(0.03, 0.07);
     }
 }

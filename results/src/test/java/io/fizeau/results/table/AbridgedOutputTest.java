@@ -27,7 +27,7 @@ class AbridgedOutputTest {
                           shm              201 ns   603 ns  40x faster (39.7-40.1)
                           tcp-nio         8.02 us  24.1 us  baseline
                           uds             8.03 us  24.1 us  same (within 3%)
-                          udp             12.0 us  36.1 us  1.5x slower (1.50-1.51)
+                          udp             12.0 us  36.1 us  1.5x slower (1.49-1.51)
                         """);
     }
 

@@ -209,7 +209,7 @@ class RunTableTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(udp.path("verdict").asText()).isEqualTo("TOO_FEW_ROUNDS");
-        assertThat(udp.path("p_holm").isNull()).isTrue();
+
         assertThat(udp.path("valid").asBoolean()).isTrue();
     }
 

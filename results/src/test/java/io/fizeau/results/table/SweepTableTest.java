@@ -155,7 +155,7 @@ class SweepTableTest {
         assertThat(table().isValid()).isFalse();
         assertThat(OutputFormat.TEXT.render(table(), true))
                 .contains("tcp-nio, 32 B: INVALID: conformance tests failed: loses messages");
-        assertThat(OutputFormat.MARKDOWN.render(table(), true)).contains("| offered/s |", "- max rate: over 1000/s");
+        assertThat(OutputFormat.MARKDOWN.render(table(), false)).contains("| offered/s |", "- max rate: over 1000/s");
     }
 
     @Test

@@ -50,7 +50,7 @@ class InvariantsTest {
                 .closed(0, "udp", 100)
                 .closed(0, "udp", 100)
                 .write());
-        assertThat(Invariants.findings(run, run.rows().get(0)))
+        assertThat(Invariants.rounds(run, run.rows().get(0)))
                 .extracting(Finding::kind)
                 .containsExactly(FindingKind.FORKS_DO_NOT_MATCH_ROUNDS);
     }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.common.host;
 
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.metric.ClockResolution;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -41,6 +42,7 @@ public final class HostManifest {
         final Map<String, String> metadata = new LinkedHashMap<>(read(files));
         NetworkMetadata.addFromSystemCalls(metadata, files);
         metadata.put("hostName", hostName());
+        metadata.put(ClockResolution.HOST_FIELD, Long.toString(ClockProbe.resolution(System::nanoTime)));
         metadata.put("os", System.getProperty("os.name") + ' ' + System.getProperty("os.arch"));
         metadata.put(
                 "availableProcessors", Integer.toString(Runtime.getRuntime().availableProcessors()));

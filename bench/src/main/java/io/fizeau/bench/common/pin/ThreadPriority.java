@@ -4,7 +4,7 @@ import com.sun.jna.Native;
 import io.fizeau.core.host.HostPlatform;
 
 /** The scheduling policy of other threads; see sched(7). Thread-safe. */
-final class ThreadPriority {
+public final class ThreadPriority {
     private static final int SCHED_OTHER = 0;
     private static final int SCHED_IDLE = 5;
 
@@ -16,12 +16,12 @@ final class ThreadPriority {
      *
      * @param threadId the kernel's id of the thread.
      */
-    static void setIdle(final int threadId) {
+    public static void setIdle(final int threadId) {
         setPolicy(threadId, SCHED_IDLE);
     }
 
     /** Undoes {@link #setIdle(int)} if this process has CAP_SYS_NICE or a sufficient RLIMIT_NICE. */
-    static void setNormal(final int threadId) {
+    public static void setNormal(final int threadId) {
         setPolicy(threadId, SCHED_OTHER);
     }
 

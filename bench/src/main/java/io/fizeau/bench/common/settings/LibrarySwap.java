@@ -89,7 +89,13 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
                 usedLibraries.add(String.valueOf(library.getKey().getFileName()));
             }
         }
-        return Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString());
+        // Maven lists the artifact that the user named before its dependencies.
+        final Path named = libraries.get(0);
+        final boolean hasRun =
+                hasClasses(crcs(List.of(named))) ? sources.contains(named.toRealPath()) : usedLibraries.length() > 0;
+        return hasRun
+                ? Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString())
+                : Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString(), Variant.UNUSED_LIBRARY_NOTE, "true");
     }
 
     private static boolean hasClasses(final Map<String, Long> crcs) {

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
@@ -12,6 +13,8 @@ import io.fizeau.bench.coordinator.run.Pipeline;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.core.error.TransportException;
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +44,7 @@ final class ExperimentCommand implements Callable<Integer> {
             paramLabel = "[JAR] [FILE] [-- JMH]",
             hideParamSyntax = true,
             description =
-                    "JAR ('run' only): a JMH jar to measure instead of Fizeau's suites; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
+                    "JAR ('run' only): a JMH jar, or a class path such as classes:lib/*:@FILE, to measure instead of Fizeau's suites; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
                             + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
     private List<String> positionalArguments = new ArrayList<>();
 
@@ -122,10 +125,10 @@ final class ExperimentCommand implements Callable<Integer> {
         final List<String> files = positionalArguments.subList(0, positionalArguments.size() - jmhCount);
         final List<String> jmh = positionalArguments.subList(files.size(), positionalArguments.size());
 
-        final Experiment blank = blankExperiment(
-                files.stream().filter(name -> name.endsWith(".jar")).toList());
+        final Experiment blank =
+                blankExperiment(files.stream().filter(ExperimentCommand::isCode).toList());
         final Optional<YamlFile> file =
-                yamlFile(files.stream().filter(name -> !name.endsWith(".jar")).toList());
+                yamlFile(files.stream().filter(name -> !isCode(name)).toList());
         final List<ExperimentKey<?>> keys = ExperimentKeys.ofCommand(kind);
         final Set<String> givenKeys = KeyOptions.givenKeys(spec, keys);
         final Experiment options = KeyOptions.read(spec, keys, blank).withJmh(jmh);
@@ -147,6 +150,11 @@ final class ExperimentCommand implements Callable<Integer> {
         }
     }
 
+    private static boolean isCode(final String name) {
+        return ClassPath.parse(name).namesCode()
+                || (!Files.exists(Path.of(name)) && (name.startsWith("@") || name.contains(File.pathSeparator)));
+    }
+
     private Experiment blankExperiment(final List<String> jars) {
         if (jars.isEmpty()) {
             return kind == ExperimentKind.SWEEP ? Experiment.ofSweep() : Experiment.ofSuites();
@@ -155,9 +163,10 @@ final class ExperimentCommand implements Callable<Integer> {
             throw TransportException.badRequest("'fizeau sweep' takes no jar: use 'fizeau run " + jars.get(0) + "'");
         }
         if (jars.size() > 1) {
-            throw TransportException.badRequest("give one jar, and name a second jar with --against");
+            throw TransportException.badRequest(
+                    "give one jar or class path, not " + String.join(" and ", jars) + "; --against names the baseline");
         }
-        return Experiment.ofJar(Path.of(jars.get(0)));
+        return Experiment.ofJar(ClassPath.parse(jars.get(0)));
     }
 
     private static Optional<YamlFile> yamlFile(final List<String> names) {

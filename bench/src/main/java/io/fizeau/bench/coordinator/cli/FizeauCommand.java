@@ -80,6 +80,7 @@ public final class FizeauCommand implements Callable<Integer> {
         }
         return CommandErrors.install(
                         root, error -> error instanceof TransportException || error instanceof ExperimentException)
+                .setExpandAtFiles(false) // @FILE is a class path
                 .setUsageHelpWidth(HELP_COLUMNS)
                 .setOut(new PrintWriter(settings.terminal().out(), true, Charset.defaultCharset()));
     }

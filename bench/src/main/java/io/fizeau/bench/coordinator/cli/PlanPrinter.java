@@ -41,6 +41,7 @@ import io.fizeau.bench.coordinator.sweep.SweepPlan;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.document.ControlCharacters;
@@ -98,9 +99,9 @@ record PlanPrinter(RunContext context) implements RunListener {
         printVariants(plan, variants);
         LabeledText.byReason("Not measured", plan.rows().skipped().entrySet().stream())
                 .forEach(entry -> println(entry.label() + ": " + entry.text()));
-        if (plan.rows() instanceof SuitePlan rows) {
-            rows.notes().forEach(note -> println("Note: " + note));
-        }
+        LabeledText.byReason("Not compared", plan.rows().uncompared().entrySet().stream())
+                .forEach(entry -> println(entry.label() + ": " + entry.text()));
+        plan.rows().notes().forEach(note -> println("Note: " + note));
     }
 
     private void printSweep(final Plan plan) {
@@ -131,7 +132,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         } else if (plan.rows() instanceof SuitePlan rows) {
             println("Method: " + rows.slices().description());
         }
-        plan.policy().timeLimit().ifPresent(limit -> printStopping(experiment, schedule, limit));
+        plan.policy().timeLimit().ifPresent(limit -> printStopping(plan, limit));
         printOptions(experiment, schedule);
         if (experiment.has(SLURM) && !experiment.isReplicated()) {
             final int parts = experiment.get(SLURM);
@@ -153,17 +154,28 @@ record PlanPrinter(RunContext context) implements RunListener {
         return suites.isEmpty() ? "" : " (" + String.join(", ", suites) + ')';
     }
 
-    private void printStopping(final Experiment experiment, final Schedule schedule, final Duration limit) {
+    private void printStopping(final Plan plan, final Duration limit) {
+        final Experiment experiment = plan.experiment();
+        final Schedule schedule = plan.schedule();
         final String goal = experiment.has(PRECISION)
                 ? "a precision of " + PRECISION.format(experiment.get(PRECISION))
                 : "a verdict";
-        final String excess = experiment.has(TIME_LIMIT)
-                ? "but the first " + schedule.rounds() + " rounds already exceed --time-limit"
-                : "if the first " + schedule.rounds() + " take less than " + NumberFormats.estimate(limit);
-        final String bound = limit.compareTo(schedule.estimatedDuration()) < 0
-                ? excess
-                : "for at most " + NumberFormats.estimate(limit) + " in total";
+        final Duration neededTime = schedule.estimatedDuration().multipliedBy(SequentialStop.LIMIT_FACTOR);
+        final String bound;
+        if (plan.hasGrowingTimeLimit() && limit.compareTo(neededTime) < 0) {
+            bound = "for up to about " + NumberFormats.estimate(neededTime) + " in total";
+        } else if (limit.compareTo(schedule.estimatedDuration()) >= 0) {
+            bound = "for at most " + NumberFormats.estimate(limit) + " in total";
+        } else if (experiment.has(TIME_LIMIT)) {
+            bound = "but the first " + schedule.rounds() + " rounds already exceed --time-limit";
+        } else {
+            bound = "if the first " + schedule.rounds() + " take less than " + NumberFormats.estimate(limit);
+        }
         println("Then: more rounds until " + goal + ", " + bound);
+        if (experiment.has(TIME_LIMIT) && limit.compareTo(neededTime.dividedBy(2)) < 0) {
+            println("Note: --time-limit is too short for noisy comparisons, which need up to "
+                    + NumberFormats.estimate(neededTime) + '.');
+        }
     }
 
     private void printOptions(final Experiment experiment, final Schedule schedule) {

@@ -23,7 +23,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.suite.BenchmarkCatalog;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +44,7 @@ import java.util.stream.Stream;
  */
 public final class Experiment {
     private final ExperimentKind kind;
-    private final Optional<Path> jar;
+    private final Optional<ClassPath> jar;
     private final Map<ExperimentKey<?>, Object> values;
     private final List<String> jmh;
     private final List<PlannedVariant> declaredVariants;
@@ -53,7 +52,7 @@ public final class Experiment {
 
     private Experiment(
             final ExperimentKind kind,
-            final Optional<Path> jar,
+            final Optional<ClassPath> jar,
             final Map<ExperimentKey<?>, Object> values,
             final List<String> jmh,
             final List<PlannedVariant> declaredVariants,
@@ -66,7 +65,7 @@ public final class Experiment {
         this.perSuite = List.copyOf(perSuite);
     }
 
-    private Experiment(final ExperimentKind kind, final Optional<Path> jar) {
+    private Experiment(final ExperimentKind kind, final Optional<ClassPath> jar) {
         this(kind, jar, Map.of(), List.of(), List.of(), List.of());
     }
 
@@ -76,7 +75,7 @@ public final class Experiment {
     }
 
     /** Returns a comparison of the benchmarks of a JMH jar. It still needs a baseline or variants. */
-    public static Experiment ofJar(final Path jar) {
+    public static Experiment ofJar(final ClassPath jar) {
         return new Experiment(ExperimentKind.JAR, Optional.of(jar));
     }
 
@@ -90,8 +89,8 @@ public final class Experiment {
         return kind;
     }
 
-    /** Returns the JMH jar; empty for the other kinds. */
-    public Optional<Path> jar() {
+    /** Returns the JMH jar or class path; empty for the other kinds. */
+    public Optional<ClassPath> jar() {
         return jar;
     }
 

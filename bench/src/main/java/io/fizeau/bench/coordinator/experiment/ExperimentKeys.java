@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.experiment;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.results.slo.SloLimit;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,9 +85,9 @@ public final class ExperimentKeys {
     public static final ExperimentKey<List<String>> AGAINST = common(
             "against",
             FOR_ALL,
-            ValueType.TEXTS.asPathIf((text, file) -> text.endsWith(".jar") || Files.exists(file)),
+            ValueType.TEXTS.asBuild(),
             "BASELINE",
-            "compare with a baseline: another jar, a git revision, another version of the plug-in (repeatable), other versions of libraries"
+            "compare with a baseline: another jar or class path, a git revision, another version of the plug-in (repeatable), other versions of libraries"
                     + " (GROUP:ARTIFACT:VERSION,...), or 'self' for an A/A test");
     public static final ExperimentKey<List<String>> PLUGIN = common(
             "plugin",
@@ -216,7 +215,7 @@ public final class ExperimentKeys {
             FOR_RUN,
             ValueType.duration(Duration.ofSeconds(1), Duration.ofDays(2)),
             "TIME",
-            "the maximum time to add rounds for a verdict or --precision, such as 5m; default: set by the preset");
+            "the maximum time to add rounds for a verdict or --precision, such as 5m; default: that of the preset, or more for many benchmarks");
     public static final ExperimentKey<Boolean> NO_SLICES = common(
             "noSlices",
             FOR_RUN,
@@ -229,19 +228,19 @@ public final class ExperimentKeys {
             FOR_RUN,
             ValueType.FLAG,
             "",
-            "exit with 1 on a significant regression or a failed fork, and with 3 unless a regression beyond --threshold is excluded");
+            "exit with 1 on a regression beyond --threshold or a failed fork, and with 3 unless such a regression is excluded");
     public static final ExperimentKey<List<String>> METRIC = common(
             "metric",
             FOR_RUN,
             ValueType.LIST,
             "ID",
-            "the metrics to compare, such as p99.9; default: the primary metrics of each suite");
+            "the metrics to compare, such as p99.9, or COUNTER=higher|lower|ignore for a jar's @AuxCounters; default: the primary metrics of each suite");
     public static final ExperimentKey<Double> THRESHOLD = common(
             "threshold",
             FOR_RUN,
             ValueType.single(0.0, (name, text) -> OptionValues.parseThreshold(text), OptionValues::percentText),
             "PERCENT",
-            "the equivalence and non-inferiority margin, such as 2%; default: 3% for a verdict, 10% for tails and for the gate to pass");
+            "the regression that the gate tolerates or, without a gate, the equivalence margin, such as 2%; default: 10% for the gate and for tails, otherwise 3%");
     public static final ExperimentKey<Boolean> STRICT =
             common("strict", FOR_RUN, ValueType.FLAG, "", "exit with 3 if a row is invalid");
     public static final ExperimentKey<Boolean> FLAMEGRAPH = common(
@@ -250,6 +249,12 @@ public final class ExperimentKeys {
             ValueType.FLAG,
             "",
             "profile in extra forks, name the frames that grew, and add flame graphs to the report");
+    public static final ExperimentKey<Boolean> ADAPTIVE = advanced(
+            "adaptive",
+            FOR_JAR,
+            ValueType.FLAG,
+            "",
+            "ignore the iterations that the annotations of JAR declare: warm up until the score is steady, and measure for 1.5 s");
     public static final ExperimentKey<String> BUILD_COMMAND = advanced(
             "buildCommand",
             FOR_JAR,

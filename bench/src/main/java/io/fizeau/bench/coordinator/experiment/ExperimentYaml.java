@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.experiment;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JAVA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JVM_ARGS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
@@ -96,10 +95,7 @@ public final class ExperimentYaml {
             variants.add(new PlannedVariant(
                     name,
                     transport(file, entries),
-                    file.value(
-                            entries,
-                            BUILD,
-                            ValueType.TEXT.asPathIf(AGAINST.type().isPath())),
+                    file.value(entries, BUILD, ValueType.TEXT.asBuild()),
                     file.value(entries, PLUGIN),
                     file.value(entries, JAVA),
                     file.validated(entries, JVM_ARGS.name(), () -> JvmOptions.parse(jvmArgs))));

@@ -18,7 +18,7 @@ import org.openjdk.jmh.runner.options.Options;
 /**
  * The arguments after {@code --} for the benchmarks of a JMH jar. Immutable.
  *
- * @param options the parsed arguments, without the JVM options.
+ * @param options the parsed arguments. A given {@code -jvmArgs*} is empty here, and so still replaces that of an annotation.
  * @param withoutJvmOptions the words from which {@code options} is parsed.
  * @param passedOn the arguments that reach each fork's JMH unchanged.
  * @param jvmArgs the values of JMH's {@code -jvmArgs*} options.
@@ -36,8 +36,19 @@ public record JarArguments(
 
     private static final List<String> PASSED_ON = List.of("-t", "-tg", "-tu", "-opi", "-si", "-gc", "-prof");
     private static final List<String> JVM_OPTIONS = List.of("-jvmArgs", "-jvmArgsAppend", "-jvmArgsPrepend");
-    private static final Map<String, String> REPLACEMENTS =
-            Map.of("-f", "--rounds", "-jvm", "--java", "-l", "--dry-run");
+    /** What replaces each of JMH's other options, by a regular expression for their names. */
+    private static final Map<String, String> REPLACEMENTS = Map.of(
+            "-f\\d*", "use --rounds",
+            "-jvm", "use --java",
+            "-l|-lp", "use --dry-run",
+            "-rf|-rff|-lrf",
+                    "the run folder has JMH's JSON in jmh.json, and 'fizeau show --format' writes other formats",
+            "-o|-v", "the run folder has JMH's output in jmh.log",
+            "-foe", "a failed fork always fails the run, and the other benchmarks go on",
+            "-wf", "use --rounds: the forks alternate, so a cold start affects both sides",
+            "-wm|-wmb", "each fork warms up only its own benchmark; use -wi and -w",
+            "-h", "use 'fizeau run --help'",
+            "-lprof", "run the jar itself to list its profilers");
 
     /** Parses regular expressions and JMH's options, or throws a {@link TransportException}. */
     public static JarArguments parse(final List<String> arguments) {
@@ -47,18 +58,21 @@ public record JarArguments(
         final List<String> jvmArgs = new ArrayList<>();
         final Set<String> paramNames = new HashSet<>();
         for (final Iterator<String> words = arguments.iterator(); words.hasNext(); ) {
-            final String word = words.next();
-            if (!word.startsWith("-")) {
-                includes.add(word);
+            final String argument = words.next();
+            if (!argument.startsWith("-")) {
+                includes.add(argument);
                 continue;
             }
+            final String[] parts = argument.split("=", 2);
+            final String word = parts[0];
             requireSupported(word);
-            if (!words.hasNext()) {
+            if (parts.length == 1 && !words.hasNext()) {
                 throw TransportException.badRequest("JMH's " + word + " needs a value");
             }
-            final String value = words.next();
+            final String value = parts.length == 1 ? words.next() : parts[1];
             if (JVM_OPTIONS.contains(word)) {
                 jvmArgs.add(value);
+                parsed.add(word + '=');
             } else {
                 parsed.addAll(List.of(word, value));
             }
@@ -90,8 +104,12 @@ public record JarArguments(
                 .flatMap(List::stream)
                 .toList();
         if (!supported.contains(option)) {
-            throw TransportException.badRequest("JMH's " + option + " is not supported: use "
-                    + REPLACEMENTS.getOrDefault(option, "one of " + String.join(" ", supported)));
+            throw TransportException.badRequest("JMH's " + option + " does not apply: "
+                    + REPLACEMENTS.entrySet().stream()
+                            .filter(entry -> option.matches(entry.getKey()))
+                            .map(Map.Entry::getValue)
+                            .findFirst()
+                            .orElse("use one of " + String.join(" ", supported)));
         }
     }
 

@@ -1,12 +1,14 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.core.error.TransportException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The syntax of a key's value, on the command line and in YAML. Immutable.
@@ -15,7 +17,7 @@ import java.util.function.Function;
  * @param hasDefault whether the fallback is a valid value, and not only a marker such as zero.
  * @param parser converts the texts, given the key's name for its error message; throws {@link TransportException}.
  * @param formatter the inverse of the parser: returns a scalar, a list or a map for YAML.
- * @param isPath whether a text in a file is a path, given the file that it would name.
+ * @param pathResolver returns a text of a file with its paths resolved, given the function that resolves one.
  */
 record ValueType<T>(
         ValueArity arity,
@@ -23,7 +25,7 @@ record ValueType<T>(
         boolean hasDefault,
         BiFunction<String, List<String>, T> parser,
         Function<T, Object> formatter,
-        BiPredicate<String, Path> isPath) {
+        BiFunction<String, UnaryOperator<Path>, String> pathResolver) {
     static final ValueType<String> TEXT = single("", (name, text) -> text, text -> text);
     static final ValueType<List<String>> TEXTS =
             of(ValueArity.REPEATED, List.of(), (name, texts) -> List.copyOf(texts), texts -> texts);
@@ -42,7 +44,7 @@ record ValueType<T>(
             final T fallback,
             final BiFunction<String, List<String>, T> parser,
             final Function<T, Object> formatter) {
-        return new ValueType<>(arity, fallback, false, parser, formatter, (text, file) -> false);
+        return new ValueType<>(arity, fallback, false, parser, formatter, (text, resolve) -> text);
     }
 
     static <T> ValueType<T> single(
@@ -72,7 +74,7 @@ record ValueType<T>(
     }
 
     ValueType<T> withDefault(final T value) {
-        return new ValueType<>(arity, value, true, parser, formatter, isPath);
+        return new ValueType<>(arity, value, true, parser, formatter, pathResolver);
     }
 
     ValueType<T> asPath() {
@@ -80,7 +82,22 @@ record ValueType<T>(
     }
 
     ValueType<T> asPathIf(final BiPredicate<String, Path> condition) {
-        return new ValueType<>(arity, fallback, hasDefault, parser, formatter, condition);
+        return withResolver((text, resolve) -> {
+            final Path file = resolve.apply(Path.of(text));
+            return condition.test(text, file) ? file.toString() : text;
+        });
+    }
+
+    /** Returns the type of a build, which may be a class path, an existing file, or no path at all. */
+    ValueType<T> asBuild() {
+        return withResolver((text, resolve) -> {
+            final ClassPath resolved = ClassPath.parse(text).map(resolve);
+            return resolved.namesCode() || Files.exists(Path.of(resolved.toString())) ? resolved.toString() : text;
+        });
+    }
+
+    private ValueType<T> withResolver(final BiFunction<String, UnaryOperator<Path>, String> resolver) {
+        return new ValueType<>(arity, fallback, hasDefault, parser, formatter, resolver);
     }
 
     private static long parseWhole(final String name, final String text, final long min, final long max) {

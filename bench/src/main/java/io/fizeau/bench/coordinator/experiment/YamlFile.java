@@ -228,10 +228,13 @@ public final class YamlFile {
     }
 
     private String resolveIfPath(final String text, final ValueType<?> type) {
-        final Path file = text.startsWith("~/")
-                ? Path.of(System.getProperty("user.home"), text.substring(2))
-                : directory().resolve(text).normalize();
-        return type.isPath().test(text, file) ? file.toString() : text;
+        return type.pathResolver().apply(text, this::resolve);
+    }
+
+    private Path resolve(final Path path) {
+        return path.toString().startsWith("~/")
+                ? Path.of(System.getProperty("user.home"), path.toString().substring(2))
+                : directory().resolve(path).normalize();
     }
 
     private String text(final String key, final Node node) {

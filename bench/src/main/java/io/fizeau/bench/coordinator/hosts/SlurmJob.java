@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  */
 public record SlurmJob(
         String command,
-        Optional<Path> jar,
+        Optional<String> jar,
         String label,
         int parts,
         int nodes,
@@ -93,7 +93,7 @@ public record SlurmJob(
                 HostShell.quoted(folder.toString()),
                 HostShell.quoted(home + "/fizeau"),
                 command,
-                jar.map(file -> HostShell.quoted(file.toString()) + " --part $part/" + parts)
+                jar.map(file -> HostShell.quoted(file) + " --part $part/" + parts)
                         .orElse(HOSTS_OPTIONS),
                 HostShell.quoted(folder.toString()),
                 seed,

@@ -2,12 +2,17 @@ package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.ForkFile;
+import io.fizeau.bench.agent.JitCompilers;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceChannel;
+import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.SliceReady;
+import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.agent.SliceTurn;
+import io.fizeau.bench.agent.SteadyState;
+import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.File;
@@ -15,23 +20,30 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
 
 /** A temporary directory with the agent's jar, and a directory for each process that uses it. Used by one thread. */
 final class AgentWorkspace implements AutoCloseable {
     private static final List<Class<?>> AGENT_CLASSES = List.of(
             BenchmarkListMain.class,
             ForkFile.class,
+            JitCompilers.class,
             JmhMain.class,
             ProfileWindow.class,
             SliceChannel.class,
+            SliceExecutor.class,
             SliceGate.class,
             SliceReady.class,
-            SliceTurn.class);
+            SliceSum.class,
+            SliceTurn.class,
+            SteadyState.class,
+            WarmUpMonitor.class);
 
     private final TemporaryWorkspace workspace;
     private final Path agentJar;
@@ -42,7 +54,9 @@ final class AgentWorkspace implements AutoCloseable {
         workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-jar"));
         agentJar = workspace.root().resolve("agent.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(agentJar))) {
-            for (final Class<?> type : AGENT_CLASSES) {
+            for (final Class<?> type : AGENT_CLASSES.stream()
+                    .flatMap(host -> Stream.of(host.getNestMembers()))
+                    .toList()) {
                 final String name = type.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new JarEntry(name));
                 try (InputStream in = Objects.requireNonNull(type.getResourceAsStream('/' + name))) {
@@ -62,21 +76,32 @@ final class AgentWorkspace implements AutoCloseable {
         return directory.resolve("log");
     }
 
-    /** Starts a main class of the agent with a variant's JDK and class path. It gets the directory as its argument. */
-    Process start(final JarVariant variant, final Class<?> mainClass, final Path directory) throws IOException {
+    /** Returns the start of the command of a JVM that measures nothing. It should start quickly, and keep no compiler busy. */
+    static List<String> runnerJvm(final JarVariant variant, final List<String> jmhProperties) {
+        final List<String> jvm = new ArrayList<>(
+                List.of(variant.executable(), "-XX:+IgnoreUnrecognizedVMOptions", "-XX:TieredStopAtLevel=1"));
+        jvm.addAll(jmhProperties);
+        return jvm;
+    }
+
+    /**
+     * Starts a main class of the agent with a variant's class path. It gets the directory as its argument.
+     *
+     * @param jvm the executable and its options.
+     */
+    Process start(final List<String> jvm, final JarVariant variant, final Class<?> mainClass, final Path directory)
+            throws IOException {
         final StringJoiner classPath = new StringJoiner(File.pathSeparator);
         variant.classPath().forEach(entry -> classPath.add(entry.toString()));
         classPath.add(agentJar.toString());
-        // This JVM only supervises a fork. It should start quickly, and keep no compiler or collector thread busy.
-        final List<String> command = List.of(
-                variant.executable(),
-                "-XX:+IgnoreUnrecognizedVMOptions",
-                "-XX:TieredStopAtLevel=1",
+        final List<String> command = new ArrayList<>(jvm);
+        command.addAll(List.of(
                 "-Djmh.ignoreLock=true",
+                "-Djmh.json.rawData=true",
                 "-cp",
                 classPath.toString(),
                 mainClass.getName(),
-                directory.toString());
+                directory.toString()));
         return workspace.start(command, log(directory));
     }
 

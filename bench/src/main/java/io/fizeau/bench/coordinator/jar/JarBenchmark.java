@@ -4,8 +4,8 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -13,29 +13,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
-import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * A benchmark of a JMH jar in one mode, with a value for each parameter. The command line overrides its annotations. Immutable.
  *
- * @param entry its annotations.
  * @param threads a number, or {@code max}.
+ * @param dividesTimes whether its JMH applies the operations per invocation.
  */
-record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<String, String> params) {
-    /** The iterations of a benchmark without annotations. JMH's own defaults would take 100 s per fork. */
-    private static final Duration DEFAULT_TIME = Duration.ofMillis(500);
-
-    private static final int DEFAULT_WARM_UP_COUNT = 4;
-    private static final int DEFAULT_MEASUREMENT_COUNT = 3;
-
-    /** Returns the entry in each of its modes, with each combination of its parameters. */
-    static List<JarBenchmark> expand(final BenchmarkListEntry entry, final Options options) {
+record JarBenchmark(
+        DeclaredBenchmark declaration,
+        Mode mode,
+        String threads,
+        Map<String, String> params,
+        List<String> declaredJvmArgs,
+        boolean dividesTimes) {
+    /** Returns a benchmark in each of its modes, with each combination of its parameters. */
+    static List<JarBenchmark> expand(
+            final JarCatalog catalog, final DeclaredBenchmark declaration, final Options options) {
+        final BenchmarkListEntry entry = declaration.entry();
         final Collection<Mode> declaredModes =
                 options.getBenchModes().isEmpty() ? List.of(entry.getMode()) : options.getBenchModes();
         final Set<Mode> modes = declaredModes.contains(Mode.All)
@@ -49,21 +49,37 @@ record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<Str
                 threads < 0 ? "max" : Integer.toString((threads + groupSize - 1) / groupSize * groupSize);
         final List<JarBenchmark> benchmarks = new ArrayList<>();
         for (final Mode mode : modes) {
-            for (final Map<String, String> params : combinations(entry, options)) {
-                benchmarks.add(new JarBenchmark(entry, mode, threadsText, params));
+            for (final Map<String, String> params : combinations(declaration, options)) {
+                benchmarks.add(new JarBenchmark(
+                        declaration,
+                        mode,
+                        threadsText,
+                        params,
+                        declaredJvmArgs(entry, options),
+                        catalog.dividesTimes(mode)));
             }
         }
         return benchmarks;
     }
 
-    private static List<Map<String, String>> combinations(final BenchmarkListEntry entry, final Options options) {
+    /** As in JMH, each of the three options replaces the annotation's attribute of the same name. */
+    private static List<String> declaredJvmArgs(final BenchmarkListEntry entry, final Options options) {
+        return Stream.of(
+                        options.getJvmArgsPrepend().orAnother(entry.getJvmArgsPrepend()),
+                        options.getJvmArgs().orAnother(entry.getJvmArgs()),
+                        options.getJvmArgsAppend().orAnother(entry.getJvmArgsAppend()))
+                .flatMap(values -> values.orElse(List.of()).stream())
+                .filter(value -> !value.isEmpty())
+                .toList();
+    }
+
+    private static List<Map<String, String>> combinations(final DeclaredBenchmark declaration, final Options options) {
         List<Map<String, String>> combinations = List.of(Map.of());
-        for (final Map.Entry<String, String[]> param :
-                new TreeMap<>(entry.getParams().orElse(Map.of())).entrySet()) {
+        for (final Map.Entry<String, List<String>> param : declaration.params().entrySet()) {
             final Collection<String> values =
-                    options.getParameter(param.getKey()).orElse(List.of(param.getValue()));
+                    options.getParameter(param.getKey()).orElse(param.getValue());
             if (values.isEmpty()) {
-                throw TransportException.badRequest(entry.getUsername() + " has no value for its parameter "
+                throw TransportException.badRequest(declaration.name() + " has no value for its parameter "
                         + param.getKey() + ": add '-- -p " + param.getKey() + "=VALUE'");
             }
             final List<Map<String, String>> extended = new ArrayList<>();
@@ -81,53 +97,60 @@ record JarBenchmark(BenchmarkListEntry entry, Mode mode, String threads, Map<Str
 
     /** Returns what the variants must have in common to be compared. */
     RowKey key() {
-        return JarRows.key(entry.getUsername(), mode.shortLabel(), threads, params);
-    }
-
-    Iterations warmUp(final Options options) {
-        final int defaultCount =
-                mode == Mode.SingleShotTime ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : DEFAULT_WARM_UP_COUNT;
-        return new Iterations(
-                options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(defaultCount)),
-                duration(options.getWarmupTime().orAnother(entry.getWarmupTime()))
-                        .orElse(DEFAULT_TIME),
-                options.getWarmupBatchSize().orElse(entry.getWarmupBatchSize().orElse(1)));
-    }
-
-    Iterations measurement(final Options options) {
-        final int defaultCount =
-                mode == Mode.SingleShotTime ? Defaults.MEASUREMENT_ITERATIONS_SINGLESHOT : DEFAULT_MEASUREMENT_COUNT;
-        return new Iterations(
-                options.getMeasurementIterations()
-                        .orElse(entry.getMeasurementIterations().orElse(defaultCount)),
-                duration(options.getMeasurementTime().orAnother(entry.getMeasurementTime()))
-                        .orElse(DEFAULT_TIME),
-                options.getMeasurementBatchSize()
-                        .orElse(entry.getMeasurementBatchSize().orElse(1)));
-    }
-
-    Optional<Duration> timeout(final Options options) {
-        return duration(options.getTimeout().orAnother(entry.getTimeout()));
+        return JarRows.key(declaration.name(), mode.shortLabel(), threads, params);
     }
 
     /** Returns the JVM options of the annotations, overridden by those of a variant. */
     List<String> jvmArgs(final JarVariant variant) {
-        final List<String> declared = new ArrayList<>(entry.getJvmArgsPrepend().orElse(List.of()));
-        declared.addAll(entry.getJvmArgs().orElse(List.of()));
-        declared.addAll(entry.getJvmArgsAppend().orElse(List.of()));
-        return BenchmarkJvm.override(declared, variant.definition().jvmArgs());
+        return BenchmarkJvm.override(declaredJvmArgs, variant.definition().jvmArgs());
     }
 
     /** Returns the fork's executable: the variant's, or else that of the annotation. */
     String java(final JarVariant variant) {
         return variant.definition().java().isEmpty()
-                ? entry.getJvm().orElse(variant.executable())
+                ? entry().getJvm().orElse(variant.executable())
                 : variant.executable();
     }
 
-    private static Optional<Duration> duration(final org.openjdk.jmh.util.Optional<TimeValue> value) {
-        return value.hasValue()
-                ? Optional.of(Duration.ofNanos(value.get().convertTo(TimeUnit.NANOSECONDS)))
+    BenchmarkListEntry entry() {
+        return declaration.entry();
+    }
+
+    int batchSize(final Options options) {
+        return options.getMeasurementBatchSize()
+                .orElse(entry().getMeasurementBatchSize().orElse(1));
+    }
+
+    int operationsPerInvocation(final Options options) {
+        return dividesTimes
+                ? options.getOperationsPerInvocation()
+                        .orElse(entry().getOperationsPerInvocation().orElse(1))
+                : 1;
+    }
+
+    /** Returns why this benchmark's score means something else than that of another with the same key; empty if it does not. */
+    Optional<String> mismatch(final JarBenchmark other, final Options options) {
+        if (!options.getThreadGroups().hasValue()
+                && !Arrays.equals(entry().getThreadGroups(), other.entry().getThreadGroups())) {
+            return Optional.of("the threads of its group's methods changed: set them with '-- -tg'");
+        }
+        if (dividesTimes != other.dividesTimes
+                && operationsPerInvocation(options) != other.operationsPerInvocation(options)) {
+            return Optional.of("only JMH 1.35 and later divide a single shot by its operations: add '-- -opi 1'");
+        }
+        // Operations per invocation alone describe a loop in the method. With a batch, they turn its time into that of
+        // one call.
+        final boolean isSameUnit = batchSize(options) == other.batchSize(options)
+                || (long) batchSize(options) * other.operationsPerInvocation(options)
+                        == (long) other.batchSize(options) * operationsPerInvocation(options);
+        if (!isSameUnit) {
+            return Optional.of("its batch size changed: set it with '-- -bs'");
+        }
+        final boolean isPairSplit = options.getMeasurementBatchSize().hasValue()
+                && operationsPerInvocation(options) != other.operationsPerInvocation(options)
+                && !entry().getMeasurementBatchSize().equals(other.entry().getMeasurementBatchSize());
+        return isPairSplit
+                ? Optional.of("its operations per invocation changed with its batch size: omit -bs, or add -opi")
                 : Optional.empty();
     }
 }

@@ -1,28 +1,111 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceGate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * The settings of a row's forks. Immutable.
  *
- * @param warmUp the same for all variants, as are the measurement and the timeout.
+ * @param warmUp the most iterations that can run, if the warm-up is adaptive.
+ * @param isAdaptive whether the warm-up ends at a steady state.
  * @param declaredTimeout the time after which JMH interrupts an iteration, if the user set one.
  */
 record JarFork(
-        JarVariant variant,
+        JarCatalog catalog,
         JarBenchmark benchmark,
         Iterations warmUp,
+        boolean isAdaptive,
         Iterations measurement,
         Optional<Duration> declaredTimeout) {
+    /** For iterations with neither a count nor a time, where JMH's defaults would take 100 s per fork. */
+    private static final Duration DEFAULT_TIME = Duration.ofMillis(500);
+
+    private static final int DEFAULT_MEASUREMENT_COUNT = 3;
+    private static final int MAX_ADAPTIVE_COUNT = 30;
+    private static final Duration TYPICAL_ADAPTIVE_WARM_UP = Duration.ofSeconds(3);
+    private static final Duration START_TIME = Duration.ofMillis(800);
+
     /** The time by which an iteration may exceed its planned duration. The first one includes the trial's setup. */
     private static final Duration TIMEOUT_MARGIN = Duration.ofMinutes(1);
 
     private static final Duration START_MARGIN = Duration.ofSeconds(10);
+
+    /**
+     * Combines the command line, the annotations and the defaults. The batch sizes are the benchmark's own, because they define its operation.
+     *
+     * @param shared the annotations whose counts and times apply to all variants.
+     * @param ignoresAnnotations whether to ignore these counts and times, except for single shots.
+     */
+    static JarFork of(
+            final JarCatalog catalog,
+            final JarBenchmark benchmark,
+            final BenchmarkListEntry shared,
+            final Options options,
+            final boolean ignoresAnnotations) {
+        final boolean isSingleShot = benchmark.mode() == Mode.SingleShotTime;
+        final Optional<BenchmarkListEntry> annotations =
+                Optional.of(shared).filter(any -> isSingleShot || !ignoresAnnotations);
+        final Optional<Integer> warmUpCount =
+                either(options.getWarmupIterations(), annotations.map(BenchmarkListEntry::getWarmupIterations));
+        final Optional<Duration> warmUpTime = either(
+                        options.getWarmupTime(), annotations.map(BenchmarkListEntry::getWarmupTime))
+                .map(JarFork::duration);
+        final boolean isAdaptive = !isSingleShot && warmUpCount.isEmpty() && warmUpTime.isEmpty();
+        final Iterations warmUp = new Iterations(
+                isAdaptive
+                        ? MAX_ADAPTIVE_COUNT
+                        : warmUpCount.orElse(
+                                isSingleShot ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : Defaults.WARMUP_ITERATIONS),
+                warmUpTime.orElse(isAdaptive || isSingleShot ? DEFAULT_TIME : duration(Defaults.WARMUP_TIME)),
+                options.getWarmupBatchSize()
+                        .orElse(benchmark.entry().getWarmupBatchSize().orElse(1)));
+        final Optional<Integer> count = either(
+                options.getMeasurementIterations(), annotations.map(BenchmarkListEntry::getMeasurementIterations));
+        final Optional<Duration> time = either(
+                        options.getMeasurementTime(), annotations.map(BenchmarkListEntry::getMeasurementTime))
+                .map(JarFork::duration);
+        final int defaultCount = time.isPresent() ? Defaults.MEASUREMENT_ITERATIONS : DEFAULT_MEASUREMENT_COUNT;
+        final Iterations measurement = new Iterations(
+                count.orElse(isSingleShot ? Defaults.MEASUREMENT_ITERATIONS_SINGLESHOT : defaultCount),
+                time.orElse(count.isEmpty() || isSingleShot ? DEFAULT_TIME : duration(Defaults.MEASUREMENT_TIME)),
+                benchmark.batchSize(options));
+        return new JarFork(
+                catalog,
+                benchmark,
+                warmUp,
+                isAdaptive,
+                measurement,
+                either(options.getTimeout(), Optional.of(shared.getTimeout())).map(JarFork::duration));
+    }
+
+    private static <T> Optional<T> either(
+            final org.openjdk.jmh.util.Optional<T> option,
+            final Optional<org.openjdk.jmh.util.Optional<T>> annotation) {
+        return Stream.concat(Stream.of(option), annotation.stream())
+                .filter(value -> value.hasValue())
+                .map(value -> value.get())
+                .findFirst();
+    }
+
+    private static Duration duration(final TimeValue value) {
+        return Duration.ofNanos(value.convertTo(TimeUnit.NANOSECONDS));
+    }
+
+    JarVariant variant() {
+        return catalog.variant();
+    }
 
     /** Returns the time after which an iteration counts as hung. A benchmark may need JMH's interrupt to end an iteration. */
     Duration timeout() {
@@ -32,27 +115,62 @@ record JarFork(
         return Collections.max(List.of(warmUp.time(), measurement.time())).plus(margin);
     }
 
+    Duration estimatedTime() {
+        return benchmark.mode() == Mode.SingleShotTime
+                ? START_TIME
+                : START_TIME
+                        .plus(isAdaptive ? TYPICAL_ADAPTIVE_WARM_UP : warmUp.total())
+                        .plus(measurement.total());
+    }
+
+    /** Returns why slices would not give JMH's result; empty if only an experiment can tell. */
+    Optional<String> unslicedReason(final Options options) {
+        final String reason;
+        if (benchmark.mode() == Mode.SingleShotTime
+                || measurement.batchSize() > 1
+                || measurement.time().isZero()) {
+            reason = "a single shot or a batch cannot be divided";
+        } else if (benchmark.mode() == Mode.SampleTime) {
+            reason = "JMH's samples depend on the length of an iteration";
+        } else if (!options.getProfilers().isEmpty() || options.shouldDoGC().orElse(false)) {
+            reason = "-prof and -gc act on every iteration";
+        } else if (declaredTimeout.isPresent() && !benchmark.threads().equals("1")) {
+            reason = "its threads may block until the timeout at the end of each slice";
+        } else if (warmUp.total().isZero()) {
+            reason = "it measures cold code";
+        } else if (benchmark.jvmArgs(variant()).stream()
+                .anyMatch(option ->
+                        option.startsWith("-Djmh.executor") || option.startsWith(BenchmarkListMain.HINTS_OPTION))) {
+            reason = "it has its own executor or file of compile commands";
+        } else {
+            reason = benchmark.declaration().unslicedReason();
+        }
+        return Optional.of(reason).filter(text -> !text.isEmpty());
+    }
+
     /**
-     * Returns the settings for time slices. The warm-up is sliced too, so that JMH's loop is compiled for short iterations.
+     * Returns JMH's iterations for time slices. The warm-up is sliced too, so that JMH's loop is compiled for short iterations.
      * The measurement has one more iteration, which {@link SliceGate} needs.
      */
-    JarFork sliced() {
-        final Duration sliceTime = measurement.sliceTime();
+    JarFork sliced(final int slicesPerIteration) {
+        final Duration sliceTime = measurement.time().dividedBy(slicesPerIteration);
         return new JarFork(
-                variant,
+                catalog,
                 benchmark,
-                warmUp.dividedInto(sliceTime, SliceGate.MIN_WARM_UP_ITERATIONS),
-                new Iterations(measurement.dividedInto(sliceTime, 1).count() + 1, sliceTime, measurement.batchSize()),
+                warmUp.dividedInto(sliceTime),
+                isAdaptive,
+                new Iterations(measurement.count() * slicesPerIteration + 1, sliceTime, measurement.batchSize()),
                 declaredTimeout);
     }
 
     /** Returns the settings for a CPU profile. The measurement has one more iteration, which {@link ProfileWindow} needs. */
     JarFork profiled() {
         return new JarFork(
-                variant,
+                catalog,
                 benchmark,
                 warmUp,
-                new Iterations(measurement.count() + 1, measurement.time(), measurement.batchSize()),
+                isAdaptive,
+                measurement.withCount(measurement.count() + 1),
                 declaredTimeout);
     }
 }

@@ -2,29 +2,39 @@ package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.agent.SliceGate;
+import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkLauncher;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GroupMember;
 import io.fizeau.bench.engine.JobControl;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.SliceTime;
 import io.fizeau.bench.engine.SlicedFork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import org.openjdk.jmh.annotations.Mode;
 
-/** Starts the forks of a {@link JarPlan}, each with its own JMH runner. Used by one thread. */
+/** Starts the forks of a {@link JarPlan}, each with the JMH of its variant. Used by one thread. */
 final class JarLauncher implements ForkLauncher {
     /** The factor by which a warm-up may exceed its planned duration, in addition to the timeout of an iteration. */
     private static final int WARM_UP_MARGIN_FACTOR = 4;
+
+    /** A slice ends only after its last invocation, which must not be a large part of it. */
+    private static final int MIN_INVOCATIONS_PER_SLICE = 20;
+
+    /** The slowest invocation in the lone forks of each scenario. Its control runs before its slices. */
+    private final Map<String, Long> invocationNsByScenario = new HashMap<>();
 
     private final JarPlan plan;
     private final AgentWorkspace workspace;
@@ -43,7 +53,12 @@ final class JarLauncher implements ForkLauncher {
 
     @Override
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        return run(plan.fork(row), List.of(), List.of());
+        final ForkOutcome outcome = run(plan.fork(row), List.of(), List.of());
+        invocationNsByScenario.merge(
+                row.scenarioLabel(),
+                Long.parseLong(outcome.notes().getOrDefault(WarmUpMonitor.INVOCATION_NS, "0")),
+                Math::max);
+        return outcome;
     }
 
     /** Runs a fork alone, with further options for JMH and for the JVM. Repeats it if the run was suspended meanwhile. */
@@ -53,7 +68,11 @@ final class JarLauncher implements ForkLauncher {
 
     private ForkOutcome runOnce(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
         final Path directory = newDirectory();
-        final JarProcess process = start(fork, directory, settings(fork, directory, jmhOptions, jvmOptions), false);
+        final JarProcess process = start(
+                fork,
+                directory,
+                settings(fork, directory, jmhOptions, jvmOptions),
+                AgentWorkspace.runnerJvm(fork.variant(), fork.catalog().jmhProperties()));
         final boolean hasExited;
         try (process) {
             hasExited = awaitExit(process, fork.timeout());
@@ -79,14 +98,41 @@ final class JarLauncher implements ForkLauncher {
 
     @Override
     public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
-        final JarFork fork = plan.fork(row).sliced();
+        final JarFork fork = plan.fork(row);
         final Path directory = newDirectory();
         final List<String> gate = List.of("-prof", SliceGate.class.getName() + ':' + directory);
+        final Duration invocationTime = Duration.ofNanos(invocationNsByScenario.getOrDefault(row.scenarioLabel(), 0L));
+        final int sliceCount =
+                SliceTime.count(fork.measurement().time(), invocationTime.multipliedBy(MIN_INVOCATIONS_PER_SLICE));
+        final Properties settings = settings(fork.sliced(sliceCount), directory, gate, List.of());
+        settings.setProperty(JmhMain.SLICES_PER_ITERATION, Integer.toString(sliceCount));
+        settings.setProperty(SliceGate.WARMS_UP_ALONE, Boolean.toString(!canShareWarmUp(fork)));
+        final List<String> jvm = new ArrayList<>(List.of(fork.benchmark().java(fork.variant())));
+        jvm.addAll(ForkFile.list(settings, JmhMain.JVM_OPTION));
+        jvm.addAll(fork.catalog().hintOptions());
+        jvm.addAll(SliceExecutor.JVM_OPTIONS);
+        final Duration timeout = fork.timeout()
+                .plus(fork.warmUp()
+                        .total()
+                        .plus(invocationTime.multipliedBy(fork.warmUp().count()))
+                        .multipliedBy(WARM_UP_MARGIN_FACTOR));
         return new SlicedFork(
-                ForkFile.SOCKET.in(directory),
-                () -> start(fork, directory, settings(fork, directory, gate, List.of()), true),
-                fork.timeout().plus(fork.warmUp().total().multipliedBy(WARM_UP_MARGIN_FACTOR)),
-                fork.timeout());
+                ForkFile.SOCKET.in(directory), () -> start(fork, directory, settings, jvm), timeout, timeout);
+    }
+
+    /** A fixed warm-up would get less CPU time than under JMH, and threads that lack a CPU would take other branches. */
+    private boolean canShareWarmUp(final JarFork fork) {
+        final String threads = fork.benchmark().threads();
+        return fork.isAdaptive()
+                && !threads.equals("max")
+                && Integer.parseInt(threads)
+                                * plan.schedule().scenarios().get(0).size()
+                        <= Runtime.getRuntime().availableProcessors();
+    }
+
+    @Override
+    public boolean startsConcurrently() {
+        return true;
     }
 
     private Path newDirectory() {
@@ -98,16 +144,14 @@ final class JarLauncher implements ForkLauncher {
     }
 
     private JarProcess start(
-            final JarFork fork, final Path directory, final Properties settings, final boolean isSliced) {
+            final JarFork fork, final Path directory, final Properties settings, final List<String> jvm) {
         try {
-            try (Writer writer = Files.newBufferedWriter(ForkFile.SETTINGS.in(directory))) {
-                settings.store(writer, null);
-            }
+            ForkFile.SETTINGS.write(directory, settings);
             return new JarProcess(
-                    workspace.start(fork.variant(), JmhMain.class, directory),
+                    workspace.start(jvm, fork.variant(), JmhMain.class, directory),
                     directory,
-                    fork.variant(),
-                    isSliced,
+                    fork,
+                    plan.arguments().options(),
                     folder);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start a fork: " + e.getMessage(), e);
@@ -123,21 +167,24 @@ final class JarLauncher implements ForkLauncher {
         arguments.addAll(fork.warmUp().arguments("-wi", "-w", "-wbs"));
         arguments.addAll(fork.measurement().arguments("-i", "-r", "-bs"));
         fork.declaredTimeout().ifPresent(time -> arguments.addAll(List.of("-to", time.toMillis() + "ms")));
-        arguments.addAll(plan.arguments().passedOn());
+        // The profilers nest in this order: the monitor must not time the gate, and the user's must not count the
+        // monitor.
         arguments.addAll(jmhOptions);
+        if (benchmark.mode() != Mode.SingleShotTime) {
+            arguments.addAll(List.of("-prof", WarmUpMonitor.class.getName() + ':' + directory));
+        }
+        arguments.addAll(plan.arguments().passedOn());
         final List<String> jvmArgs = new ArrayList<>(benchmark.jvmArgs(fork.variant()));
         jvmArgs.addAll(fork.variant().swap().jvmOptions(directory));
         jvmArgs.addAll(jvmOptions);
         final Properties settings = new Properties();
-        putNumbered(settings, JmhMain.ARGUMENT, arguments);
-        putNumbered(settings, JmhMain.JVM_OPTION, jvmArgs);
+        ForkFile.putList(settings, JmhMain.ARGUMENT, arguments);
+        ForkFile.putList(settings, JmhMain.JVM_OPTION, jvmArgs);
         benchmark.params().forEach((name, value) -> settings.setProperty(JmhMain.PARAM + name, value));
-        return settings;
-    }
-
-    private static void putNumbered(final Properties settings, final String prefix, final List<String> values) {
-        for (int i = 0; i < values.size(); i++) {
-            settings.setProperty(prefix + i, values.get(i));
+        if (fork.isAdaptive()) {
+            settings.setProperty(
+                    WarmUpMonitor.LIMIT_MS, Long.toString(fork.warmUp().total().toMillis()));
         }
+        return settings;
     }
 }

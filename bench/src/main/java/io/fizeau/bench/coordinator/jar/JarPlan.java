@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.jar;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ADAPTIVE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
@@ -18,6 +20,7 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
@@ -33,21 +36,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.options.Options;
 
 /** The benchmarks that all variants have, and the settings of their forks. Immutable. */
 public final class JarPlan implements RowPlan {
-    /** The time to start two JVMs, for JMH's runner and for its fork. */
-    private static final Duration START_TIME = Duration.ofMillis(1_200);
+    /** From this duration of its first rounds, a plan offers {@code --adaptive}. */
+    private static final Duration LONG_PLAN = Duration.ofMinutes(10);
 
     private final JarArguments arguments;
     private final Map<PlannedRow, JarFork> forks = new LinkedHashMap<>();
     private final Map<String, String> omissions = new LinkedHashMap<>();
-    private final Set<String> uncompared = new TreeSet<>();
+    private final Map<String, String> uncompared = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
     private final Schedule schedule;
     private final String baseline;
 
@@ -70,46 +73,74 @@ public final class JarPlan implements RowPlan {
         final Set<PlannedRow> slicedRows = new HashSet<>();
         final Map<PlannedRow, String> unslicedReasons = new HashMap<>();
         benchmarks.forEach((key, byVariant) -> {
-            if (byVariant.size() < catalogs.size()) {
-                omissions.put(
-                        names.name(key),
-                        "only in "
-                                + byVariant.keySet().stream()
-                                        .map(catalog -> catalog.variant().name())
-                                        .collect(Collectors.joining(" and ")));
+            final Optional<String> mismatch = mismatch(catalogs, byVariant);
+            if (mismatch.isPresent()) {
+                (isInAll(key.benchmark(), catalogs) ? uncompared : omissions).put(names.name(key), mismatch.get());
                 return;
             }
-            final JarBenchmark last = Objects.requireNonNull(byVariant.get(catalogs.get(catalogs.size() - 1)));
-            final List<PlannedRow> rows = addRows(key, names.name(key), byVariant, last, policy.rounds());
+            final List<PlannedRow> rows =
+                    addRows(key, names.name(key), byVariant, experiment.get(ADAPTIVE), policy.rounds());
             scenarios.add(rows);
             if (policy.isSliced()) {
-                unslicedReason(last, catalogs)
+                rows.stream()
+                        .flatMap(row -> fork(row).unslicedReason(arguments.options()).stream())
+                        .findFirst()
                         .ifPresentOrElse(
                                 reason -> rows.forEach(row -> unslicedReasons.put(row, reason)),
                                 () -> slicedRows.addAll(rows));
             }
         });
-        benchmarks.keySet().stream()
-                .map(RowKey::benchmark)
-                .filter(name -> isInAll(name, catalogs))
-                .forEach(uncompared::add);
-        forks.keySet().forEach(row -> uncompared.remove(row.benchmark()));
         validate(experiment, scenarios.size());
+        final List<List<PlannedRow>> part = part(scenarios, dispatch);
+        slicedRows.retainAll(part.stream().flatMap(List::stream).collect(Collectors.toSet()));
         schedule = new Schedule(
-                part(scenarios, dispatch),
+                part,
                 policy.rounds(),
                 experiment.get(SEED),
-                meanForkTime(),
+                meanForkTime(fork -> fork),
+                slicedRows,
                 slicedRows,
                 unslicedReasons);
+        addNotes(experiment);
+    }
+
+    private Optional<String> mismatch(final List<JarCatalog> catalogs, final Map<JarCatalog, JarBenchmark> byVariant) {
+        if (byVariant.size() < catalogs.size()) {
+            return Optional.of("only in "
+                    + byVariant.keySet().stream()
+                            .map(catalog -> catalog.variant().name())
+                            .collect(Collectors.joining(" and ")));
+        }
+        if (JarCatalog.differInBlackholes(catalogs)) {
+            return Optional.of("only some variants have compiler blackholes: omit -Djmh.blackhole.*");
+        }
+        final JarBenchmark first = byVariant.values().iterator().next();
+        return byVariant.values().stream()
+                .flatMap(other -> first.mismatch(other, arguments.options()).stream())
+                .findFirst();
+    }
+
+    private void addNotes(final Experiment experiment) {
+        if (!uncompared.isEmpty() && experiment.get(FAIL_ON_REGRESSION)) {
+            notes.add(
+                    "The gate cannot pass without what is not compared. After '--', set it with -bm, -t or -p, or exclude it with -e.");
+        }
+        final Duration duration = schedule.estimatedDuration();
+        final Duration adaptiveDuration = meanForkTime(fork -> JarFork.of(
+                        fork.catalog(), fork.benchmark(), fork.benchmark().entry(), arguments.options(), true))
+                .multipliedBy(duration.dividedBy(schedule.forkTime()));
+        if (duration.compareTo(LONG_PLAN) > 0 && duration.dividedBy(adaptiveDuration) >= 2) {
+            notes.add("--adaptive replaces the iterations of the annotations, and would take about "
+                    + NumberFormats.estimate(adaptiveDuration) + '.');
+        }
     }
 
     private Map<RowKey, Map<JarCatalog, JarBenchmark>> select(final List<JarCatalog> catalogs) {
         final Map<RowKey, Map<JarCatalog, JarBenchmark>> benchmarks = new LinkedHashMap<>();
         for (final JarCatalog catalog : catalogs) {
-            for (final BenchmarkListEntry entry : catalog.entries()) {
-                if (arguments.selects(entry.getUsername())) {
-                    for (final JarBenchmark benchmark : JarBenchmark.expand(entry, arguments.options())) {
+            for (final DeclaredBenchmark declared : catalog.benchmarks()) {
+                if (arguments.selects(declared.name())) {
+                    for (final JarBenchmark benchmark : JarBenchmark.expand(catalog, declared, arguments.options())) {
                         benchmarks
                                 .computeIfAbsent(benchmark.key(), key -> new LinkedHashMap<>())
                                 .put(catalog, benchmark);
@@ -124,9 +155,9 @@ public final class JarPlan implements RowPlan {
             final RowKey key,
             final String label,
             final Map<JarCatalog, JarBenchmark> byVariant,
-            final JarBenchmark last,
+            final boolean isAdaptive,
             final int rounds) {
-        final Options options = arguments.options();
+        final JarBenchmark last = List.copyOf(byVariant.values()).get(byVariant.size() - 1);
         final List<PlannedRow> rows = new ArrayList<>();
         byVariant.forEach((catalog, benchmark) -> {
             final Map<String, String> params = new TreeMap<>(key.params());
@@ -134,44 +165,26 @@ public final class JarPlan implements RowPlan {
             final PlannedRow row =
                     new PlannedRow(key.benchmark(), params, catalog.variant().name(), label, rounds);
             rows.add(row);
-            forks.put(
-                    row,
-                    new JarFork(
-                            catalog.variant(),
-                            benchmark,
-                            last.warmUp(options),
-                            last.measurement(options),
-                            last.timeout(options)));
+            forks.put(row, JarFork.of(catalog, benchmark, last.entry(), arguments.options(), isAdaptive));
         });
         return rows;
     }
 
-    private Optional<String> unslicedReason(final JarBenchmark benchmark, final List<JarCatalog> catalogs) {
-        if (benchmark.mode() == Mode.SingleShotTime) {
-            return Optional.of("a single shot cannot be divided");
-        }
-        if (catalogs.stream()
-                .anyMatch(catalog -> catalog.withIterationFixture()
-                        .contains(benchmark.entry().getUsername()))) {
-            return Optional.of("its setup or teardown at Level.Iteration would run for each slice");
-        }
-        final boolean actsOnIterations = !arguments.options().getProfilers().isEmpty()
-                || arguments.options().shouldDoGC().orElse(false);
-        return actsOnIterations ? Optional.of("-prof and -gc act on every iteration") : Optional.empty();
-    }
-
     private static boolean isInAll(final String benchmark, final List<JarCatalog> catalogs) {
         return catalogs.stream()
-                .allMatch(catalog -> catalog.entries().stream()
-                        .anyMatch(entry -> entry.getUsername().equals(benchmark)));
+                .allMatch(catalog -> catalog.benchmarks().stream()
+                        .anyMatch(declared -> declared.name().equals(benchmark)));
     }
 
     private void validate(final Experiment experiment, final int benchmarkCount) {
         if (forks.isEmpty()) {
             throw TransportException.badRequest(
-                    omissions.isEmpty()
-                            ? "no benchmark matches the arguments after '--': --dry-run without them lists all benchmarks"
-                            : "the variants have no benchmark in common with the same mode, threads and parameters");
+                    Stream.concat(uncompared.entrySet().stream(), omissions.entrySet().stream())
+                            .map(entry -> "the variants have no benchmark that can be compared; " + entry.getKey()
+                                    + ": " + entry.getValue())
+                            .findFirst()
+                            .orElse(
+                                    "no benchmark matches the arguments after '--': --dry-run without them lists all benchmarks"));
         }
         for (final String name : arguments.paramNames()) {
             if (forks.values().stream()
@@ -205,16 +218,12 @@ public final class JarPlan implements RowPlan {
         return scenarios;
     }
 
-    private Duration meanForkTime() {
-        Duration total = Duration.ZERO;
-        for (final JarFork fork : forks.values()) {
-            total = total.plus(START_TIME);
-            if (fork.benchmark().mode() != Mode.SingleShotTime) {
-                total = total.plus(fork.warmUp().total())
-                        .plus(fork.measurement().total());
-            }
-        }
-        return total.dividedBy(forks.size());
+    private Duration meanForkTime(final UnaryOperator<JarFork> change) {
+        return forks.values().stream()
+                .map(change)
+                .map(JarFork::estimatedTime)
+                .reduce(Duration.ZERO, Duration::plus)
+                .dividedBy(forks.size());
     }
 
     @Override
@@ -231,7 +240,15 @@ public final class JarPlan implements RowPlan {
     public Set<String> comparableMetrics() {
         final Set<String> ids =
                 new LinkedHashSet<>(List.of(Metrics.TIME.id(), Metrics.THROUGHPUT.id(), Metrics.JVM_ALLOCATION.id()));
+        ids.add(Metrics.SAMPLE_MEAN.id());
         ids.addAll(Metrics.PERCENTILES);
+        for (final JarFork fork : forks.values()) {
+            fork.benchmark().declaration().methods().forEach(method -> ids.add(':' + method));
+            fork.benchmark()
+                    .declaration()
+                    .counters()
+                    .forEach(counter -> RunChecks.COUNTER_DIRECTIONS.forEach(word -> ids.add(counter + '=' + word)));
+        }
         return ids;
     }
 
@@ -240,10 +257,14 @@ public final class JarPlan implements RowPlan {
         return schedule;
     }
 
-    /** Returns the benchmarks that all variants have, but whose mode, threads or parameters changed. */
     @Override
-    public Set<String> uncompared() {
-        return Collections.unmodifiableSet(uncompared);
+    public Map<String, String> uncompared() {
+        return Collections.unmodifiableMap(uncompared);
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.copyOf(notes);
     }
 
     /** Maps each benchmark that some variant lacks to the variants that have it. */
@@ -261,9 +282,10 @@ public final class JarPlan implements RowPlan {
             final String iterations = fork.benchmark().mode() == Mode.SingleShotTime
                     ? NumberFormats.pluralize(fork.warmUp().count(), "warm-up shot") + ", "
                             + fork.measurement().count() + " measured"
-                    : "warm-up " + fork.warmUp() + ", measurement " + fork.measurement();
+                    : (fork.isAdaptive() ? "adaptive warm-up" : "warm-up " + fork.warmUp()) + ", measurement "
+                            + fork.measurement();
             final String slices = schedule.slicedRows().contains(row)
-                    ? "in slices of " + fork.measurement().sliceTime().toMillis() + " ms"
+                    ? "time-sliced"
                     : Document.joinNonEmpty(
                             ": ", "not sliced", schedule.unslicedReasons().getOrDefault(row, ""));
             lines.add(row.scenarioLabel() + ": " + iterations + ", " + slices);

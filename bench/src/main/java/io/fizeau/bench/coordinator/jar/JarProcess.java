@@ -2,47 +2,55 @@ package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.source.JmhLog;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
-import io.fizeau.results.run.Slices;
+import io.fizeau.results.metric.ClockResolution;
+import io.fizeau.results.run.JarRows;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.options.Options;
 
-/** A JVM that runs {@link JmhMain}, and the fork that its JMH starts. Used by one thread. */
+/** A JVM that runs {@link JmhMain}, and the fork that its JMH may start. Used by one thread. */
 final class JarProcess implements ForkProcess {
     private static final Pattern ITERATION_LINE = Pattern.compile("(# Warmup )?Iteration +\\d+:.*");
+
+    private static final Pattern IDENTIFIER = Pattern.compile("\\p{javaJavaIdentifierPart}+");
 
     private final Instant startedAt = Instant.now();
     private final Process process;
     private final ProcessTree processes;
     private final Path directory;
-    private final JarVariant variant;
-    private final boolean isSliced;
+    private final JarFork fork;
+    private final Options options;
     private final RunFolder folder;
 
     JarProcess(
             final Process process,
             final Path directory,
-            final JarVariant variant,
-            final boolean isSliced,
+            final JarFork fork,
+            final Options options,
             final RunFolder folder) {
         this.process = process;
         this.processes = new ProcessTree(List.of(process.toHandle()));
         this.directory = directory;
-        this.variant = variant;
-        this.isSliced = isSliced;
+        this.fork = fork;
+        this.options = options;
         this.folder = folder;
     }
 
@@ -71,31 +79,55 @@ final class JarProcess implements ForkProcess {
     @Override
     public ForkOutcome outcome() {
         final JmhLog log = JmhLog.open(folder, false);
+        final List<String> output = TemporaryWorkspace.lines(AgentWorkspace.log(directory));
         try (log) {
-            TemporaryWorkspace.lines(AgentWorkspace.log(directory)).stream()
+            output.stream()
                     // JMH reports a failure on the line of its iteration.
                     .map(line -> line.replaceFirst("^(# Warmup )?Iteration +\\d+: (?=<)", ""))
-                    .filter(line -> !isSliced || !ITERATION_LINE.matcher(line).matches())
                     .forEach(log::println);
         }
         final ForkOutcome failure = new ForkOutcome(null, "", Map.of(), List.of(), Map.of(), startedAt, Instant.now());
-        final Optional<String> refusal = firstLine(ForkFile.UNSLICEABLE);
-        if (refusal.isPresent()) {
-            return failure.withResult(null, refusal.get()).withNotes(Map.of(Slices.UNSLICED_NOTE, refusal.get()));
-        }
-        if (process.isAlive() || process.exitValue() != 0) {
+
+        if (process.isAlive() || process.exitValue() != 0 || !Files.exists(ForkFile.RESULT.in(directory))) {
             return failure.withResult(
                     null,
                     log.hasForkExited()
                             ? log.exitReason()
-                            : firstLine(ForkFile.FAILURE).orElse("JMH's runner was terminated"));
+                            : firstLine(ForkFile.FAILURE)
+                                    .orElseGet(() -> JmhLog.exitReason(
+                                            process.isAlive() ? "unknown" : Integer.toString(process.exitValue()),
+                                            output)));
         }
         try {
-            final RunResult result = JsonResults.read(ForkFile.RESULT.in(directory), isSliced ? 1 : 0);
-            return failure.withResult(result, "").withNotes(variant.swap().notes(directory));
+            final Properties warmUp =
+                    Files.exists(ForkFile.WARM_UP.in(directory)) ? ForkFile.WARM_UP.read(directory) : new Properties();
+            final RunResult result = JsonResults.read(ForkFile.RESULT.in(directory), fork.measurement(), warmUp);
+            return failure.withResult(result, "")
+                    .withNotes(notes(result, warmUp))
+                    .withNotes(fork.variant().swap().notes(directory));
         } catch (final IOException e) {
             return failure.withResult(null, "JMH's result cannot be read: " + e.getMessage());
         }
+    }
+
+    private Map<String, String> notes(final RunResult result, final Properties warmUp) {
+        final DeclaredBenchmark declared = fork.benchmark().declaration();
+        // Only a profiler adds other results with such labels, so this does not depend on a successful inspection.
+        final List<String> counters = options.getProfilers().isEmpty()
+                ? result.getSecondaryResults().keySet().stream()
+                        .filter(IDENTIFIER.asMatchPredicate())
+                        .filter(label -> !declared.methods().contains(label))
+                        .toList()
+                : declared.counters();
+        final Map<String, String> notes = new HashMap<>(Map.of(
+                JarRows.METHODS_NOTE, String.join(" ", declared.methods()),
+                JarRows.COUNTERS_NOTE, String.join(" ", counters),
+                ClockResolution.OPERATIONS_NOTE,
+                        Integer.toString(fork.benchmark().operationsPerInvocation(options)),
+                WarmUpMonitor.INVOCATION_NS, warmUp.getProperty(WarmUpMonitor.INVOCATION_NS, ""),
+                ForkOutcome.RESIDENT_BYTES_NOTE, warmUp.getProperty(WarmUpMonitor.RESIDENT_BYTES, "")));
+        notes.values().removeIf(String::isEmpty);
+        return notes;
     }
 
     private Optional<String> firstLine(final ForkFile file) {

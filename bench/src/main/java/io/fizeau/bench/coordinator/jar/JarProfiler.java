@@ -13,8 +13,6 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.StoredProfile;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -52,7 +50,7 @@ final class JarProfiler implements ForkProfiler {
             if (!outcome.isOk()) {
                 throw new TransportException(RecoveryAction.FAIL_BENCHMARK, outcome.reason());
             }
-            return read(profiler, samples, ForkFile.WINDOW.in(directory));
+            return read(profiler, samples, ForkFile.WINDOW.read(directory));
         } catch (final IOException e) {
             throw new TransportException(
                     RecoveryAction.FAIL_BENCHMARK, "cannot read the profile: " + e.getMessage(), e);
@@ -75,12 +73,8 @@ final class JarProfiler implements ForkProfiler {
         return profiler;
     }
 
-    private static ProfiledFork read(final ExternalProfiler profiler, final Path samples, final Path windowFile)
+    private static ProfiledFork read(final ExternalProfiler profiler, final Path samples, final Properties window)
             throws IOException {
-        final Properties window = new Properties();
-        try (Reader reader = Files.newBufferedReader(windowFile)) {
-            window.load(reader);
-        }
         final ToLongFunction<String> value = key -> Long.parseLong(window.getProperty(key));
         final String threadPrefix = ProfileWindow.CPU_NS + '.';
         final Map<Long, Long> cpuNsByThread = new HashMap<>();

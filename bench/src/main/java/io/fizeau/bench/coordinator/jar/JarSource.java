@@ -4,6 +4,8 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BUILD_COMMAND;
 
 import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
@@ -29,6 +31,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.JarRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,8 +44,12 @@ import java.util.stream.Collectors;
 
 /** The benchmarks of a user's JMH jar. Each variant has its own jar, JMH and JVM. Used by one thread. */
 public final class JarSource implements BenchmarkSource {
+    /** Makes any JMH use the only blackholes that those before 1.34 have by default. */
+    private static final String FULL_BLACKHOLES = "-Djmh.blackhole.autoDetect=false";
+
     private final RunContext context;
-    private final Path jar;
+    private final ClassPath jar;
+    private final List<Path> entries;
     private final Experiment experiment;
     private final AgentWorkspace workspace;
     private final List<JarCatalog> catalogs = new ArrayList<>();
@@ -50,7 +58,7 @@ public final class JarSource implements BenchmarkSource {
     public JarSource(final Experiment requested, final RunContext context) {
         this.context = context;
         this.jar = requested.jar().orElseThrow();
-        JarCatalog.requireJmhJar(jar);
+        this.entries = entries(jar);
         this.experiment = requested
                 .without(AGAINST)
                 .withVariants(variants(requested))
@@ -88,7 +96,23 @@ public final class JarSource implements BenchmarkSource {
     }
 
     private static boolean isRevision(final PlannedVariant variant) {
-        return !variant.build().endsWith(".jar") && !MavenArtifacts.isCoordinates(variant.build());
+        return !isCode(variant) && !MavenArtifacts.isCoordinates(variant.build());
+    }
+
+    private static boolean isCode(final PlannedVariant variant) {
+        return ClassPath.parse(variant.build()).namesCode();
+    }
+
+    private static List<Path> entries(final ClassPath code) {
+        try {
+            final List<Path> entries = code.entries(Path.of(""));
+            JarCatalog.requireJmh(code.toString(), entries);
+            return entries;
+        } catch (final NoSuchFileException e) {
+            throw TransportException.badRequest(e.getFile() + " does not exist: build it first, or omit it", e);
+        } catch (final IOException e) {
+            throw TransportException.badRequest(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override
@@ -101,7 +125,19 @@ public final class JarSource implements BenchmarkSource {
     public RowCatalog catalog() {
         try {
             for (final PlannedVariant variant : experiment.variants()) {
-                catalogs.add(JarCatalog.read(locate(variant), workspace));
+                final JarVariant located = locate(variant);
+                catalogs.add(JarCatalog.read(located, located.jmhProperties(), workspace));
+            }
+            if (JarCatalog.differInBlackholes(catalogs)) {
+                for (int i = 0; i < catalogs.size(); i++) {
+                    final JarVariant variant = catalogs.get(i).variant();
+                    catalogs.set(
+                            i,
+                            JarCatalog.read(
+                                    variant,
+                                    BenchmarkJvm.override(List.of(FULL_BLACKHOLES), variant.jmhProperties()),
+                                    workspace));
+                }
             }
         } catch (final IOException e) {
             throw unchecked(e);
@@ -114,21 +150,22 @@ public final class JarSource implements BenchmarkSource {
     /** A dry run uses the given jar in place of a revision that is not built. */
     private JarVariant locate(final PlannedVariant variant) throws IOException {
         final String build = variant.build();
-        if (MavenArtifacts.isCoordinates(build)) {
-            return new JarVariant(variant, jar, MavenArtifacts.resolve(build, List.of(), context.settings()), "");
+        if (isCode(variant)) {
+            return new JarVariant(variant, entries(ClassPath.parse(build)), List.of(), "");
         }
         if (!isRevision(variant)) {
-            return new JarVariant(variant, Path.of(build), List.of(), "");
+            final List<Path> libraries = MavenArtifacts.resolve(build, List.of(), context.settings());
+            return new JarVariant(variant, entries, ShadedLibraries.like(entries, libraries, workspace), "");
         }
         final Revision revision = Revision.ofJar(build, jar, experiment.get(BUILD_COMMAND), context.revisionCache());
-        final Supplier<Path> builder =
-                () -> revision.buildJar(context.settings().terminal());
+        final Supplier<List<Path>> builder =
+                () -> revision.buildClassPath(context.settings().terminal());
         if (revision.isBuilt()) {
             return new JarVariant(variant, builder.get(), List.of(), revision.commit());
         }
         // The build would disturb another measurement.
         return new JarVariant(
-                variant, context.isDryRun() ? jar : context.withLock(builder), List.of(), revision.commit());
+                variant, context.isDryRun() ? entries : context.withLock(builder), List.of(), revision.commit());
     }
 
     @Override
@@ -143,7 +180,8 @@ public final class JarSource implements BenchmarkSource {
             final PlannedVariant definition = catalog.variant().definition();
             variants.add(new PreparedVariant(
                     definition,
-                    definition.build() + ", JMH " + catalog.jmhVersion(),
+                    definition.build() + ", JMH " + catalog.jmhVersion()
+                            + (catalog.hasCompilerBlackholes() ? "" : " without compiler blackholes"),
                     codeHash(catalog.variant()),
                     List.of()));
         }
@@ -151,8 +189,9 @@ public final class JarSource implements BenchmarkSource {
     }
 
     private String codeHash(final JarVariant variant) {
-        final boolean isPlaceholder =
-                isRevision(variant.definition()) && variant.jar().equals(jar);
+        final boolean isPlaceholder = isRevision(variant.definition())
+                && context.isDryRun()
+                && variant.code().equals(entries);
         return isPlaceholder ? variant.commit() : CodeHash.of(List.of(variant.classPath()));
     }
 
@@ -161,11 +200,13 @@ public final class JarSource implements BenchmarkSource {
         final Map<String, String> builds = new HashMap<>();
         for (final JarCatalog catalog : catalogs) {
             final JarVariant variant = catalog.variant();
-            if (!MavenArtifacts.isCoordinates(variant.definition().build())) {
+            if (isCode(variant.definition()) || isRevision(variant.definition())) {
                 builds.put(
                         variant.name(),
                         variant.commit().isEmpty()
-                                ? variant.jar().toAbsolutePath().toString()
+                                ? ClassPath.parse(variant.definition().build())
+                                        .toAbsolute()
+                                        .toString()
                                 : variant.commit());
             }
         }
@@ -212,7 +253,13 @@ public final class JarSource implements BenchmarkSource {
         final JarVariant variant = catalog.variant();
         try {
             final BuildInfo build = new BuildInfo(
-                    "", variant.commit(), "", BuildInfo.sha256(variant.jar()), Map.of("jmh", catalog.jmhVersion()));
+                    "",
+                    variant.commit(),
+                    "",
+                    Files.isRegularFile(variant.code().get(0))
+                            ? BuildInfo.sha256(variant.code().get(0))
+                            : "",
+                    Map.of("jmh", catalog.jmhVersion()));
             return VariantEntry.of(variant.definition(), codeHash(variant), build, List.of());
         } catch (final IOException e) {
             throw unchecked(e);

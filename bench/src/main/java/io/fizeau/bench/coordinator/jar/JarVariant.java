@@ -11,13 +11,14 @@ import org.openjdk.jmh.util.Utils;
  * One side of a comparison of JMH jars. Immutable.
  *
  * @param definition the name, the JDK and the JVM options, and the build as the user named it.
- * @param jar the jar with the benchmarks and JMH.
- * @param libraries the jars that precede it on the class path, and so replace its libraries.
- * @param commit the commit from which Fizeau built the jar; empty if it did not.
+ * @param code the jars and directories with the benchmarks and JMH.
+ * @param libraries the jars that precede them on the class path, and so replace their libraries.
+ * @param commit the commit from which Fizeau built the code; empty if it did not.
  */
-record JarVariant(PlannedVariant definition, Path jar, List<Path> libraries, String commit) {
-    /** Copies the list. */
+record JarVariant(PlannedVariant definition, List<Path> code, List<Path> libraries, String commit) {
+    /** Copies the lists. */
     JarVariant {
+        code = List.copyOf(code);
         libraries = List.copyOf(libraries);
     }
 
@@ -29,7 +30,7 @@ record JarVariant(PlannedVariant definition, Path jar, List<Path> libraries, Str
     /** Returns the class path without the agent. */
     List<Path> classPath() {
         final List<Path> classPath = new ArrayList<>(libraries);
-        classPath.add(jar);
+        classPath.addAll(code);
         return classPath;
     }
 
@@ -38,6 +39,13 @@ record JarVariant(PlannedVariant definition, Path jar, List<Path> libraries, Str
     }
 
     LibrarySwap swap() {
-        return new LibrarySwap(libraries, List.of(jar));
+        return new LibrarySwap(libraries, code);
+    }
+
+    /** Returns the user's options that set JMH's system properties. JMH's runner reads some of them, and its forks the others. */
+    List<String> jmhProperties() {
+        return definition.jvmArgs().stream()
+                .filter(option -> option.startsWith("-Djmh."))
+                .toList();
     }
 }

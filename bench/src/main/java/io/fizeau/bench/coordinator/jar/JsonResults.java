@@ -2,8 +2,10 @@ package io.fizeau.bench.coordinator.jar;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.WarmUpMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +15,8 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.annotations.Mode;
@@ -27,6 +29,7 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ResultRole;
 import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
@@ -42,26 +45,35 @@ final class JsonResults {
     /** JMH derives these secondary results from samples again. */
     private static final Pattern PERCENTILE_LABEL = Pattern.compile("(.*\\W)?p[01]\\.\\d+");
 
+    private static final Map<String, String> WARM_UP_LABELS = Map.of(
+            WarmUpMonitor.TIMED_OUT,
+            WarmUpMetrics.TIMED_OUT,
+            WarmUpMonitor.JIT,
+            WarmUpMetrics.JIT,
+            WarmUpMonitor.DRIFT,
+            WarmUpMetrics.DRIFT);
+
     private JsonResults() {}
 
     /**
      * Reads a result with one fork.
      *
-     * @param discardedCount the number of final iterations to omit.
-     * @throws IOException if the file is unreadable, or has no measured iteration.
+     * @param measurement the planned iterations. The file of a sliced fork has their values, but describes its slices.
+     * @param warmUp the output of the {@link WarmUpMonitor}; empty if it did not run.
+     * @throws IOException if the file is unreadable, or lacks an iteration.
      */
-    static RunResult read(final Path file, final int discardedCount) throws IOException {
+    static RunResult read(final Path file, final Iterations measurement, final Properties warmUp) throws IOException {
         final JsonNode json = new ObjectMapper().readTree(file.toFile()).path(0);
         final JsonNode primary = json.path("primaryMetric");
         final boolean isSampled = primary.has("rawDataHistogram");
         final JsonNode values =
                 primary.path(isSampled ? "rawDataHistogram" : "rawData").path(0);
-        if (values.size() != json.path("measurementIterations").asInt() || values.size() <= discardedCount) {
+        if (values.size() != measurement.count()) {
             throw new IOException("it has only " + NumberFormats.pluralize(values.size(), "iteration"));
         }
-        final BenchmarkParams params = params(json, values.size() - discardedCount);
+        final BenchmarkParams params = params(json, measurement, warmUp);
         final List<IterationResult> iterations = new ArrayList<>();
-        for (int i = 0; i < values.size() - discardedCount; i++) {
+        for (int i = 0; i < values.size(); i++) {
             final IterationResult iteration = new IterationResult(params, params.getMeasurement(), null);
             final Statistics statistics =
                     isSampled ? samples(values.get(i)) : new SingletonStatistics(number(values.get(i)));
@@ -71,29 +83,47 @@ final class JsonResults {
                     statistics,
                     primary.path("scoreUnit").asText(),
                     AggregationPolicy.AVG));
-            addSecondaryResults(iteration, json.path("secondaryMetrics"), i);
+            addSecondaryResults(
+                    iteration,
+                    json.path("secondaryMetrics"),
+                    i,
+                    isSampled ? primary.path("scoreUnit").asText() : "");
+            WARM_UP_LABELS.forEach((key, label) -> {
+                final double value = Double.parseDouble(warmUp.getProperty(key, "NaN"));
+                if (Double.isFinite(value)) {
+                    iteration.addResult(new ScalarResult(label, value, "ratio", AggregationPolicy.AVG));
+                }
+            });
             iterations.add(iteration);
         }
         return new RunResult(params, List.of(new BenchmarkResult(params, iterations)));
     }
 
-    private static void addSecondaryResults(final IterationResult iteration, final JsonNode metrics, final int index) {
+    /** JMH pools the samples of a group's method, but writes only the means of its iterations. So each of them gets the pooled mean. */
+    private static void addSecondaryResults(
+            final IterationResult iteration, final JsonNode metrics, final int index, final String sampledUnit) {
         for (final Map.Entry<String, JsonNode> metric : metrics.properties()) {
             final JsonNode values = metric.getValue().path("rawData").path(0);
+            final String unit = metric.getValue().path("scoreUnit").asText();
             if (index < values.size()
                     && !PERCENTILE_LABEL.matcher(metric.getKey()).matches()) {
                 iteration.addResult(new ParsedResult(
                         ResultRole.SECONDARY,
                         metric.getKey(),
-                        new SingletonStatistics(number(values.get(index))),
-                        metric.getValue().path("scoreUnit").asText(),
+                        new SingletonStatistics(number(
+                                unit.equals(sampledUnit) ? metric.getValue().path("score") : values.get(index))),
+                        unit,
                         policy(metric.getValue())));
             }
         }
     }
 
-    /** JSON does not state how JMH aggregated the iterations, so this finds the policy that gives the score. */
+    /** JSON does not state how JMH aggregated the iterations, so for a profiler, this finds the policy that gives the score. */
     private static AggregationPolicy policy(final JsonNode metric) {
+        final String unit = metric.path("scoreUnit").asText();
+        if (unit.equals("#") || unit.endsWith("/op")) {
+            return unit.equals("#") ? AggregationPolicy.SUM : AggregationPolicy.AVG;
+        }
         final DoubleSummaryStatistics values = new DoubleSummaryStatistics();
         metric.path("rawData").path(0).forEach(value -> values.accept(number(value)));
         final double score = number(metric.path("score"));
@@ -119,7 +149,7 @@ final class JsonResults {
         return value.isNumber() ? value.asDouble() : Double.NaN;
     }
 
-    private static BenchmarkParams params(final JsonNode json, final int iterationCount) {
+    private static BenchmarkParams params(final JsonNode json, final Iterations measurement, final Properties warmUp) {
         final WorkloadParams workload = new WorkloadParams();
         json.path("params")
                 .properties()
@@ -137,11 +167,18 @@ final class JsonResults {
                 List.of(),
                 1,
                 0,
-                iterations(
-                        json,
+                new IterationParams(
                         IterationType.WARMUP,
-                        json.path("warmupIterations").asInt()),
-                iterations(json, IterationType.MEASUREMENT, iterationCount),
+                        Integer.parseInt(warmUp.getProperty(
+                                WarmUpMonitor.ITERATIONS,
+                                json.path("warmupIterations").asText())),
+                        TimeValue.fromString(json.path("warmupTime").asText()),
+                        json.path("warmupBatchSize").asInt()),
+                new IterationParams(
+                        IterationType.MEASUREMENT,
+                        measurement.count(),
+                        TimeValue.fromString(measurement.timeText()),
+                        measurement.batchSize()),
                 Mode.deepValueOf(json.path("mode").asText()),
                 workload,
                 TimeUnit.NANOSECONDS,
@@ -153,16 +190,6 @@ final class JsonResults {
                 json.path("vmVersion").asText(),
                 json.path("jmhVersion").asText(),
                 TimeValue.NONE);
-    }
-
-    private static IterationParams iterations(final JsonNode json, final IterationType type, final int count) {
-        final String prefix = type.name().toLowerCase(Locale.ROOT);
-        final String time = json.path(prefix + "Time").asText();
-        return new IterationParams(
-                type,
-                count,
-                time.equals(TimeValue.NONE.toString()) ? TimeValue.NONE : TimeValue.fromString(time),
-                json.path(prefix + "BatchSize").asInt());
     }
 
     /** A score, or the samples of JMH's sample mode. */

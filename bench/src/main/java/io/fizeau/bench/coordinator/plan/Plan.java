@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.plan;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
@@ -30,7 +31,8 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
     public Schedule schedule() {
         final Schedule schedule = rows.schedule();
         return isSweep()
-                ? new Schedule(schedule.scenarios(), 0, schedule.seed(), schedule.forkTime(), Set.of(), Map.of())
+                ? new Schedule(
+                        schedule.scenarios(), 0, schedule.seed(), schedule.forkTime(), Set.of(), Set.of(), Map.of())
                 : schedule;
     }
 
@@ -39,9 +41,16 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
         return new ServerLocation(experiment.get(SERVER), host.hostManifests());
     }
 
+    /** Returns whether the time limit grows with the work. That of a preset's own table does not, because it promises a quick result. */
+    public boolean hasGrowingTimeLimit() {
+        return !experiment.has(TIME_LIMIT)
+                && (!experiment.declaredVariants().isEmpty() || checks.failOnRegression() || experiment.has(PRECISION));
+    }
+
     /** Creates the stopping state for one execution; empty if the rounds are fixed. */
     public Optional<SequentialStop> newSequentialStop() {
         return policy.timeLimit()
-                .map(limit -> new SequentialStop(new SequentialStoppingRule(experiment.get(PRECISION), checks), limit));
+                .map(limit -> new SequentialStop(
+                        new SequentialStoppingRule(experiment.get(PRECISION), checks), limit, hasGrowingTimeLimit()));
     }
 }

@@ -63,12 +63,8 @@ public final class Planner {
                 throw new ExperimentException(
                         ROUNDS.name(),
                         "--fail-on-regression needs at least " + Verdict.MIN_ROUNDS
-                                + " rounds for a verdict; --fail-on-regression=false turns off the regression gate that an experiment file sets");
+                                + " rounds for a verdict: raise --rounds, or use --fail-on-regression=false");
             }
-            FAIL_ON_REGRESSION.rejectIf(
-                    !rows.uncompared().isEmpty(),
-                    "cannot compare " + String.join(", ", rows.uncompared())
-                            + ", whose mode, threads or parameters changed: after '--', set them with -bm, -t or -p, or exclude it with -e");
         }
         return new RunChecks(
                 experiment.get(METRIC),

@@ -25,10 +25,13 @@ public interface RowPlan {
     /** Returns the IDs that {@code --metric} can select. */
     Set<String> comparableMetrics();
 
-    /** Returns the benchmarks that all variants have, but in forms that cannot be compared. */
-    default Set<String> uncompared() {
-        return Set.of();
+    /** Maps each configuration that cannot be compared to the reason, if all variants have its benchmark. A gate then cannot pass. */
+    default Map<String, String> uncompared() {
+        return Map.of();
     }
+
+    /** Returns the sentences that the user should read before the run. */
+    List<String> notes();
 
     /** Returns the transports of all rows. */
     default List<ConfiguredTransport> transports() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -87,6 +88,18 @@ public record SlicePlan(
                         .map(entry -> entry.getKey() + ": "
                                 + entry.getValue().stream().distinct().collect(Collectors.joining(", ")))
                         .collect(Collectors.joining("; ")));
+    }
+
+    /** Returns the sliced rows with a managed process, whose timers and resources are unknown. */
+    Set<PlannedRow> withManagedProcess(final Function<PlannedRow, Transports> registries) {
+        return slicedRows.keySet().stream()
+                .filter(row -> row.params().containsKey(Params.TRANSPORT)
+                        && registries
+                                .apply(row)
+                                .resolve(TransportRows.transport(row))
+                                .managedProcess()
+                                .isPresent())
+                .collect(Collectors.toSet());
     }
 
     private static Optional<String> exclusionReason(final PlannedRow row, final Transports registry) {

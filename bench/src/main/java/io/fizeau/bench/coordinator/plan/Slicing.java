@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.SliceTime;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.protocol.ServiceTime;
@@ -21,21 +22,14 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     /** The maximum time for which a fork stays suspended, unless another fork hangs. */
     public static final Duration MAX_SUSPEND_TIME = Duration.ofSeconds(2);
 
-    /**
-     * The default slice duration. With 20 ms slices on two CPUs, the messages delayed by slice boundaries raised the
-     * p99 round-trip time by 30 to 50%.
-     */
-    private static final Duration MIN_SLICE_TIME = Duration.ofMillis(50);
-
-    /** More slices per iteration add little precision, so long iterations use longer slices. */
-    private static final int MAX_SLICES_PER_ITERATION = 100;
+    /** With 20 ms slices on two CPUs, the messages delayed by slice boundaries raised the p99 round-trip time by 30 to 50%. */
+    private static final Duration MIN_SLICE = Duration.ofMillis(50);
 
     /**
-     * The maximum slice duration, which open-loop benchmarks always use. On two CPUs, JMH's main thread and the JVM's
-     * timers preempt the measuring threads for about 0.5 ms in each slice. That time must stay well below 1% of the
-     * slice, or it affects p99.
+     * On two CPUs, JMH's main thread and the JVM's timers preempt the measuring threads for about 0.5 ms in each slice. That time
+     * must stay well below 1% of the slice, or it affects p99.
      */
-    private static final Duration MAX_SLICE_TIME = Duration.ofMillis(200);
+    private static final Duration MIN_OPEN_LOOP_SLICE = Duration.ofMillis(200);
 
     /** Below this rate, the cold first message of each slice would affect p99. */
     private static final int MIN_RATE_PER_SECOND = 2_000;
@@ -53,12 +47,8 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     public static Slicing of(final PlannedRow row, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final long iterationNs = jmh.measurementTime().convertTo(TimeUnit.NANOSECONDS);
-        final long sliceNs = row.params().containsKey(Params.RATE)
-                ? MAX_SLICE_TIME.toNanos()
-                : Math.max(
-                        MIN_SLICE_TIME.toNanos(),
-                        Math.min(MAX_SLICE_TIME.toNanos(), iterationNs / MAX_SLICES_PER_ITERATION));
-        final int slicesPerIteration = (int) Math.max(1, iterationNs / sliceNs);
+        final int slicesPerIteration = SliceTime.count(
+                Duration.ofNanos(iterationNs), row.params().containsKey(Params.RATE) ? MIN_OPEN_LOOP_SLICE : MIN_SLICE);
         final int slices = slicesPerIteration * jmh.measurementIterations();
         final Duration warmUp = Duration.ofNanos(jmh.warmupTime(suite).convertTo(TimeUnit.NANOSECONDS));
         final boolean isAdaptive = !jmh.warmUpLimit().isZero();

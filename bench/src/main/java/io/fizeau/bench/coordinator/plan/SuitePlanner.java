@@ -115,6 +115,7 @@ public final class SuitePlanner implements RowCatalog {
                 experiment.get(SEED),
                 meanForkTime(rows, jmh, slices),
                 slices.slicedRows().keySet(),
+                slices.withManagedProcess(registry),
                 slices.exclusionReasons());
 
         final Optional<LinkKind> link = request.usesHosts() ? Optional.empty() : link(experiment, rows, host);

@@ -156,7 +156,7 @@ public final class Pipeline {
         final Path folder = context.outputDirectory().resolve(RunFolder.name(Instant.now(), experiment.label()));
         return new SlurmJob(
                 experiment.kind().command(),
-                experiment.jar().map(Path::toAbsolutePath),
+                experiment.jar().map(code -> code.toAbsolute().toString()),
                 experiment.label(),
                 experiment.get(SLURM),
                 experiment.jar().isPresent() ? 1 : experiment.get(NODES),
@@ -183,8 +183,7 @@ public final class Pipeline {
     }
 
     private static String storedYaml(final Experiment experiment) {
-        final String jar =
-                experiment.jar().map(file -> file.toAbsolutePath() + " ").orElse("");
+        final String jar = experiment.jar().map(file -> file.toAbsolute() + " ").orElse("");
         return "# Repeat this run with: fizeau " + experiment.kind().command() + ' ' + jar + RunFolder.EXPERIMENT_FILE
                 + '\n'
                 + ExperimentYaml.write(experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
@@ -11,6 +12,7 @@ import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.run.Slices;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,10 +21,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
@@ -56,7 +61,7 @@ public final class JmhJson {
     }
 
     /**
-     * Returns a copy of a fork's result in which all iterations are merged into one. Keeping and writing each time
+     * Returns a copy of a sliced fork's result in which all iterations are merged into one. Keeping and writing each time
      * slice as a separate iteration would be expensive.
      */
     public static BenchmarkResult mergeIterations(final BenchmarkResult fork) {
@@ -70,7 +75,19 @@ public final class JmhJson {
                 sliceParams.getBatchSize());
         final BenchmarkParams params = copyWith(fork.getParams(), 1, mergedParams, Map.of());
         final IterationResult iteration = new IterationResult(params, mergedParams, null);
-        iteration.addResult(fork.getPrimaryResult());
+        if (params.getMode() == Mode.SampleTime) {
+            iteration.addResult(fork.getPrimaryResult());
+        } else {
+            final SliceSum sum = new SliceSum(params.getTimeUnit());
+            for (final IterationResult slice : fork.getIterationResults()) {
+                final Result<?> primary = slice.getPrimaryResult();
+                sum.add(
+                        List.of(primary),
+                        Objects.requireNonNull(slice.getSecondaryResults().get(Slices.DURATION))
+                                .getScore());
+            }
+            sum.addTo(iteration);
+        }
         fork.getSecondaryResults().values().stream()
                 .filter(result -> !result.getRole().isDerivative())
                 .forEach(iteration::addResult);

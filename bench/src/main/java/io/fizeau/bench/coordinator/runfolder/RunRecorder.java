@@ -7,18 +7,21 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -87,9 +90,8 @@ public final class RunRecorder implements RunWriter {
         final RunRecorder recorder =
                 new RunRecorder(folder, plan.schedule(), rows.baseline(), rows.skipped(), metadata);
         // These entries keep a later gate from passing.
-        for (final String benchmark : rows.uncompared()) {
-            recorder.skipped.add(new SkippedEntry(benchmark, "its mode, threads or parameters changed", true));
-        }
+        rows.uncompared()
+                .forEach((benchmark, reason) -> recorder.skipped.add(new SkippedEntry(benchmark, reason, true)));
         return recorder;
     }
 
@@ -104,8 +106,13 @@ public final class RunRecorder implements RunWriter {
     }
 
     @Override
-    public Path path() {
-        return folder.path();
+    public RunEvaluation evaluateInterim() {
+        return RunResults.evaluateInterim(folder.path());
+    }
+
+    @Override
+    public Optional<MetricValue> lastForkValue() {
+        return RunResults.lastForkValue(folder.path());
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class JmhLog extends PrintStream {
 
     private volatile boolean isTimedOut; // Set by print.
     private String exitStatus = ""; // Set by println.
-    private final List<String> lastLines = new ArrayList<>();
+    private final List<String> outputAfterExit = new ArrayList<>();
 
     JmhLog(final OutputStream target, final boolean autoFlush) {
         super(target, autoFlush, StandardCharsets.UTF_8);
@@ -45,10 +45,9 @@ public final class JmhLog extends PrintStream {
             exitStatus = line.replaceAll("\\D+", "");
         } else if (!exitStatus.isEmpty()
                 && !line.startsWith("<")
-                && !line.startsWith("Benchmark had encountered error")
-                && BenchmarkJvm.isDiagnosticLine(line)) {
+                && !line.startsWith("Benchmark had encountered error")) {
             // After the exit code, JMH prints the last lines of the fork's standard output and standard error.
-            lastLines.add(line.strip());
+            outputAfterExit.add(line);
         }
     }
 
@@ -56,6 +55,15 @@ public final class JmhLog extends PrintStream {
      * Returns why the JVM failed to start or crashed: the first error line and the next line, which names the cause.
      */
     public String exitReason() {
+        return exitReason(exitStatus, outputAfterExit);
+    }
+
+    /** Returns that reason for any JVM, given its output. */
+    public static String exitReason(final String exitStatus, final List<String> output) {
+        final List<String> lastLines = output.stream()
+                .filter(BenchmarkJvm::isDiagnosticLine)
+                .map(String::strip)
+                .toList();
         int firstErrorIndex = 0;
         while (firstErrorIndex < lastLines.size()
                 && !lastLines.get(firstErrorIndex).matches("(?i).*\\berror\\b.*")) {

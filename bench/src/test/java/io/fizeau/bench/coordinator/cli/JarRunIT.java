@@ -4,6 +4,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
@@ -22,7 +23,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,9 +43,10 @@ class JarRunIT {
             static void spin(long ms) { for (long t = System.nanoTime(); System.nanoTime() - t < ms * 1_000_000; ) {} }
             public static class Library { public static long work() { return WORK; } }
 
-            @Benchmark @BenchmarkMode(Mode.AverageTime) @Fork(jvmArgsAppend = "-Ddeclared=yes")
+            @Benchmark @BenchmarkMode(Mode.AverageTime) @Fork(jvmArgs = "-Dreplaced=true", jvmArgsAppend = "-Ddeclared=yes")
             public void planted(Opaque params) {
                 if (!params.transport.equals("a,b c") || params.variant != 7 || System.getProperty("declared") == null
+                        || Boolean.getBoolean("replaced") == Boolean.getBoolean("given")
                         || Demo.class.getResource("/com/fasterxml/jackson/databind/JsonNode.class") != null) {
                     throw new AssertionError();
                 }
@@ -50,7 +54,11 @@ class JarRunIT {
             }
             @Benchmark @BenchmarkMode(Mode.SampleTime) @Threads(2) public void sampled() { spin(1); }
             @Benchmark @Warmup(iterations = 2, time = 3) @Measurement(iterations = 4, time = 1) public void annotated() {}
-            @Benchmark public void fixture(Fresh state) {}
+            @State(Scope.Thread) @AuxCounters public static class Counters { public long hits; }
+            @Benchmark @Group("pair") public void read(Counters counters) { counters.hits += 3; spin(1); }
+            @Benchmark @Group("pair") public void write() { spin(WORK); }
+            @Benchmark @Measurement(batchSize = WORK) public void batch() {}
+            @Benchmark @Warmup(iterations = 1) @Measurement(time = 2) public void fixture(Fresh state) {}
             @Benchmark @BenchmarkMode(Mode.SingleShotTime) public void once() {}
             @Benchmark public void slow() { spin(250); }
             @Benchmark public void throwing() { if (WORK > 1) throw new NoSuchMethodError("int demo.Gone.size()"); }
@@ -75,6 +83,7 @@ class JarRunIT {
                 BENCHMARKS.replace("WORK", "10") + "@Benchmark @Threads(2) public void changed() {}");
         Files.writeString(jars.resolve("text.jar"), "text");
         PluginJar.withoutServices(jars);
+        Files.writeString(Files.createDirectory(jars.resolve("ancient")).resolve("jmh.properties"), "jmh.version=1.19");
     }
 
     private static String[] arguments(String text) {
@@ -89,14 +98,17 @@ class JarRunIT {
                 "run JARS/none.jar --against self | does not exist",
                 "run JARS/text.jar --against self | is not a jar",
                 "run JARS/new.jar --against JARS/bare.jar | is not a JMH jar",
-                "run JARS/new.jar JARS/old.jar | name a second jar with --against",
+                "run JARS/new.jar JARS/old.jar | --against names the baseline",
                 "run JARS/new.jar --against main | is not in a git working tree",
                 "run JARS/new.jar --against self --build-command make | has no effect",
                 "run JARS/new.jar --against self --jvm-args=-Xbad -- once | does not start",
                 "run JARS/new.jar --against self -- nothing | no benchmark matches",
                 "run JARS/new.jar --against self -- -p size=1 | no selected benchmark has that parameter",
                 "run JARS/new.jar --against self -- -f 2 | use --rounds",
-                "run JARS/new.jar --against JARS/old.jar --fail-on-regression | cannot compare demo.Demo.changed,",
+                "run JARS/new.jar --against self -- -rf json | jmh.json",
+                "run JARS/new.jar --against self --metric hits | hits=higher",
+                "run JARS/new.jar --against JARS/old.jar -- batch | its batch size changed",
+                "run JARS/ancient:JARS/new.jar --against self | has JMH 1.19: build it with JMH 1.21 or later",
                 "run JARS/new.jar --against self --flamegraph -- -prof gc | one profiler in each run",
                 "run JARS/new.jar --against self --slurm 2 --strict | after the job",
                 "sweep JARS/new.jar | takes no jar"
@@ -125,24 +137,51 @@ class JarRunIT {
                         .plan())
                 .contains(
                         "Demo.removed: only in base",
-                        "Demo.annotated: warm-up 2 x 3000 ms, measurement 4 x 1000 ms, in slices of 50 ms",
+                        "Demo.annotated: warm-up 2 x 3000 ms, measurement 4 x 1000 ms, time-sliced",
                         "Demo.sampled (2 threads)",
                         "Demo.planted: ",
+                        "Demo.fixture: warm-up 1 x 10000 ms, measurement 5 x 2000 ms",
                         "not sliced: a single shot")
                 .containsPattern("Demo.fixture: .*not sliced: .*Level.Iteration")
                 .doesNotContain("A/A");
     }
 
     @Test
-    void shouldFailTheGateOnAPlantedRegression() throws Exception {
-        String output = run("run JARS/new.jar --against JARS/old.jar --fail-on-regression -- planted" + SHORT_FORKS, 1);
+    void shouldOfferToReplaceLongAnnotations() {
+        String command = "run JARS/new.jar --against self --rounds 40 -- annotated";
 
-        assertThat(output)
-                .containsPattern("Demo.planted +time .* slower")
-                .contains("REGRESSED")
-                .doesNotContain("not time-sliced");
+        assertThat(DryRun.of(home, arguments(command)).plan()).contains("Note: --adaptive replaces");
+        assertThat(DryRun.of(home, arguments(command.replace(" -- ", " --adaptive -- ")))
+                        .plan())
+                .contains("Demo.annotated: adaptive warm-up, measurement 3 x 500 ms")
+                .doesNotContain("--adaptive");
+    }
+
+    @Tag("ci")
+    @Test
+    void shouldReportTheMethodsAndCountersOfAGroup() throws Exception {
+        run("run JARS/new.jar --against JARS/old.jar --rounds 1 -- pair" + SHORT_FORKS, 0);
+
+        Map<String, Double> rates = RunEvaluation.of(RunReader.read(runFolder())).comparisons().stream()
+                .collect(Collectors.toMap(
+                        comparison -> comparison.metric().id(),
+                        comparison -> comparison.value().value()));
+        assertThat(rates).containsOnlyKeys("throughput", ":read", ":write", ":hits");
+        assertThat(rates.get(":read") + rates.get(":write")).isCloseTo(rates.get("throughput"), withinPercentage(0.01));
+        assertThat(rates.get(":hits")).isGreaterThan(2.99 * rates.get(":read"));
+    }
+
+    @Test
+    void shouldFailTheGateOnAPlantedRegression() throws Exception {
+        String output = run(
+                "run JARS/new.jar --against JARS/old.jar --fail-on-regression -- planted -jvmArgs -Dgiven=true"
+                        + SHORT_FORKS,
+                1);
+
+        assertThat(output).containsPattern("Demo.planted +time .* slower").contains("REGRESSED");
         assertThat(output.toLowerCase(Locale.ROOT)).doesNotContain("server", "loopback");
         assertThat(runFolder().resolve("report.html")).isNotEmptyFile();
+        assertThat(runFolder().resolve("jmh.json")).content().contains("-Dgiven=true");
         assertThat(RunReader.read(runFolder().resolve("jmh.json")).rows()).hasSize(2);
         assertThat(DryRun.of(home, arguments("run JARS/new.jar " + runFolder().resolve("experiment.yaml")))
                         .plan())
@@ -155,14 +194,14 @@ class JarRunIT {
         run("run JARS/new.jar --against JARS/old.jar --rounds 1 -- once changed" + SHORT_FORKS, 0);
 
         assertThat(RunEvaluation.of(RunReader.read(runFolder())).gate().lines())
-                .contains("Undecided: demo.Demo.changed was not compared.");
+                .contains("Undecided: Demo.changed was not compared.");
     }
 
     @Tag("ci")
     @Test
     void shouldKeepTheOtherResultsIfBenchmarksFail() throws Exception {
         String output = run(
-                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e planted -e annotated -e fixture -to 1s"
+                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e planted -e annotated -e fixture -e pair -to 1s"
                         + SHORT_FORKS,
                 1);
 
@@ -170,8 +209,7 @@ class JarRunIT {
                 .contains(
                         "Demo.throwing [candidate]: 1 of 1 fork failed: NoSuchMethodError: int demo.Gone.size() (Demo.java:",
                         "Demo.exiting [candidate]: 1 of 1 fork failed: the fork's JVM ended with exit status 9",
-                        "Demo.hanging [candidate]: 1 of 1 fork failed: the fork was killed at its time limit",
-                        "Demo.slow: not time-sliced, because its operations are too slow");
+                        "Demo.hanging [candidate]: 1 of 1 fork failed: an iteration was killed at its time limit");
         assertThat(RunReader.read(runFolder()).rows())
                 .filteredOn(row -> !row.successfulForks().isEmpty())
                 .hasSize(9);
@@ -249,6 +287,11 @@ class JarRunIT {
 
         assertThat(run("run JARS/new.jar --against demo:library:1 --rounds 1 -- planted" + SHORT_FORKS, 0))
                 .contains(statement);
+        assertThat(RunEvaluation.of(RunReader.read(runFolder()))
+                        .gate()
+                        .lines()
+                        .contains("Undecided: base never loaded the library that it replaces."))
+                .isEqualTo(library.equals("bare.jar"));
     }
 
     private String run(String command, int status) throws Exception {

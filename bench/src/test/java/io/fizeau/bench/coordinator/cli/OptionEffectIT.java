@@ -81,6 +81,7 @@ class OptionEffectIT {
             Map.entry("failOnRegression", "true"),
             Map.entry("spread", "true"),
             Map.entry("buildCommand", "make"),
+            Map.entry("adaptive", "true"),
             Map.entry("metric", "p99.9"),
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),
@@ -198,7 +199,8 @@ class OptionEffectIT {
                         .map(key -> Arguments.of(command, key)))
                 // A sweep scales a trace to its own rates.
                 .filter(arguments -> !List.of(arguments.get()).equals(List.of("sweep", "speed")))
-                .filter(arguments -> !arguments.get()[1].equals("buildCommand")); // needs a jar
+                .filter(arguments -> !List.of("buildCommand", "adaptive")
+                        .contains((String) arguments.get()[1])); // need a jar
     }
 
     @ParameterizedTest

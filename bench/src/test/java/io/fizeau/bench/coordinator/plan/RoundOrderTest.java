@@ -88,7 +88,8 @@ class RoundOrderTest {
                         .mapToObj(i -> TransportRows.of(
                                 "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
                 .toList();
-        return new Schedule(TransportRows.scenarios(rows, variants), rounds, seed, Duration.ZERO, Set.of(), Map.of());
+        return new Schedule(
+                TransportRows.scenarios(rows, variants), rounds, seed, Duration.ZERO, Set.of(), Set.of(), Map.of());
     }
 
     private static List<PlannedRow> rows(Schedule plan, int round) {

@@ -23,7 +23,7 @@ class ProgressListenerTest {
     private static final PlannedRow TCP = fork("tcp-nio");
     private static final PlannedRow UDP = fork("aeron-udp");
     private static final Schedule SCHEDULE =
-            new Schedule(List.of(List.of(TCP, UDP)), 3, 1, Duration.ofSeconds(4), Set.of(), Map.of());
+            new Schedule(List.of(List.of(TCP, UDP)), 3, 1, Duration.ofSeconds(4), Set.of(), Set.of(), Map.of());
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);

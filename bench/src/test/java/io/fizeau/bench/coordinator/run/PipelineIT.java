@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.cli.JmhJar;
+import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
@@ -82,7 +83,7 @@ class PipelineIT {
         Path jar = JmhJar.write(
                 home.resolve("demo.jar"), "@Benchmark @BenchmarkMode(Mode.AverageTime) public void work() {}");
         forks.timeNs = row -> row.variant().equals("base") ? 100 : 200;
-        Experiment experiment = Experiment.ofJar(jar)
+        Experiment experiment = Experiment.ofJar(ClassPath.parse(jar.toString()))
                 .with(AGAINST, List.of("self"))
                 .with(FAIL_ON_REGRESSION, true)
                 .withJmh(List.of("-jvmArgs", "-Da=1", "work"));
@@ -90,7 +91,7 @@ class PipelineIT {
         assertThat(run(experiment, ExitStatus.FAILED))
                 .containsPattern("Demo.work .*100 ns +200 ns +2.0x slower")
                 .contains("REGRESSED");
-        assertRepeatable(Experiment.ofJar(jar));
+        assertRepeatable(Experiment.ofJar(ClassPath.parse(jar.toString())));
     }
 
     @Test

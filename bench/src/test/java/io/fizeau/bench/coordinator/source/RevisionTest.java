@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.bench.coordinator.runner.FakeBuildJar;
 import io.fizeau.core.error.TransportException;
@@ -60,7 +61,7 @@ class RevisionTest {
         assertThat(build.buildInfo().gitCommit()).isEqualTo(GitCommand.run(tree, "rev-parse", "HEAD"));
         assertThat(build.buildInfo().gitDirty()).isEqualTo("false");
         assertThat(build.jar())
-                .isEqualTo(cache.resolve(build.buildInfo().gitCommit()).resolve("benchmarks.jar"));
+                .isEqualTo(cache.resolve(build.buildInfo().gitCommit()).resolve("files/bench/target/benchmarks.jar"));
         assertOnlyJarAndLog(cacheDirectory);
         assertThat(text()).contains("Building HEAD (");
         output.reset();
@@ -126,16 +127,71 @@ class RevisionTest {
     @CsvSource({"pom.xml, mvnw, ''", "build.gradle.kts, gradlew, ''", "README.md, build.sh, cd perf && sh build.sh"})
     void shouldBuildTheProjectOfAUsersJar(String project, String script, String command)
             throws IOException, InterruptedException {
-        Path jar = Files.createDirectories(tree.resolve("perf/out")).resolve("perf-2.0-SNAPSHOT-jmh.jar");
+        Path jar = Files.createDirectories(tree.resolve("perf/out")).resolve("perf-2.0-beta-1-SNAPSHOT-jmh.jar");
         commit("project", "perf/" + project, "");
-        commit("script", "perf/" + script, "mkdir out; echo old > out/perf-1.9-jmh.jar; echo thin > out/perf-1.9.jar");
+        commit(
+                "script",
+                "perf/" + script,
+                "mkdir out; cp '" + directory.resolve("made.jar")
+                        + "' out/perf-1.9.0.RC1-jmh.jar; echo thin > out/perf-1.9.0.RC1.jar");
         Files.writeString(jar, "new");
 
-        assertThat(Revision.ofJar("HEAD", jar, command, cache).buildJar(terminal))
-                .hasContent("old");
+        assertThat(Revision.ofJar("HEAD", ClassPath.parse(jar.toString()), command, cache)
+                        .buildClassPath(terminal)
+                        .get(0))
+                .hasSameBinaryContentAs(directory.resolve("made.jar"));
         assertThat(jar).hasContent("new");
-        assertThatThrownBy(() -> Revision.ofJar("HEAD~2", jar, "", cache).buildJar(terminal))
+        assertThatThrownBy(() -> Revision.ofJar("HEAD~2", ClassPath.parse(jar.toString()), "", cache)
+                        .buildClassPath(terminal))
                 .hasMessageContaining("--build-command");
+    }
+
+    @Test
+    void shouldBuildTheClassPathOfARevisionThatAShallowCheckoutHasFetched() throws IOException, InterruptedException {
+        commit("old", "source", "old");
+        git("branch", "trunk");
+        commit("new", "source", "new");
+        Path checkout = directory.resolve("checkout");
+        git("clone", "-q", "--depth=1", tree.toUri().toString(), checkout.toString());
+        GitCommand.run(checkout, "fetch", "-q", "--depth=1", "origin", "trunk:refs/remotes/origin/trunk");
+        Path library = directory.resolve("made.jar").toRealPath();
+        String command = "mkdir tests main; cp source tests; cp source main; echo \"$PWD/main:" + library + "\" > list";
+
+        List<Path> entries = Revision.ofJar(
+                        "origin/trunk", ClassPath.parse("tests:@list").map(checkout::resolve), command, cache)
+                .buildClassPath(terminal);
+
+        assertThat(entries).hasSize(3).endsWith(library);
+        assertThat(entries.subList(0, 2))
+                .allSatisfy(entry ->
+                        assertThat(entry.resolve("source")).startsWith(cache).hasContent("old"));
+    }
+
+    @Test
+    void shouldRejectAModuleThatBothSidesTakeFromMavensRepository() throws IOException, InterruptedException {
+        commit("module", "pom.xml", "<parent><artifactId>all</artifactId></parent>\n<artifactId>lib</artifactId>");
+        Path installed = Files.copy(
+                directory.resolve("made.jar"),
+                Files.createDirectories(directory.resolve("lib/1-SNAPSHOT")).resolve("lib.jar"));
+
+        assertThatThrownBy(() -> Revision.ofJar(
+                                "HEAD",
+                                ClassPath.parse("@list").map(tree::resolve),
+                                "echo '" + installed + "' > list",
+                                cache)
+                        .buildClassPath(terminal))
+                .hasMessageContaining("the installed lib.jar in place of its own module");
+    }
+
+    @Test
+    void shouldQuoteTheCauseOfAFailedGradleBuild() {
+        String command =
+                "printf '%s\\n' '* What went wrong:' 'Execution failed.' '> Could not resolve all files.' '   > Could not find a:b:1.'"
+                        + " '     Required by:' '* Try:' '> Run with --info.' 'BUILD FAILED in 1s'; exit 1";
+
+        assertThatThrownBy(() -> Revision.ofJar("HEAD", ClassPath.parse("a.jar").map(tree::resolve), command, cache)
+                        .buildClassPath(terminal))
+                .hasMessageContaining("cannot be built: Could not find a:b:1.;");
     }
 
     @Test
@@ -156,7 +212,7 @@ class RevisionTest {
     private static void assertOnlyJarAndLog(Path cacheDirectory) throws IOException {
         try (Stream<Path> remaining = Files.list(cacheDirectory)) {
             assertThat(remaining.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("benchmarks.jar", "build.log");
+                    .containsExactlyInAnyOrder("classpath", "files", "build.log");
         }
     }
 

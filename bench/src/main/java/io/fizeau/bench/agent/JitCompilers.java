@@ -1,6 +1,5 @@
-package io.fizeau.bench.common.pin;
+package io.fizeau.bench.agent;
 
-import io.fizeau.core.host.HostFiles;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -8,11 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
+import java.util.function.IntConsumer;
 
 /**
  * A monitor of HotSpot's compiler threads in one or more JVMs. On a host with two CPUs, a compilation preempts a
@@ -29,17 +29,16 @@ public final class JitCompilers implements AutoCloseable {
     private static final long IDLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MS) / 20;
 
     private final byte[] buffer = new byte[128];
-    private final List<Path> taskDirectories;
+    private final Set<Path> taskDirectories = new LinkedHashSet<>();
     private final Set<String> knownThreadIds = new HashSet<>();
 
     private final List<CompilerThread> threads = new ArrayList<>();
 
     /** Watches the JVMs with these process ids, which may repeat. */
     public JitCompilers(final List<Long> pids) {
-        this.taskDirectories = pids.stream()
-                .distinct()
-                .map(pid -> HostFiles.ofThisHost().resolve("/proc/" + pid + "/task"))
-                .toList();
+        for (final long pid : pids) {
+            taskDirectories.add(Path.of("/proc", Long.toString(pid), "task"));
+        }
     }
 
     /**
@@ -93,19 +92,10 @@ public final class JitCompilers implements AutoCloseable {
         return false;
     }
 
-    /**
-     * Lets the current compiler threads run only on an otherwise idle CPU. They then compile between slices
-     * instead of preempting a measuring thread. Do not call this on an oversubscribed host: a starved compiler thread
-     * delays safepoints by hundreds of milliseconds (priority inversion).
-     */
-    public void deprioritize() {
+    /** Finds new compiler threads, and passes the kernel's ID of each one in the given processes to an action. */
+    public void forEachThread(final List<Long> pids, final IntConsumer action) {
         taskDirectories.forEach(this::discoverThreads);
-        threads.forEach(thread -> ThreadPriority.setIdle(thread.id));
-    }
-
-    /** Undoes {@link #deprioritize()}. Has no effect in an unprivileged process. */
-    public void restorePriority() {
-        threads.forEach(thread -> ThreadPriority.setNormal(thread.id));
+        threads.stream().filter(thread -> pids.contains(thread.pid)).forEach(thread -> action.accept(thread.id));
     }
 
     /** Returns whether {@link #cpuNs()} has found a compiler thread. */
@@ -184,10 +174,18 @@ public final class JitCompilers implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.forEach(thread -> CloseHelper.quietCloseAll(thread.schedstat, thread.stat));
+        for (final CompilerThread thread : threads) {
+            try {
+                thread.schedstat.close();
+                thread.stat.close();
+            } catch (final IOException ignored) {
+                // The files were only read.
+            }
+        }
     }
 
     private static final class CompilerThread {
+        final long pid;
         final int id;
         final String name;
         final RandomAccessFile schedstat;
@@ -195,6 +193,7 @@ public final class JitCompilers implements AutoCloseable {
         long cpuNs; // the last reading, which still counts after HotSpot has ended the thread
 
         CompilerThread(final String name, final Path directory) throws IOException {
+            this.pid = Long.parseLong(directory.getName(1).toString());
             this.id = Integer.parseInt(directory.getFileName().toString());
             this.name = name;
             this.schedstat = new RandomAccessFile(directory.resolve("schedstat").toFile(), "r");

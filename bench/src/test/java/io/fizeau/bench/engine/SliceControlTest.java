@@ -1,0 +1,59 @@
+package io.fizeau.bench.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Simulates the control. The host's speed differs between lone forks, and is the same for the forks of a group. */
+class SliceControlTest {
+    private static final int TRIALS = 1_000;
+
+    private final SplittableRandom random = new SplittableRandom(67);
+    private final FakeForks forks = new FakeForks();
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.01, 1, 0, 0.02",
+        "0.05, 1, 0, 0.02",
+        "0.15, 1, 0, 0.02",
+        "0.01, 1.15, 0.9, 1",
+        "0.05, 1.25, 0.9, 1",
+        "0.15, 1.7, 0.9, 1"
+    })
+    void shouldFindDistortionsAndKeepOtherSlices(double noise, double distortion, double min, double max) {
+        double fraction = IntStream.range(0, TRIALS)
+                        .filter(trial -> dropsSlices(noise, distortion))
+                        .count()
+                / (double) TRIALS;
+
+        assertThat(fraction).isBetween(min, max);
+    }
+
+    private boolean dropsSlices(double noise, double distortion) {
+        DoubleSupplier host = () -> Math.exp(noise * random.nextGaussian());
+        SliceControl control = new SliceControl();
+        SliceControl.Conclusion conclusion;
+        do {
+            double shared = host.getAsDouble();
+            conclusion = control.add(
+                    outcomes(shared, shared * distortion), outcomes(host.getAsDouble(), host.getAsDouble()));
+        } while (conclusion.mustRepeat() && conclusion.distortion().isEmpty());
+        return !conclusion.distortion().isEmpty();
+    }
+
+    private Map<PlannedRow, ForkOutcome> outcomes(double... times) {
+        Map<PlannedRow, ForkOutcome> outcomes = new LinkedHashMap<>();
+        for (double time : times) {
+            PlannedRow row = new PlannedRow("x.B.b", Map.of(), "side" + outcomes.size(), "", 1);
+            forks.timeNs = any -> 100 * time;
+            outcomes.put(row, forks.run(row, 0, 0));
+        }
+        return outcomes;
+    }
+}
