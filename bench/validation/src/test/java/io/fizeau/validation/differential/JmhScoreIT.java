@@ -1,0 +1,172 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fizeau.results.compare.GateOutcome;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RegressionGate;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Compares the scores and verdicts of JMH jars with what plain JMH reports on the same host. */
+@Tag("jmh-scores")
+class JmhScoreIT extends DifferentialCases {
+    private static final String JMH = "1.37";
+    private static final String ITERATIONS = " -wi 2 -w 300ms -i 2 -r 300ms";
+    private static final String DOUBLES = "ch.randelshofer:fastdoubleparser:0.9.0";
+    private static final int FORKS = 5;
+
+    /** These samples fail on purpose, or wait for JMH's timeout. */
+    private static final String BROKEN_SAMPLES = "_0[56]_.*Wrong,_30_";
+
+    private final Map<String, JmhProject> projects = new HashMap<>();
+
+    @Override
+    int drawnCaseCount() {
+        return 8;
+    }
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        Map<String, Executable> cases = new HashMap<>();
+        for (String name : List.of("Pair", "Sampled", "RareFlush", "Throttled", "Batch")) {
+            cases.put(name, () -> checkGate(name, GateOutcome.REGRESSED));
+        }
+        for (String name : List.of("Expiry", "Port")) {
+            cases.put(name, () -> checkGate(name, GateOutcome.PASSED));
+        }
+        cases.put(
+                "Churn",
+                () -> checkScore(
+                        cases(false, JMH),
+                        "Churn -w 1500ms -r 3s -jvmArgsPrepend -Xms512m -jvmArgs -Xmx512m -jvmArgsAppend -XX:+AlwaysPreTouch"));
+        cases.put(
+                "Consume",
+                () -> checkNoDifference(cases(false, JMH), cases(false, "1.33").classPath(), "Consume"));
+        cases.put("old-jmh", () -> checkNoDifference(cases(false, "1.21"), "self", "Consume"));
+        cases.put(
+                "Doubles",
+                () -> checkNoDifference(JmhProject.compile(home, "Doubles", false, JMH, DOUBLES), DOUBLES, "Doubles"));
+        return cases;
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        JmhProject samples = projects.computeIfAbsent(
+                "samples", any -> JmhProject.ofArtifacts(home, "org.openjdk.jmh:jmh-samples:" + JMH));
+        // Each benchmark is followed by one line for each of its parameters.
+        List<String> benchmarks = Stream.of(
+                        samples.jmh("-lp -e " + BROKEN_SAMPLES).split("\\R(?=org)", -1))
+                .skip(1)
+                .toList();
+        String benchmark = benchmarks.get(random.nextInt(benchmarks.size()));
+        StringBuilder arguments =
+                new StringBuilder(benchmark.lines().findFirst().orElseThrow() + '$' + ITERATIONS);
+        Pattern.compile("param \"(\\w+)\" = \\{(.*)}")
+                .matcher(benchmark)
+                .results()
+                .forEach(param -> {
+                    String[] values = param.group(2).split(", ", -1);
+                    arguments
+                            .append(" -p ")
+                            .append(param.group(1))
+                            .append('=')
+                            .append(values[random.nextInt(values.length)]);
+                });
+        checkScore(samples, arguments.toString());
+    }
+
+    /** A score is wrong if the 99% interval of its ratio to JMH's lies wholly outside 0.9 to 1.1. The tools alternate. */
+    private static void checkScore(JmhProject project, String arguments) throws Exception {
+        System.out.println("  " + arguments);
+        double[] plain = new double[FORKS];
+        double[] own = new double[FORKS];
+        for (int fork = 0; fork < FORKS; fork++) {
+            JsonNode reference = project.measure(arguments);
+            plain[fork] = reference.at("/primaryMetric/score").asDouble();
+            own[fork] = score(
+                    project.compareWith(
+                            "self",
+                            "--rounds 1 -- " + arguments + " -bm "
+                                    + reference.path("mode").asText()),
+                    "candidate");
+        }
+        RatioEstimate ratio = RatioEstimate.paired(plain, own).withConfidence(0.99);
+        System.out.printf(
+                Locale.ROOT, "  ratio to JMH %.2f (%.2f to %.2f)%n", ratio.ratio(), ratio.low(), ratio.high());
+        assertThat(ratio.low()).isLessThanOrEqualTo(1.1);
+        assertThat(ratio.high()).isGreaterThanOrEqualTo(0.9);
+    }
+
+    private void checkGate(String name, GateOutcome expected) throws Exception {
+        Run run = cases(true, JMH).compareWith(cases(false, JMH).classPath(), "--fail-on-regression -- " + name);
+
+        RegressionGate gate = RunEvaluation.of(run).gate();
+        assertThat(gate.outcome()).as("%s", gate.lines()).isEqualTo(expected);
+        for (String variant : List.of("base", "candidate")) {
+            JmhProject side = cases(variant.equals("candidate"), JMH);
+            assertNearOrWithinSpread(
+                    score(run, variant),
+                    fork -> assertDoesNotThrow(() -> side.measure(name))
+                            .at("/primaryMetric/score")
+                            .asDouble(),
+                    score -> score / 10);
+        }
+    }
+
+    private static void checkNoDifference(JmhProject candidate, String baseline, String name) throws Exception {
+        MetricComparison comparison = RunEvaluation.of(candidate.compareWith(baseline, "--rounds 4 -- " + name))
+                .comparisons()
+                .get(0);
+
+        System.out.println("  " + comparison.valuesText() + ": " + comparison.outcomeText());
+        assertThat(comparison.verdict().isTested()).isTrue();
+        assertThat(comparison.ratio().low()).isLessThanOrEqualTo(1.1);
+        assertThat(comparison.ratio().high()).isGreaterThanOrEqualTo(0.9);
+    }
+
+    /** Returns the table's value in JMH's unit, after checking that the forks in jmh.json give the same. */
+    private static double score(Run run, String variant) {
+        Row row = run.rows().stream()
+                .filter(each -> each.key().variant().equals(variant))
+                .findFirst()
+                .orElseThrow();
+        Row merged = RunReader.read(run.location().resolve("jmh.json")).rows().stream()
+                .filter(each -> each.key().param("fizeau.variant").equals(variant))
+                .findFirst()
+                .orElseThrow();
+        Metric metric = RowMetrics.primaryMetrics(row).get(0);
+        double value = RowMetrics.value(row, metric).value();
+        assertThat(RowMetrics.value(merged, metric).value()).isCloseTo(value, withinPercentage(0.01));
+        ForkResult fork = row.forks().get(0);
+        return metric.equals(Metrics.THROUGHPUT)
+                ? value * ForkMetrics.score(fork) / ForkMetrics.throughputPerSecond(fork)
+                : value / ForkMetrics.nsPerUnit(fork);
+    }
+
+    private JmhProject cases(boolean isNew, String jmhVersion) {
+        return projects.computeIfAbsent(
+                jmhVersion + isNew,
+                any -> assertDoesNotThrow(() -> JmhProject.compile(home, "Cases", isNew, jmhVersion)));
+    }
+}
