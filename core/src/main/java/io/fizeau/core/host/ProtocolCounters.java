@@ -17,7 +17,7 @@ public final class ProtocolCounters {
     public static Map<String, Long> parse(final String text, final String protocol) {
         final String[][] lines = text.lines()
                 .filter(line -> line.startsWith(protocol + ": "))
-                .map(line -> line.split("\\s+", -1))
+                .map(line -> line.split(" ", -1))
                 .toArray(String[][]::new);
         final Map<String, Long> values = new LinkedHashMap<>();
         for (int i = 1; lines.length > 1 && i < Math.min(lines[0].length, lines[1].length); i++) {

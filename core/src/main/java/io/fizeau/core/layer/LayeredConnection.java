@@ -8,6 +8,7 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
+import java.util.Map;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -139,5 +140,10 @@ public abstract class LayeredConnection implements Connection, ConnectionHandler
     public void onClosed(final Connection connection, final CloseReason reason) {
         bind(connection);
         handler.onClosed(this, reason);
+    }
+
+    @Override
+    public Map<String, Long> counters() {
+        return underlying().counters();
     }
 }

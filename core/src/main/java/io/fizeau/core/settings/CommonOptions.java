@@ -25,11 +25,12 @@ public final class CommonOptions {
      * {@link #requestedBatchBytes}.
      */
     public static final Option<Integer> BATCH_BYTES = Option.bytes(
-            "batchBytes",
-            64 << 10,
-            1 << 10,
-            16 << 20,
-            "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram or HTTP request");
+                    "batchBytes",
+                    64 << 10,
+                    1 << 10,
+                    16 << 20,
+                    "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram or HTTP request")
+            .relieving(Relief.SYSTEM_CALLS);
 
     /** The bandwidth-delay product of the {@link NetworkPath}. */
     public static final Option<Integer> PATH_BYTES = Option.bytes(

@@ -3,9 +3,12 @@ package io.fizeau.core.settings;
 import io.fizeau.core.error.TransportException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,11 +24,14 @@ import java.util.stream.Stream;
 public final class Option<T> {
     private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-zA-Z0-9]*");
 
+    private static final String BYTE_SUFFIXES = " bytes, k, m and g allowed";
+
     private final String name;
     private final T defaultValue;
     private final String allowedValues;
     private final String description;
     private final Function<String, T> parser;
+    private final Map<Relief, Optional<T>> remedies; // empty stands for a larger value
 
     private Option(
             final String name,
@@ -33,6 +39,16 @@ public final class Option<T> {
             final String allowedValues,
             final String description,
             final Function<String, T> parser) {
+        this(name, defaultValue, allowedValues, description, parser, Map.of());
+    }
+
+    private Option(
+            final String name,
+            final T defaultValue,
+            final String allowedValues,
+            final String description,
+            final Function<String, T> parser,
+            final Map<Relief, Optional<T>> remedies) {
         if (!NAME_PATTERN.matcher(name).matches()) {
             throw new IllegalArgumentException("option name '" + name + "' is not of the form " + NAME_PATTERN);
         }
@@ -41,6 +57,7 @@ public final class Option<T> {
         this.allowedValues = allowedValues;
         this.description = description;
         this.parser = parser;
+        this.remedies = Map.copyOf(remedies);
     }
 
     /**
@@ -68,9 +85,8 @@ public final class Option<T> {
             final int minBytes,
             final int maxBytes,
             final String description) {
-        return new Option<>(
-                name, defaultBytes, minBytes + " to " + maxBytes + " bytes, k, m and g allowed", description, text ->
-                        (int) checkRange(parseQuantity(Quantity.BYTE_SIZE, text), minBytes, maxBytes));
+        return new Option<>(name, defaultBytes, minBytes + " to " + maxBytes + BYTE_SUFFIXES, description, text ->
+                (int) checkRange(parseQuantity(Quantity.BYTE_SIZE, text), minBytes, maxBytes));
     }
 
     /**
@@ -131,6 +147,47 @@ public final class Option<T> {
      */
     public static Option<String> text(final String name, final String defaultValue, final String description) {
         return new Option<>(name, defaultValue, "any text", description, Function.identity());
+    }
+
+    /** Returns a copy which declares that a larger value relieves a bottleneck. It must be an integer or a size. */
+    public Option<T> relieving(final Relief relief) {
+        if (!(defaultValue instanceof Integer)) {
+            throw new IllegalArgumentException(
+                    "option " + name + " is not a number: name the value that relieves " + relief);
+        }
+        return withRemedy(relief, Optional.empty());
+    }
+
+    /** Returns a copy which declares that a value relieves a bottleneck. */
+    public Option<T> relieving(final Relief relief, final T value) {
+        return withRemedy(relief, Optional.of(value));
+    }
+
+    private Option<T> withRemedy(final Relief relief, final Optional<T> value) {
+        final Map<Relief, Optional<T>> all = new HashMap<>(remedies);
+        all.put(relief, value);
+        return new Option<>(name, defaultValue, allowedValues, description, parser, all);
+    }
+
+    /**
+     * Returns the value that relieves a bottleneck, in spec syntax. It is empty if this option does not relieve it, already has that value,
+     * or is 0. It may exceed the option's range.
+     *
+     * @param currentText the effective value.
+     * @param factor by how much a number grows.
+     */
+    public Optional<String> remedy(final Relief relief, final String currentText, final int factor) {
+        if (!remedies.containsKey(relief)) {
+            return Optional.empty();
+        }
+        final Optional<T> value = remedies.getOrDefault(relief, Optional.empty());
+        final T current = parse(currentText);
+        if (value.isEmpty() && current instanceof Integer number && number > 0) {
+            final long larger = (long) number * factor;
+            return Optional.of(
+                    allowedValues.endsWith(BYTE_SUFFIXES) ? Quantity.BYTE_SIZE.format(larger) : Long.toString(larger));
+        }
+        return value.filter(remedy -> !remedy.equals(current)).map(Option::format);
     }
 
     /**

@@ -59,7 +59,8 @@ public final class StandardOptions {
 
     /** Returns the option {@code receiveBuffer}: SO_RCVBUF in bytes, where 0 selects the system default. */
     public static Option<Integer> receiveBuffer(final int defaultBytes) {
-        return socketBuffer(RECEIVE_BUFFER, defaultBytes, "SO_RCVBUF", RECEIVE_BUFFER_LIMIT);
+        return socketBuffer(RECEIVE_BUFFER, defaultBytes, "SO_RCVBUF", RECEIVE_BUFFER_LIMIT)
+                .relieving(Relief.SOCKET_DROPS);
     }
 
     /** Returns the option {@code backlog}: the length of the accept queue. */

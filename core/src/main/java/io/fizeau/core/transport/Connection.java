@@ -3,6 +3,7 @@ package io.fizeau.core.transport;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.ThreadingMode;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * connection, by return value and never by exception.
  */
 public interface Connection extends AutoCloseable {
+    /** The name in {@link #counters()} of the packets that were sent again. */
+    String RETRANSMISSIONS = "retransmissions";
+
     /**
      * Offers one message for sending. The message is either accepted whole or not at all. The caller keeps ownership of
      * the buffer and may reuse it on return, because the transport copies any bytes that it still needs.
@@ -137,4 +141,12 @@ public interface Connection extends AutoCloseable {
      */
     @Override
     void close();
+
+    /**
+     * Returns the transport's own cumulative counters by name; none by default. The sending thread reads them before and after a
+     * measurement, and the run stores each increase as {@code transport:NAME}. The diagnosis uses {@link #RETRANSMISSIONS}.
+     */
+    default Map<String, Long> counters() {
+        return Map.of();
+    }
 }

@@ -11,6 +11,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Guarantee;
@@ -48,11 +49,12 @@ public final class AeronUdp extends AeronTransport {
     private static final int MAX_BUFFER_BYTES = 1 << 28;
     private static final Option<Integer> MTU = StandardOptions.mtu(1408, 64, MAX_MTU_BYTES);
     private static final Option<Integer> WINDOW = Option.bytes(
-            "windowBytes",
-            128 << 10,
-            1 << 10,
-            MAX_BUFFER_BYTES,
-            "receiver window, at most receiveBuffer; unless set explicitly, it is derived from pathBytes");
+                    "windowBytes",
+                    128 << 10,
+                    1 << 10,
+                    MAX_BUFFER_BYTES,
+                    "receiver window, at most receiveBuffer; unless set explicitly, it is derived from pathBytes")
+            .relieving(Relief.WINDOW);
     private static final Option<Integer> STATUS_BYTES = Option.bytes(
             "statusBytes",
             0,

@@ -1,6 +1,7 @@
 package io.fizeau.transports.nio;
 
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.transport.IoModel;
 
 /** The way an NIO node waits for input. */
@@ -20,11 +21,12 @@ public enum NioWaitStrategy {
 
     /** The option for transports that support all strategies. */
     public static final Option<NioWaitStrategy> OPTION = Option.choice(
-            "wait",
-            NioWaitStrategy.class,
-            READ,
-            "how to wait for input: spin on read (or on selectNow with more than " + MAX_DIRECT_READ_CONNECTIONS
-                    + " connections), spin on selectNow, or block in select");
+                    "wait",
+                    NioWaitStrategy.class,
+                    READ,
+                    "how to wait for input: spin on read (or on selectNow with more than " + MAX_DIRECT_READ_CONNECTIONS
+                            + " connections), spin on selectNow, or block in select")
+            .relieving(Relief.WAKE_UPS, READ);
 
     /** Returns the I/O model of a node that waits in this way. With internal threads, another thread may send. */
     public IoModel ioModel(final boolean hasInternalThreads) {

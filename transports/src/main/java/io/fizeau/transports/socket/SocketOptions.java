@@ -2,6 +2,7 @@ package io.fizeau.transports.socket;
 
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.transports.framing.Framing;
@@ -60,10 +61,12 @@ public record SocketOptions(
             Option.flag("noDelay", true, "TCP_NODELAY: disables Nagle's algorithm");
 
     /** SO_SNDBUF. */
-    public static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(0);
+    public static final Option<Integer> SEND_BUFFER =
+            StandardOptions.sendBuffer(0).relieving(Relief.WINDOW);
 
     /** SO_RCVBUF. */
-    public static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(0);
+    public static final Option<Integer> RECEIVE_BUFFER =
+            StandardOptions.receiveBuffer(0).relieving(Relief.WINDOW);
 
     /** The listen backlog. */
     public static final Option<Integer> BACKLOG = StandardOptions.backlog(1024);

@@ -3,6 +3,7 @@ package io.fizeau.transports.datagram.node;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
@@ -37,11 +38,12 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
 
     /** The window size, for protocols with more than one datagram in flight. */
     static final Option<Integer> WINDOW = Option.integer(
-            "windowDatagrams",
-            128,
-            MIN_WINDOW,
-            MAX_WINDOW,
-            "send and receive window in datagrams; must match the peer; unless set explicitly, it is derived from pathBytes");
+                    "windowDatagrams",
+                    128,
+                    MIN_WINDOW,
+                    MAX_WINDOW,
+                    "send and receive window in datagrams; must match the peer; unless set explicitly, it is derived from pathBytes")
+            .relieving(Relief.WINDOW);
 
     /** The idle timeout that detects a dead peer. */
     static final Option<Duration> LIVENESS =

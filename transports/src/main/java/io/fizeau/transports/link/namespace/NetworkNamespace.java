@@ -46,6 +46,19 @@ public final class NetworkNamespace {
 
     private NetworkNamespace() {}
 
+    /**
+     * Sets {@code net.ipv4.tcp_slow_start_after_idle} in the run's own namespace, and never on the host.
+     *
+     * @throws TransportException if it cannot be switched off.
+     */
+    public static void setSlowStartAfterIdle(final boolean isOn) {
+        final boolean isSet = isInside() && ProcNet.setSysctl("ipv4/tcp_slow_start_after_idle", isOn ? "1" : "0");
+        if (!isSet && !isOn) {
+            throw TransportException.badRequest(
+                    "slowStartAfterIdle=off needs a network namespace in which /proc/sys is writable");
+        }
+    }
+
     /** Probes whether a namespace can be created. If not, the result has the reason and a remedy. */
     public static Availability availability() {
         if (!HostPlatform.isLinux()) {

@@ -5,6 +5,7 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.plugins.loop.ChannelListener;
 import io.fizeau.plugins.loop.LoopNode;
 import io.fizeau.plugins.loop.LoopSettings;
@@ -19,8 +20,12 @@ import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -37,12 +42,24 @@ final class GrpcNode extends LoopNode {
         GRPC_LOGGER.setLevel(Level.SEVERE);
     }
 
-    private final RpcType rpcType;
+    private final GrpcSettings grpc;
+    private final Optional<ExecutorService> applicationExecutor;
     private final List<Server> servers = new CopyOnWriteArrayList<>();
 
-    GrpcNode(final LoopSettings settings, final RpcType rpcType, final NodeContext context) {
+    GrpcNode(final LoopSettings settings, final GrpcSettings grpc, final NodeContext context) {
         super(settings, context);
-        this.rpcType = rpcType;
+        this.grpc = grpc;
+        // gRPC still submits the callbacks of its cancelled calls after the node has closed.
+        this.applicationExecutor = grpc.hasApplicationExecutor()
+                ? Optional.of(new ThreadPoolExecutor(
+                        1,
+                        1,
+                        0,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        context.threads(ThreadRole.worker("application")),
+                        new ThreadPoolExecutor.DiscardPolicy()))
+                : Optional.empty();
     }
 
     @Override
@@ -54,8 +71,12 @@ final class GrpcNode extends LoopNode {
                 .workerEventLoopGroup(driver().eventLoop())
                 .channelFactory(listener::channel)
                 .maxInboundMessageSize(settings().maxMessageBytes());
+        applicationExecutor.ifPresent(builder::executor);
+        if (!grpc.tunesWindow()) {
+            builder.flowControlWindow(grpc.windowBytes());
+        }
         final ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(EchoService.NAME);
-        if (rpcType == RpcType.STREAM) {
+        if (grpc.rpcType() == RpcType.STREAM) {
             service.addMethod(EchoService.STREAM, (call, headers) -> {
                 listener.onAccepted();
                 return add(new ServerStreamConnection(this, call, handler)).start();
@@ -76,7 +97,7 @@ final class GrpcNode extends LoopNode {
 
     @Override
     protected Connection startConnect(final HostPort address, final ConnectionHandler handler) {
-        final ManagedChannel channel = NettyChannelBuilder.forAddress(address.resolve())
+        final NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.resolve())
                 .usePlaintext()
                 .directExecutor()
                 .offloadExecutor(Runnable::run)
@@ -85,9 +106,13 @@ final class GrpcNode extends LoopNode {
                 .eventLoopGroup(driver().eventLoop())
                 .channelFactory(settings().io()::newClientChannel)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings().connectTimeoutMs())
-                .maxInboundMessageSize(settings().maxMessageBytes())
-                .build();
-        return rpcType == RpcType.STREAM
+                .maxInboundMessageSize(settings().maxMessageBytes());
+        applicationExecutor.ifPresent(builder::executor);
+        if (!grpc.tunesWindow()) {
+            builder.flowControlWindow(grpc.windowBytes());
+        }
+        final ManagedChannel channel = builder.build();
+        return grpc.rpcType() == RpcType.STREAM
                 ? add(new ClientStreamConnection(this, channel, address, handler))
                         .start()
                 : add(new ClientUnaryConnection(this, channel, address, handler))
@@ -101,6 +126,18 @@ final class GrpcNode extends LoopNode {
             if (!stopped.isSuccess()) {
                 context().errors().onError(stopped.cause());
             }
+        }
+        applicationExecutor.ifPresent(GrpcNode::stop);
+    }
+
+    private static void stop(final ExecutorService executor) {
+        executor.shutdown();
+        try {
+            if (!executor.awaitTermination(1, TimeUnit.SECONDS)) {
+                executor.shutdownNow();
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

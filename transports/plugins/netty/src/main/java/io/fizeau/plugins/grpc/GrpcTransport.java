@@ -1,6 +1,8 @@
 package io.fizeau.plugins.grpc;
 
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
@@ -11,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plaintext gRPC over grpc-java's Netty transport. Client and server use the direct executor, so all callbacks run on the
+ * Plaintext gRPC over grpc-java's Netty transport. By default, client and server use the direct executor, so all callbacks run on the
  * event loop. Messages are opaque bytes, so the results exclude serialisation. Stateless.
  */
 public final class GrpcTransport extends LoopTransport {
@@ -20,6 +22,20 @@ public final class GrpcTransport extends LoopTransport {
             RpcType.class,
             RpcType.STREAM,
             "one bidirectional stream per connection, or one unary call per request");
+
+    private static final Option<Integer> WINDOW = Option.bytes(
+                    "windowBytes",
+                    1 << 20,
+                    1 << 10,
+                    1 << 28,
+                    "HTTP/2 flow control window; unless set explicitly, gRPC may enlarge it")
+            .relieving(Relief.WINDOW);
+    private static final Option<CallbackExecutor> EXECUTOR = Option.choice(
+                    "executor",
+                    CallbackExecutor.class,
+                    CallbackExecutor.DIRECT,
+                    "where callbacks run: on the event loop, or on an application thread, which needs threading=internal and rpc=stream")
+            .relieving(Relief.WAKE_UPS, CallbackExecutor.DIRECT);
 
     /** Creates the transport. Called by the service loader. */
     public GrpcTransport() {}
@@ -37,18 +53,39 @@ public final class GrpcTransport extends LoopTransport {
     @Override
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(super.options());
-        options.add(0, RPC);
+        options.addAll(0, List.of(RPC, WINDOW, EXECUTOR));
         return List.copyOf(options);
     }
 
     @Override
     public Guarantees guarantees(final Settings settings) {
+        if (settings.get(EXECUTOR) == CallbackExecutor.APPLICATION
+                && (!isInternal(settings) || settings.get(RPC) != RpcType.STREAM)) {
+            throw TransportException.badRequest("grpc: executor=application needs threading=internal and rpc=stream");
+        }
         final Guarantees guarantees = super.guarantees(settings);
         return settings.get(RPC) == RpcType.STREAM ? guarantees.with(Guarantee.DUPLEX) : guarantees;
     }
 
     @Override
+    public int windowBytes(final Settings settings) {
+        return settings.get(WINDOW);
+    }
+
+    @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return new GrpcNode(loopSettings(settings), settings.get(RPC), context);
+        return new GrpcNode(
+                loopSettings(settings),
+                new GrpcSettings(
+                        settings.get(RPC),
+                        settings.get(WINDOW),
+                        !settings.isExplicit(WINDOW),
+                        settings.get(EXECUTOR) == CallbackExecutor.APPLICATION),
+                context);
+    }
+
+    private enum CallbackExecutor {
+        DIRECT,
+        APPLICATION
     }
 }

@@ -3,6 +3,7 @@ package io.fizeau.plugins.grpc;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.DirectBuffer;
 
 /**
@@ -22,8 +23,8 @@ abstract class StreamConnection extends GrpcConnection {
     private volatile boolean isOutputEnded; // written under callLock
     private int unwrittenBytes; // an upper bound; sending thread only
     private volatile SendStatus closeStatus = SendStatus.BACK_PRESSURED; // written by the event loop
-    private boolean isPaused; // event loop only, as is isRequestDeferred
-    private boolean isRequestDeferred;
+    private volatile boolean isPaused; // set by the executor, cleared by the event loop
+    private final AtomicBoolean isRequestDeferred = new AtomicBoolean();
 
     StreamConnection(
             final GrpcNode node,
@@ -45,7 +46,8 @@ abstract class StreamConnection extends GrpcConnection {
     final void onStreamMessage(final byte[] message) {
         dispatchMessage(message);
         if (isPaused) {
-            isRequestDeferred = true;
+            isRequestDeferred.set(true);
+            requestIfResumed();
         } else {
             requestMessage();
         }
@@ -118,8 +120,11 @@ abstract class StreamConnection extends GrpcConnection {
     @Override
     protected final void resumeReading() {
         isPaused = false;
-        if (isRequestDeferred) {
-            isRequestDeferred = false;
+        requestIfResumed();
+    }
+
+    private void requestIfResumed() {
+        if (!isPaused && isRequestDeferred.compareAndSet(true, false)) {
             requestMessage();
         }
     }

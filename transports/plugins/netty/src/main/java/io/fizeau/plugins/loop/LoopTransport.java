@@ -5,6 +5,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.settings.ThreadingChoice;
@@ -35,10 +36,11 @@ public abstract class LoopTransport implements Transport {
             IoType.EPOLL,
             "Netty's I/O handler: the JDK's selector, epoll or io_uring; nio by default without epoll");
     private static final Option<LoopWaitStrategy> WAIT = Option.choice(
-            "wait",
-            LoopWaitStrategy.class,
-            LoopWaitStrategy.SPIN,
-            "how the event loop waits for I/O: spin, or block as Netty does by default and with threading=internal");
+                    "wait",
+                    LoopWaitStrategy.class,
+                    LoopWaitStrategy.SPIN,
+                    "how the event loop waits for I/O: spin, or block as Netty does by default and with threading=internal")
+            .relieving(Relief.WAKE_UPS, LoopWaitStrategy.SPIN);
     private static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(1 << 20, 64, 16 << 20);
 
     /** The kernel reports a closed or killed peer at once. This bound leaves room for a loaded host. */
@@ -149,7 +151,8 @@ public abstract class LoopTransport implements Transport {
                 (int) settings.get(StandardOptions.CONNECT_TIMEOUT).toMillis());
     }
 
-    private static boolean isInternal(final Settings settings) {
+    /** Returns whether Netty's own thread runs the event loop. */
+    protected static boolean isInternal(final Settings settings) {
         return settings.get(CommonOptions.THREADING) == ThreadingChoice.INTERNAL;
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.plugins.netty;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -9,25 +10,48 @@ import io.fizeau.core.transport.NodeContext;
 import io.fizeau.plugins.loop.ChannelListener;
 import io.fizeau.plugins.loop.LoopNode;
 import io.fizeau.plugins.loop.LoopSettings;
+import io.fizeau.transports.socket.SocketOptions;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.WriteBufferWaterMark;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
 /** A node that bootstraps Netty channels on its event loop. */
 final class NettyNode extends LoopNode {
-    NettyNode(final LoopSettings settings, final NodeContext context) {
+    private final Settings options;
+
+    NettyNode(final LoopSettings settings, final Settings options, final NodeContext context) {
         super(settings, context);
+        this.options = options;
+    }
+
+    private void configure(final Channel channel) {
+        channel.config().setOption(ChannelOption.TCP_NODELAY, options.get(SocketOptions.NO_DELAY));
+        channel.config()
+                .setWriteBufferWaterMark(new WriteBufferWaterMark(
+                        options.get(NettyTransport.LOW_WATER_MARK), options.get(NettyTransport.HIGH_WATER_MARK)));
+        setBuffer(channel, ChannelOption.SO_SNDBUF, options.get(SocketOptions.SEND_BUFFER));
+        setBuffer(channel, ChannelOption.SO_RCVBUF, options.get(SocketOptions.RECEIVE_BUFFER));
+    }
+
+    private static void setBuffer(final Channel channel, final ChannelOption<Integer> buffer, final int bytes) {
+        if (bytes > 0) {
+            channel.config().setOption(buffer, bytes);
+        }
     }
 
     @Override
     protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) throws IOException {
         final ChannelListener listener = new ChannelListener(this);
+        // The handshake fixes the window scale, so an accepted socket must inherit its buffer.
+        setBuffer(listener.channel(), ChannelOption.SO_RCVBUF, options.get(SocketOptions.RECEIVE_BUFFER));
         final ChannelFactory<ServerChannel> channelFactory = listener::channel;
         final ChannelFuture bound = new ServerBootstrap()
                 .group(driver().eventLoop())
@@ -36,6 +60,7 @@ final class NettyNode extends LoopNode {
                     @Override
                     protected void initChannel(final Channel channel) {
                         listener.onAccepted();
+                        configure(channel);
                         final HostPort peer = HostPort.of((InetSocketAddress) channel.remoteAddress());
                         add(new NettyConnection(NettyNode.this, channel, peer, handler, listener));
                     }
@@ -52,6 +77,7 @@ final class NettyNode extends LoopNode {
     protected Connection startConnect(final HostPort address, final ConnectionHandler handler) {
         final InetSocketAddress remoteAddress = address.resolve();
         final Channel channel = settings().io().newClientChannel();
+        configure(channel);
         channel.config().setConnectTimeoutMillis(settings().connectTimeoutMs());
         final NettyConnection connection = new NettyConnection(this, channel, address, handler, null);
         // Registration gives the channel its event loop at once, so the connection can be closed from here on.

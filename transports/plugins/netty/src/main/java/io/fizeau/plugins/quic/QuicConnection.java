@@ -16,6 +16,8 @@ import io.netty.channel.socket.ChannelInputShutdownReadComplete;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.quic.QuicChannel;
+import io.netty.handler.codec.quic.QuicChannelOption;
+import io.netty.handler.codec.quic.QuicConnectionStats;
 import io.netty.handler.codec.quic.QuicStreamChannel;
 import io.netty.handler.codec.quic.QuicStreamFrame;
 import io.netty.handler.codec.quic.QuicStreamType;
@@ -23,6 +25,7 @@ import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -101,6 +104,7 @@ final class QuicConnection extends LoopConnection {
         QuicChannel.newBootstrap(socket)
                 .handler(new ChannelInboundHandlerAdapter())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
+                .option(QuicChannelOption.SEGMENTED_DATAGRAM_PACKET_ALLOCATOR, node.segmentation())
                 .remoteAddress(serverAddress)
                 .connect()
                 .addListener(connected -> {
@@ -192,6 +196,16 @@ final class QuicConnection extends LoopConnection {
 
     private void onLost() {
         dispatchClose(prefaceCount == 0 ? CloseReason.UNREACHABLE : CloseReason.PEER_LOST);
+    }
+
+    @Override
+    public Map<String, Long> counters() {
+        if (!isActive()) {
+            return Map.of();
+        }
+        final QuicConnectionStats stats =
+                Objects.requireNonNull(channel).collectStats().getNow();
+        return Map.of(RETRANSMISSIONS, stats.retrans(), "packetsSent", stats.sent(), "packetsLost", stats.lost());
     }
 
     private boolean isActive() {

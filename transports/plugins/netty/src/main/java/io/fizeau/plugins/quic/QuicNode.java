@@ -12,15 +12,18 @@ import io.fizeau.transports.keys.KeyDirectory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.quic.EpollQuicUtils;
+import io.netty.handler.codec.quic.QuicChannelOption;
 import io.netty.handler.codec.quic.QuicClientCodecBuilder;
 import io.netty.handler.codec.quic.QuicCodecBuilder;
+import io.netty.handler.codec.quic.QuicCongestionControlAlgorithm;
 import io.netty.handler.codec.quic.QuicServerCodecBuilder;
 import io.netty.handler.codec.quic.QuicSslContext;
 import io.netty.handler.codec.quic.QuicSslContextBuilder;
+import io.netty.handler.codec.quic.SegmentedDatagramPacketAllocator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -34,36 +37,32 @@ final class QuicNode extends LoopNode {
 
     private static final int SOCKET_BUFFER_BYTES = 2 << 20;
 
-    private static final int MIN_STREAM_WINDOW_BYTES = 64 << 10;
+    private static final int MAX_GSO_SEGMENTS = 10;
 
     private static final int KEEP_ALIVES_PER_LIVENESS = 5;
 
-    private final int streamCount;
-    private final int windowBytes;
-    private final Duration liveness;
+    private final QuicSettings quic;
     private final KeyDirectory keys;
     private @Nullable QuicSslContext clientTls; // created by the first connect
 
-    QuicNode(
-            final LoopSettings settings,
-            final int streamCount,
-            final int windowBytes,
-            final Duration liveness,
-            final KeyDirectory keys,
-            final NodeContext context) {
+    QuicNode(final LoopSettings settings, final QuicSettings quic, final KeyDirectory keys, final NodeContext context) {
         super(settings, context);
-        this.streamCount = streamCount;
-        this.windowBytes = windowBytes;
-        this.liveness = liveness;
+        this.quic = quic;
         this.keys = keys;
     }
 
     int streamCount() {
-        return streamCount;
+        return quic.streamCount();
+    }
+
+    SegmentedDatagramPacketAllocator segmentation() {
+        return quic.usesGso()
+                ? EpollQuicUtils.newSegmentedAllocator(MAX_GSO_SEGMENTS)
+                : SegmentedDatagramPacketAllocator.NONE;
     }
 
     long keepAliveIntervalNs() {
-        return liveness.toNanos() / KEEP_ALIVES_PER_LIVENESS;
+        return quic.liveness().toNanos() / KEEP_ALIVES_PER_LIVENESS;
     }
 
     @Override
@@ -76,6 +75,7 @@ final class QuicNode extends LoopNode {
         final QuicListener listener = new QuicListener(this, socket, handler);
         socket.pipeline()
                 .addLast(configure(new QuicServerCodecBuilder(), tls)
+                        .option(QuicChannelOption.SEGMENTED_DATAGRAM_PACKET_ALLOCATOR, segmentation())
                         .handler(listener.connectionInitializer())
                         .streamHandler(listener.streamInitializer())
                         .build());
@@ -109,17 +109,17 @@ final class QuicNode extends LoopNode {
 
     private <B extends QuicCodecBuilder<B>> B configure(final B builder, final QuicSslContext tls) {
         // The first keep-alive after the peer's death restarts the idle timer (RFC 9000, section 10.1).
-        final long idleTimeoutNs = liveness.toNanos() - keepAliveIntervalNs();
-        // A paused receiver buffered up to the sum of the stream windows, whatever the connection's window was.
-        final int streamWindowBytes = Math.max(MIN_STREAM_WINDOW_BYTES, windowBytes / streamCount);
+        final long idleTimeoutNs = quic.liveness().toNanos() - keepAliveIntervalNs();
+
         return builder.sslContext(tls)
                 .maxIdleTimeout(idleTimeoutNs, TimeUnit.NANOSECONDS)
                 .maxSendUdpPayloadSize(MAX_DATAGRAM_BYTES)
                 .maxRecvUdpPayloadSize(MAX_DATAGRAM_BYTES)
-                .initialMaxData(windowBytes)
-                .initialMaxStreamDataBidirectionalLocal(streamWindowBytes)
-                .initialMaxStreamDataBidirectionalRemote(streamWindowBytes)
-                .initialMaxStreamsBidirectional(streamCount)
+                .initialMaxData(quic.windowBytes())
+                .initialMaxStreamDataBidirectionalLocal(quic.streamWindowBytes())
+                .initialMaxStreamDataBidirectionalRemote(quic.streamWindowBytes())
+                .initialMaxStreamsBidirectional(quic.streamCount())
+                .congestionControlAlgorithm(QuicCongestionControlAlgorithm.valueOf(quic.congestionControl()))
                 .datagram(1, 1);
     }
 

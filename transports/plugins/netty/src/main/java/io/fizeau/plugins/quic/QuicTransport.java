@@ -2,6 +2,7 @@ package io.fizeau.plugins.quic;
 
 import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.settings.ThreadingMode;
@@ -12,6 +13,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.plugins.loop.IoType;
 import io.fizeau.plugins.loop.LoopTransport;
 import io.fizeau.plugins.loop.NativeLibrary;
 import io.fizeau.transports.keys.KeyDirectory;
@@ -38,11 +40,25 @@ public final class QuicTransport extends LoopTransport {
 
     private static final int MAX_WINDOW_BYTES = 16 << 20; // the library's limit for a stream
     private static final Option<Integer> WINDOW = Option.bytes(
-            "windowBytes",
-            2 << 20,
-            64 << 10,
-            MAX_WINDOW_BYTES,
-            "initial flow control window of a connection, which the library can enlarge; unless set explicitly, it grows with pathBytes");
+                    "windowBytes",
+                    2 << 20,
+                    64 << 10,
+                    MAX_WINDOW_BYTES,
+                    "initial flow control window of a connection, which the library can enlarge; unless set explicitly, it grows with pathBytes")
+            .relieving(Relief.WINDOW);
+    private static final int MIN_DERIVED_STREAM_WINDOW_BYTES = 64 << 10;
+    private static final Option<Integer> STREAM_WINDOW = Option.bytes(
+                    "streamWindowBytes",
+                    0,
+                    0,
+                    MAX_WINDOW_BYTES,
+                    "initial flow control window of each stream, 0 for an equal share of windowBytes")
+            .relieving(Relief.WINDOW);
+    private static final Option<QuicCongestionControl> CONGESTION_CONTROL =
+            Option.choice("cc", QuicCongestionControl.class, QuicCongestionControl.CUBIC, "congestion control");
+    private static final Option<Boolean> GSO = Option.flag(
+                    "gso", false, "UDP generic segmentation offload: several datagrams per system call; needs io=epoll")
+            .relieving(Relief.SYSTEM_CALLS, true);
 
     /** Creates the transport. Called by the service loader. */
     public QuicTransport() {}
@@ -61,7 +77,7 @@ public final class QuicTransport extends LoopTransport {
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(List.of(STREAMS));
         options.addAll(super.options());
-        options.addAll(List.of(WINDOW, LIVENESS, KeyDirectory.KEYS));
+        options.addAll(List.of(WINDOW, STREAM_WINDOW, CONGESTION_CONTROL, GSO, LIVENESS, KeyDirectory.KEYS));
         return List.copyOf(options);
     }
 
@@ -103,6 +119,9 @@ public final class QuicTransport extends LoopTransport {
                 return part;
             }
         }
+        if (settings.get(GSO) && loopSettings(settings).io() != IoType.EPOLL) {
+            return Availability.unavailable("gso=true needs io=epoll");
+        }
         return KeyDirectory.availability(settings);
     }
 
@@ -119,17 +138,35 @@ public final class QuicTransport extends LoopTransport {
 
     @Override
     public int windowBytes(final Settings settings) {
-        return resolve(settings).get(WINDOW);
+        return (int)
+                Math.min(resolve(settings).get(WINDOW), (long) settings.get(STREAMS) * streamWindowBytes(settings));
+    }
+
+    /** A paused receiver buffers up to the sum of the stream windows, whatever the connection's window is. */
+    private int streamWindowBytes(final Settings settings) {
+        return settings.get(STREAM_WINDOW) > 0
+                ? settings.get(STREAM_WINDOW)
+                : Math.max(MIN_DERIVED_STREAM_WINDOW_BYTES, resolve(settings).get(WINDOW) / settings.get(STREAMS));
     }
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
         return new QuicNode(
                 loopSettings(settings),
-                settings.get(STREAMS),
-                resolve(settings).get(WINDOW),
-                settings.get(LIVENESS),
+                new QuicSettings(
+                        settings.get(STREAMS),
+                        resolve(settings).get(WINDOW),
+                        streamWindowBytes(settings),
+                        settings.get(CONGESTION_CONTROL).name(),
+                        settings.get(GSO),
+                        settings.get(LIVENESS)),
                 KeyDirectory.openOrCreate(settings),
                 context);
+    }
+
+    private enum QuicCongestionControl {
+        RENO,
+        CUBIC,
+        BBR
     }
 }

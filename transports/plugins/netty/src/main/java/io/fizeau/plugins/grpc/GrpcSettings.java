@@ -1,0 +1,10 @@
+package io.fizeau.plugins.grpc;
+
+/**
+ * The resolved options of gRPC. Immutable.
+ *
+ * @param windowBytes the initial HTTP/2 window of a stream and of a connection.
+ * @param tunesWindow whether gRPC enlarges it to its estimate of the bandwidth-delay product.
+ * @param hasApplicationExecutor whether the callbacks run on a thread other than the event loop.
+ */
+record GrpcSettings(RpcType rpcType, int windowBytes, boolean tunesWindow, boolean hasApplicationExecutor) {}

@@ -1,0 +1,19 @@
+package io.fizeau.plugins.quic;
+
+import java.time.Duration;
+
+/**
+ * The resolved options of QUIC. Immutable.
+ *
+ * @param windowBytes the initial flow control window of a connection.
+ * @param streamWindowBytes that of each stream.
+ * @param congestionControl the name of a constant of Netty's {@code QuicCongestionControlAlgorithm}.
+ * @param usesGso whether one system call sends several datagrams.
+ */
+record QuicSettings(
+        int streamCount,
+        int windowBytes,
+        int streamWindowBytes,
+        String congestionControl,
+        boolean usesGso,
+        Duration liveness) {}
