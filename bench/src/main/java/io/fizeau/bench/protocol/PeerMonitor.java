@@ -1,5 +1,7 @@
 package io.fizeau.bench.protocol;
 
+import io.fizeau.core.transport.Connection;
+
 /**
  * A liveness monitor of the server's process or thread, which a load generator checks while it waits, and to which it reports
  * delivery faults. Thread-safe.
@@ -23,6 +25,9 @@ public interface PeerMonitor {
     default String serverError() {
         return "";
     }
+
+    /** Receives each connection that a load generator has opened. The default does nothing. */
+    default void onConnected(final Connection connection) {}
 
     /** Records that the transport corrupted a message, or violated its guarantees of delivery. The default does nothing. */
     default void onDeliveryFault(final String description) {}

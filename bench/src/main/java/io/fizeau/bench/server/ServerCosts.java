@@ -1,13 +1,15 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.usage.UsageMeter;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
  * The CPU time, allocation and poll counts of a server's threads, excluding pauses between time slices. Thread-safe.
  */
-final class ServerCosts {
+final class ServerCosts implements AutoCloseable {
+    private final UsageMeter usage = new UsageMeter();
     private final PinnedThreads threads;
     private final Set<PollCounter> pollCounters = new HashSet<>();
     private final PollCounter retiredCounter = new PollCounter();
@@ -41,7 +43,9 @@ final class ServerCosts {
         if (shouldPause && !isPaused) {
             allocatedBytes += threads.allocatedBytes();
             addReadings(1);
-        } else if (!shouldPause && isPaused) {
+        }
+        usage.setRunning(!shouldPause);
+        if (!shouldPause && isPaused) {
             addReadings(-1);
             allocatedBytes -= threads.allocatedBytes();
         }
@@ -80,6 +84,12 @@ final class ServerCosts {
                                 * (retiredCounter.usefulPolls()
                                         + pollCounters.stream()
                                                 .mapToLong(PollCounter::usefulPolls)
-                                                .sum()));
+                                                .sum()),
+                usage.total());
+    }
+
+    @Override
+    public void close() {
+        usage.close();
     }
 }

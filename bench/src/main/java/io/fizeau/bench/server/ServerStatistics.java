@@ -1,6 +1,10 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.usage.Usage;
+import io.fizeau.bench.common.usage.UsageCounter;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The cumulative statistics of a server.
@@ -13,6 +17,7 @@ import java.util.Map;
  * @param allocatedBytes the heap allocation of the serving threads.
  * @param polls the number of non-blocking polls; 0 if the transport's internal threads poll.
  * @param usefulPolls the number of polls that found work.
+ * @param usage how the process and the thread that handles the messages spent their time.
  */
 public record ServerStatistics(
         long messages,
@@ -22,7 +27,8 @@ public record ServerStatistics(
         long cpuNs,
         long allocatedBytes,
         long polls,
-        long usefulPolls) {
+        long usefulPolls,
+        Usage usage) {
     /** Returns the difference from an earlier snapshot. */
     public ServerStatistics since(final ServerStatistics earlier) {
         return new ServerStatistics(
@@ -33,7 +39,8 @@ public record ServerStatistics(
                 cpuNs - earlier.cpuNs,
                 allocatedBytes - earlier.allocatedBytes,
                 polls - earlier.polls,
-                usefulPolls - earlier.usefulPolls);
+                usefulPolls - earlier.usefulPolls,
+                usage.since(earlier.usage));
     }
 
     /**
@@ -49,14 +56,18 @@ public record ServerStatistics(
                 cpuNs,
                 allocatedBytes,
                 polls,
-                usefulPolls);
+                usefulPolls,
+                usage);
     }
 
     /** Formats the statistics as one line for {@link #parse(String)}. */
     public String format() {
         return "messages=" + messages + " bytes=" + bytes + " invalid=" + invalidMessages + " errors=" + errors
                 + " cpuNs=" + cpuNs + " allocatedBytes=" + allocatedBytes + " polls=" + polls + " usefulPolls="
-                + usefulPolls;
+                + usefulPolls
+                + Stream.of(UsageCounter.values())
+                        .map(counter -> " " + counter + '=' + usage.get(counter))
+                        .collect(Collectors.joining());
     }
 
     /**
@@ -74,6 +85,7 @@ public record ServerStatistics(
                 values.getOrDefault("cpuNs", 0L),
                 values.getOrDefault("allocatedBytes", 0L),
                 values.getOrDefault("polls", 0L),
-                values.getOrDefault("usefulPolls", 0L));
+                values.getOrDefault("usefulPolls", 0L),
+                Usage.of(counter -> values.getOrDefault(counter.name(), 0L)));
     }
 }

@@ -7,6 +7,7 @@ import io.fizeau.bench.common.pin.TransportNotes;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.ServiceTime;
@@ -260,6 +261,7 @@ public final class ServerThread implements BenchmarkServer {
             node.close();
         }
         poller.close();
+        costs.close();
         process.ifPresent(RunningProcess::close);
     }
 
@@ -309,6 +311,7 @@ public final class ServerThread implements BenchmarkServer {
         // A server without clients sleeps to free its CPU. The idle timeout keeps it awake between frequent short
         // connections.
         final IdleStrategy sleepStrategy = IdleMode.SLEEP.newStrategy();
+        final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
         final IdleDetector idleDetector = new IdleDetector(System::nanoTime);
         final PollCounter counter = costs.newPollCounter();
         final boolean isSpinning = settings.idleMode() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
@@ -323,6 +326,9 @@ public final class ServerThread implements BenchmarkServer {
                 final int workCount = node.poll(Math.min(
                         messagesPerNodePoll,
                         isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT));
+                if (!isBlocking) {
+                    idleTimer.onPoll(workCount);
+                }
                 if (soleConnection == null && !isBlocking) {
                     counter.add(1, workCount == 0 ? 0 : 1);
                 }
@@ -357,11 +363,13 @@ public final class ServerThread implements BenchmarkServer {
         int pollCount = 0;
         int emptyPollCount = 0;
         final StallDetector detector = stallDetector;
+        final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
         final int maxPolls = pollsPerNodePoll;
         final int pollLimit = Math.min(messagesPerNodePoll, SINGLE_CONNECTION_POLL_LIMIT);
         for (; pollCount < maxPolls && messageCount < messagesPerNodePoll; pollCount++) {
             final int workCount = soleConnection.poll(pollLimit);
             messageCount += workCount;
+            idleTimer.onPoll(workCount);
             if (workCount == 0) {
                 // This bookkeeping is on the idle path only.
                 emptyPollCount++;

@@ -120,7 +120,7 @@ public class CompetingBenchmark extends BulkStreamState {
                                 meter.increase("toServer.lostByQueue") / meter.increase("toServer.seen")),
                         // The bottleneck limits both flows, not the speed of their code.
                         SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
-                .with(meter.metrics())
+                .with(meter.metrics(trial.fixture().protocolCounts().wireBytes()))
                 .publish();
     }
 

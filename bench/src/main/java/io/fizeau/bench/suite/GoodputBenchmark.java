@@ -52,7 +52,7 @@ public class GoodputBenchmark extends BulkStreamState {
         trial.finish();
         final BenchmarkFixture fixture = trial.fixture();
         final PhaseCounts counts = trial.counts();
-        final ProtocolCounts protocolCounts = fixture.protocolCounters().end();
+        final ProtocolCounts protocolCounts = fixture.protocolCounts();
         final double payloadBytes = (double) counts.received() * messageBytes;
         final List<SecondaryMetric> metrics = new ArrayList<>(List.of(
                 SecondaryMetric.mean(Metrics.GOODPUT, trial.goodputMbit(messageBytes)),
@@ -63,9 +63,11 @@ public class GoodputBenchmark extends BulkStreamState {
                 SecondaryMetric.count("goodput:retransmissions", protocolCounts.retransmissions()),
                 SecondaryMetric.count("goodput:spurious", protocolCounts.spuriousRetransmissions()),
                 SecondaryMetric.count("goodput:lost", (double) counts.lost())));
-        metrics.addAll(protocolCounts.metrics());
+
         metrics.addAll(ModelMetrics.goodput(
-                fixture.protocolCounters().protocol(), fixture.impairment(), protocolCounts.mssBytes()));
+                fixture.protocolCounters().protocol(),
+                fixture.impairment(),
+                protocolCounts.tcp().mssBytes()));
         trial.publish(metrics);
     }
 

@@ -154,7 +154,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public void beginIteration() {
             fixture.warmUpInOnePhase(() -> loop.begin(MessageCheck.SEQUENCE), loop::sendNext, loop::finish);
             loop.begin(MessageCheck.SEQUENCE);
-            startCounters(fixture);
+            fixture.beginIteration();
         }
 
         /** Waits for in-flight messages and publishes the metrics. */
@@ -195,7 +195,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         public void beginIteration() {
             fixture.warmUpInOnePhase(() -> loop.begin(MessageCheck.SEQUENCE), loop::recordedRoundTrip, loop::endPhase);
             loop.begin(MessageCheck.SEQUENCE);
-            startCounters(fixture);
+            fixture.beginIteration();
         }
 
         /** Publishes the metrics. Fails if either side received an invalid message. */
@@ -214,15 +214,8 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         }
     }
 
-    /** Resets the counters. Call after the loop's phase has begun. */
-    private static void startCounters(final BenchmarkFixture fixture) {
-        fixture.protocolCounters().begin();
-        fixture.beginIteration();
-    }
-
-    /** Publishes an iteration's metrics, with the protocol counters. */
     private static void publishMetrics(final BenchmarkFixture fixture, final IterationMetrics metrics) {
-        metrics.with(fixture.protocolCounters().end().metrics()).publish();
+        metrics.publish();
         fixture.endIteration();
     }
 

@@ -3,6 +3,8 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.StreamTrial;
 import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.SendMode;
 import java.util.Locale;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -35,7 +37,7 @@ public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
     @Param(Workload.RANDOM_PAYLOAD)
     public String payload;
 
-    /** The send mode: each or batched. */
+    /** The send mode: each or batched. The option of that name in a spec takes precedence. */
     @Param({"each", "batched"})
     public String sends;
 
@@ -44,7 +46,9 @@ public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
     /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        trial = StreamTrial.open(settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes)
+        final String mode =
+                TransportSpec.parse(transport).transport().options().getOrDefault(CommonOptions.SENDS.name(), sends);
+        trial = StreamTrial.open(settings(transport, SendMode.valueOf(mode.toUpperCase(Locale.ROOT)), messageBytes)
                 .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload)));
         stream = trial.stream();
     }

@@ -46,6 +46,7 @@ public final class TransportSuites implements SuiteProvider {
     public static final Suite ROUND_TRIP = new EchoSuite(SuiteDescriptor.builder(
                     "roundtrip", "RoundTripBenchmark.closed", "Round trip")
             .messageLatency()
+            .diagnosed()
             .primary(Metrics.P50, Metrics.P99)
             .table("Round trip: a closed loop with one message in flight.", SuiteColumn.CPU, SuiteColumn.ALLOCATION)
             .build());
@@ -54,6 +55,7 @@ public final class TransportSuites implements SuiteProvider {
     public static final Suite OPEN_LOOP =
             new EchoSuite(SuiteDescriptor.builder("openloop", "OpenLoopBenchmark.offered", "Open loop")
                     .messageLatency()
+                    .diagnosed()
                     .loop(LoadModel.OPEN)
                     .primary(Metrics.P99, Metrics.P50)
                     .table(
@@ -71,26 +73,30 @@ public final class TransportSuites implements SuiteProvider {
     /** One planted loss at a time. */
     public static final Suite RECOVERY = new RecoverySuite();
 
-    private static final Suite BATCHED = new EchoSuite(SuiteDescriptor.builder(
-                    "batch", "RoundTripBenchmark.closedBatch", "Batched round trips")
-            .primary(Metrics.TIME)
-            .table("Batched round trips: the clock is read once per batch.", SuiteColumn.CPU, SuiteColumn.ALLOCATION)
-            .build());
-
-    private static final Suite ONE_WAY =
+    /** A one-way stream. */
+    public static final Suite ONE_WAY =
             new StreamSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
+                    .diagnosed()
                     .primary(Metrics.THROUGHPUT)
                     .table(
                             "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload.",
+                            SuiteColumn.of("rate", Metrics.THROUGHPUT),
                             SuiteColumn.of(Metrics.BANDWIDTH),
                             BATCH,
                             SuiteColumn.CPU,
                             SuiteColumn.ALLOCATION)
                     .build());
 
+    private static final Suite BATCHED = new EchoSuite(SuiteDescriptor.builder(
+                    "batch", "RoundTripBenchmark.closedBatch", "Batched round trips")
+            .primary(Metrics.TIME)
+            .table("Batched round trips: the clock is read once per batch.", SuiteColumn.CPU, SuiteColumn.ALLOCATION)
+            .build());
+
     private static final Suite GOODPUT =
             new LinkSuite(
                     SuiteDescriptor.builder("goodput", "GoodputBenchmark", "Goodput")
+                            .diagnosed()
                             .primary(Metrics.GOODPUT)
                             .table(
                                     "Goodput: payload at the receiver; model: the formula for the row's congestion control (pftk for"
@@ -123,6 +129,7 @@ public final class TransportSuites implements SuiteProvider {
     private static final Suite SECURE_ROUND_TRIP =
             new SlicedSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.closed", "Security, round trip")
                     .messageLatency()
+                    .diagnosed()
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
                     .primary(Metrics.P50, Metrics.P99)
                     .table(SECURITY_LEGEND, SuiteColumn.ALLOCATION)
@@ -131,6 +138,7 @@ public final class TransportSuites implements SuiteProvider {
     private static final Suite SECURE_ONE_WAY =
             new StreamSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
+                    .diagnosed()
                     .primary(Metrics.THROUGHPUT)
                     .table(SECURITY_LEGEND, SuiteColumn.of(Metrics.BANDWIDTH), BATCH, SuiteColumn.ALLOCATION)
                     .build());
@@ -197,6 +205,7 @@ public final class TransportSuites implements SuiteProvider {
     private static Suite randomLoss(final String benchmark, final String title, final LoadModel loadModel) {
         final SuiteDescriptor descriptor = SuiteDescriptor.builder("losses", benchmark, title)
                 .messageLatency()
+                .diagnosed()
                 .loop(loadModel)
                 .primary(Metrics.P99, Metrics.P50)
                 .table(

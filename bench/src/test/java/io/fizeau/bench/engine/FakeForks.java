@@ -4,6 +4,7 @@ import io.fizeau.bench.agent.SliceTurn;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Slices;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,9 @@ public final class FakeForks implements ForkLauncher {
     final Map<String, Deque<Fate>> fates = new HashMap<>();
 
     public ToDoubleFunction<PlannedRow> timeNs = row -> 100;
+    /** The counters of a row that measures a rate; empty for one that measures a time. */
+    public Function<PlannedRow, Map<Counter, Double>> counters = row -> Map.of();
+
     /** The factor by which slices change a row's time. */
     ToDoubleFunction<PlannedRow> sliceFactor = row -> 1;
 
@@ -127,6 +132,14 @@ public final class FakeForks implements ForkLauncher {
 
     private RunResult result(PlannedRow row, double factor) {
         long totalNs = Math.round(1_000 * factor * timeNs.applyAsDouble(row));
+        if (!counters.apply(row).isEmpty()) {
+            List<Result<?>> metrics = new ArrayList<>(
+                    List.of(new ThroughputResult(ResultRole.PRIMARY, "", 1_000, totalNs, TimeUnit.SECONDS)));
+            counters.apply(row)
+                    .forEach((counter, value) -> metrics.add(new ScalarResult(
+                            counter.metric().id(), value, counter.metric().unit(), AggregationPolicy.AVG)));
+            return result(row, Mode.Throughput, metrics);
+        }
         return result(
                 row,
                 Mode.AverageTime,

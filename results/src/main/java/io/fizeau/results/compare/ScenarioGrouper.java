@@ -244,6 +244,9 @@ final class ScenarioGrouper {
         if (suite.effectParameters().contains(name)) {
             return value.equals(SuiteDescriptor.NONE) ? "" : name + '=' + value;
         }
+        if (name.equals(LinkParameter.SLOW_START_AFTER_IDLE) && !value.isEmpty()) {
+            return name + '=' + value;
+        }
         return value.equals(HOST_DEFAULT) ? "" : value;
     }
 

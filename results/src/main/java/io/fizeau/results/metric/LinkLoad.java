@@ -17,16 +17,16 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The fraction of the rate limit that the busier direction used; 0 without a rate limit. */
     public static final Metric UTILIZATION = Metrics.fraction("link:utilization");
 
-    /** The bytes towards the server per configured RTT. */
+    /** The bytes of the busier direction per configured RTT. */
     public static final Metric BYTES_PER_RTT = Metric.descriptive("link:bytesPerRtt", "B");
 
     /** The most that the transport can have in flight on a connection; 0 if that is unknown. */
     public static final Metric WINDOW = Metric.descriptive("link:window", "B");
 
+    /** The {@link #RELAY_BUSY} above which the emulator delays packets. */
+    public static final double MAX_RELAY_BUSY = 0.75;
+
     private static final double FULL_UTILIZATION = 0.95;
-    private static final double MAX_RELAY_BUSY = 0.75;
-    /** Window updates and buffer overhead leave up to half of a window unused. */
-    private static final double MIN_USED_WINDOW = 0.5;
 
     /** Returns the load during a stored fork. */
     public static LinkLoad of(final ForkResult fork) {
@@ -46,10 +46,5 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** Returns whether the emulator's thread was the bottleneck, and not the rate limit. */
     public boolean isRelayLimited() {
         return !isFull() && get(RELAY_BUSY) > MAX_RELAY_BUSY;
-    }
-
-    /** Returns whether the rate was about one window per RTT, and below that of the link. */
-    public boolean isWindowLimited() {
-        return !isFull() && get(WINDOW) > 0 && get(BYTES_PER_RTT) > MIN_USED_WINDOW * get(WINDOW);
     }
 }

@@ -15,8 +15,11 @@ public final class LinkParameter {
     /** The name of the JMH parameter. */
     public static final String NAME = "impair";
 
+    /** The parameter that is {@code off} if TCP keeps its congestion window while it is idle. */
+    public static final String SLOW_START_AFTER_IDLE = "slowStartAfterIdle";
+
     /** The parameters that configure TCP on a link. In every suite, they are part of a row's name. */
-    public static final List<String> TCP_SETTINGS = List.of("congestion", "rtoMin");
+    public static final List<String> TCP_SETTINGS = List.of("congestion", "rtoMin", SLOW_START_AFTER_IDLE);
 
     private static final String LOSS = "loss";
     private static final String TO_SERVER = "up.";

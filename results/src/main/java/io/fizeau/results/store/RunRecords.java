@@ -3,6 +3,7 @@ package io.fizeau.results.store;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.ForkCurve;
@@ -33,6 +34,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +127,7 @@ final class RunRecords {
         final LinkParameter link = LinkParameter.of(key);
         final String congestion = key.param("congestion");
         final Validity validity = evaluation.validity(member);
+        final Optional<Diagnosis> diagnosis = Diagnosis.of(run, row);
         final long successfulForkCount = row.successfulForks().size();
         sink.add(
                 StoreTable.ROWS,
@@ -159,7 +162,9 @@ final class RunRecords {
                 finiteOrNull(link.delayNs()),
                 finiteOrNull(link.lossPercent()),
                 finiteOrNull(link.bitsPerSecond()),
-                textOrNull(link.withoutLoss()));
+                textOrNull(link.withoutLoss()),
+                diagnosis.map(found -> found.bottleneck().label()).orElse(null),
+                diagnosis.map(Diagnosis::evidence).orElse(null));
         validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
             addMetric(rowIndex, key, evaluation.value(member, rowMetric.metric()), validity.isValid());

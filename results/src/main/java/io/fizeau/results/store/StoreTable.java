@@ -26,7 +26,7 @@ public enum StoreTable {
             + " suite VARCHAR, lead_metric VARCHAR, scenario VARCHAR, name VARCHAR, workload VARCHAR,"
             + " transport_name VARCHAR, transport_options MAP(VARCHAR,VARCHAR), top_layer VARCHAR, plugin BOOLEAN,"
             + " congestion VARCHAR, rto_min_ns DOUBLE, link_delay_ns DOUBLE, link_loss_percent DOUBLE, link_bits_per_s DOUBLE,"
-            + " link_without_loss VARCHAR"),
+            + " link_without_loss VARCHAR" + ", limited_by VARCHAR, evidence VARCHAR"),
     /** One record per finding of a row. */
     FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),

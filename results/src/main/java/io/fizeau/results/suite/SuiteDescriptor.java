@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param loop the load model: closed loop or open loop.
  * @param messageLatency whether the percentiles describe single messages on an open connection. Only such suites are
  *     checked against the limits of {@code show --slo}.
+ * @param diagnosed whether each row names its bottleneck. The load must be a stream, an open loop, or one message in flight.
  * @param comparedParameter the JMH parameter whose values are compared in a run without variants.
  * @param qualifiers the parameters that apply to only some values of the compared parameter, besides the link's TCP
  *     settings. They are part of a row's name and do not separate scenarios.
@@ -39,6 +40,7 @@ public record SuiteDescriptor(
         String title,
         LoadModel loop,
         boolean messageLatency,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean diagnosed,
         String comparedParameter,
         List<String> qualifiers,
         List<String> scenarioParameters,
@@ -158,6 +160,7 @@ public record SuiteDescriptor(
 
         private LoadModel loop = LoadModel.CLOSED;
         private boolean isMessageLatency;
+        private boolean isDiagnosed;
         private String comparedParameter = TRANSPORT;
         private List<String> qualifiers = List.of();
         private List<String> scenarioParameters = List.of();
@@ -184,6 +187,12 @@ public record SuiteDescriptor(
         /** Declares that the percentiles describe single messages on an open connection. */
         public DescriptorBuilder messageLatency() {
             isMessageLatency = true;
+            return this;
+        }
+
+        /** Declares that each row names its bottleneck. */
+        public DescriptorBuilder diagnosed() {
+            isDiagnosed = true;
             return this;
         }
 
@@ -245,6 +254,7 @@ public record SuiteDescriptor(
                     title,
                     loop,
                     isMessageLatency,
+                    isDiagnosed,
                     comparedParameter,
                     qualifiers,
                     scenarioParameters,

@@ -13,7 +13,6 @@ import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.LinkParameter;
-import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -59,6 +58,11 @@ final class OutcomeTable {
                     column.equals(SuiteColumn.CPU)
                             ? this::cpuTime
                             : member -> SuiteTable.text(evaluation, member, column));
+        }
+        if (suite.diagnosed()) {
+            columns.put(
+                    GridColumn.left(DiagnosisText.HEADING),
+                    member -> DiagnosisText.label(evaluation.run(), member.row()));
         }
         final boolean hasOutcomes =
                 members.stream().anyMatch(member -> !outcome(member).isEmpty());
@@ -125,15 +129,8 @@ final class OutcomeTable {
         final List<String> parts = new ArrayList<>(List.of(suite.title()));
         scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
         sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
-        final String title = Document.joinNonEmpty(", ", parts.toArray(String[]::new));
-        final boolean endsWithSize = sharedQualifiers.isEmpty()
-                && scenarios.get(0).labels().entrySet().stream()
-                        .filter(label ->
-                                isShared(label.getKey()) && !label.getValue().isEmpty())
-                        .reduce((first, second) -> second)
-                        .filter(label -> label.getKey().equals(WorkloadLabel.MESSAGE_BYTES))
-                        .isPresent();
-        return Document.joinNonEmpty(endsWithSize ? " " : ", ", title, batching());
+        parts.add(batching());
+        return Document.joinNonEmpty(", ", parts.toArray(String[]::new));
     }
 
     private boolean isShared(final String label) {
@@ -167,9 +164,9 @@ final class OutcomeTable {
                 .distinct()
                 .toArray();
         if (sizes.length != 1) {
-            return "in batches";
+            return "batched";
         }
-        return "in batches of " + NumberFormats.bytes(Math.round(sizes[0]));
+        return "batch " + NumberFormats.bytes(Math.round(sizes[0]));
     }
 
     /** Returns the qualifiers, such as TCP's congestion control, if no two rows of a scenario differ in them alone. */

@@ -89,7 +89,12 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
         return new Document(
                 Document.NARROW_WIDTH,
                 "per-fork details of " + NumberFormats.pluralize(rows.size(), "row"),
-                List.of(),
+                rows.stream()
+                        .flatMap(row ->
+                                DiagnosisText.lines(
+                                        run, row, rows.size() == 1 ? row.key().transport() : name(row), true)
+                                        .stream())
+                        .toList(),
                 tables,
                 List.of(),
                 List.of(new LabeledText(
@@ -197,6 +202,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 .with("benchmark", row.key().benchmark())
                 .with("params", row.key().params())
                 .with(validity.fields())
+                .with(DiagnosisText.fields(run, row))
                 .with(
                         "forks",
                         row.forks().stream().map(fork -> record(row, fork)).toList());

@@ -82,6 +82,7 @@ final class RunDocument {
         sizeClasses().ifPresent(tables::add);
         final ProfileTables profileTables = new ProfileTables(evaluation, false);
         final List<LabeledText> notes = new ArrayList<>(totals());
+        notes.addAll(DiagnosisText.requestedLines(evaluation));
         LabeledText.of("invalid", invalidRows()).forEach(notes::add);
         LabeledText.of("note", warnings()).forEach(notes::add);
         if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION) {
@@ -116,6 +117,7 @@ final class RunDocument {
                 .forEach(scenarios ->
                         tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes))));
         sizeClasses().ifPresent(tables::add);
+        tables.addAll(DiagnosisText.costTables(evaluation));
         testedComparisons().ifPresent(tables::add);
         final ProfileTables profileTables = new ProfileTables(evaluation, true);
         final List<LabeledText> footerLines = new ArrayList<>(totals());
@@ -342,6 +344,10 @@ final class RunDocument {
                 hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
                 hasRescaledValue() ? RESCALED_LEGEND : ""));
         evaluation.scenarios().forEach(scenario -> legend.add(scenario.suite().legend()));
+        if (evaluation.scenarios().stream()
+                .anyMatch(scenario -> scenario.suite().diagnosed())) {
+            legend.add(DiagnosisText.LEGEND);
+        }
         legend.add(ComparisonTable.verdictLegend(evaluation.comparisons()));
         return List.copyOf(legend);
     }

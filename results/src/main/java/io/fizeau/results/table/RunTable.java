@@ -33,7 +33,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
     private static final String CSV_HEADER = "label,complete,suite,benchmark,scenario,compared,variant,transport,"
             + "message_bytes,rate,impair,params,wait_strategy,metric,primary,unit,better,aggregation,value,min,max,"
             + "forks,uncertain,lower_bound,rescaled,baseline,baseline_value,ratio,ratio_low,ratio_high,confidence,pairs,p,threshold,"
-            + "detectable,verdict,valid,findings,reasons,warnings,benchmark_full";
+            + "detectable,verdict,valid,findings,reasons,warnings,limited_by,evidence,benchmark_full";
 
     /** Returns the results of a run, compared with the baseline that its manifest names. */
     public static RunTable of(final Run run) {
@@ -102,13 +102,14 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         final List<Fields> records = new ArrayList<>();
         for (final Scenario scenario : evaluation.scenarios()) {
             for (final ScenarioMember member : scenario.members()) {
+                final Fields diagnosis = DiagnosisText.fields(evaluation.run(), member.row());
                 metrics(scenario).forEach(metric -> {
                     final MetricValue value = evaluation.value(member, metric);
                     // A row without any value keeps one record, which carries its findings.
                     if (value.isPresent()
                             || metric.id()
                                     .equals(evaluation.leadMetric(scenario).id())) {
-                        records.add(record(scenario, member, metric, value));
+                        records.add(record(scenario, member, metric, value).with(diagnosis));
                     }
                 });
             }

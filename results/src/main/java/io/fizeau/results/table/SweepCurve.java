@@ -1,13 +1,17 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -75,6 +79,18 @@ public record SweepCurve(
                 .mapToDouble(SweepPoint::ratePerSecond)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns what limits the lowest rate that failed; empty if none failed, or the suite has no diagnosis. */
+    Optional<Diagnosis> diagnosis(final Run run) {
+        return run.rows().stream()
+                .filter(row ->
+                        contains(row) && row.key().number(RATE) == bracket().failedPerSecond())
+                .findFirst()
+                .flatMap(Diagnosis::of)
+                .map(diagnosis -> diagnosis.bottleneck() == Bottleneck.OFFERED_RATE
+                        ? new Diagnosis(Bottleneck.UNKNOWN, "the rate failed before anything was saturated")
+                        : diagnosis);
     }
 
     /** Returns the parameters that identify the curve of a row. */

@@ -60,6 +60,10 @@ final class SweepDocument {
                                         ? (isLimitFound(curve) ? "" : "at least ")
                                                 + NumberFormats.rate(curve.maxSustainedPerSecond()) + "/s"
                                         : "not found")
+                                + curve.diagnosis(run)
+                                        .map(diagnosis -> ", limited by "
+                                                + diagnosis.bottleneck().label())
+                                        .orElse("")
                                 + (curve.setupValidity().isValid() ? "." : " (INVALID).")));
     }
 
@@ -120,8 +124,9 @@ final class SweepDocument {
         return grid;
     }
 
-    private static List<LabeledText> results(final SweepCurve curve) {
+    private List<LabeledText> results(final SweepCurve curve) {
         final List<LabeledText> lines = new ArrayList<>(List.of(new LabeledText("max rate", maxRateText(curve))));
+        curve.diagnosis(run).ifPresent(diagnosis -> lines.add(new LabeledText("why", diagnosis.text())));
         if (curve.brackets().size() > 1) {
             lines.add(new LabeledText(
                     "parts",

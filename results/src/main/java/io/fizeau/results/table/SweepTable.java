@@ -84,11 +84,16 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with("slo", sweep.slo())
                 .with("precision", sweep.precision())
                 .with("repeats", sweep.repeats())
-                .with("curves", curves.stream().map(SweepTable::json).toList());
+                .with("curves", curves.stream().map(this::json).toList());
     }
 
-    private static Fields json(final SweepCurve curve) {
+    private Fields json(final SweepCurve curve) {
         return fields(curve)
+                .with(
+                        "limitedBy",
+                        curve.diagnosis(run)
+                                .map(diagnosis -> diagnosis.bottleneck().label())
+                                .orElse(""))
                 .with("summary", SweepDocument.maxRateText(curve))
                 .with(curve.setupValidity().fields())
                 .with(

@@ -175,7 +175,7 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "impairment not applied",
             "measured without the impairment {impairment}");
 
-    /** A socket receive buffer overflowed. */
+    /** A socket receive buffer overflowed, in a suite whose rows do not name their bottleneck. */
     public static final FindingKind RECEIVE_BUFFER_OVERRUN = new FindingKind(
             "RECEIVE_BUFFER_OVERRUN",
             FindingCategory.LINK,
@@ -188,12 +188,6 @@ public record FindingKind(String name, FindingCategory category, String label, S
             FindingCategory.LINK,
             "emulator too slow",
             "the link emulator was the bottleneck in {affected} of {forks:fork}: give --impair a rate that this host can forward, such as rate=100mbit");
-    /** The transport's window is too small for the bandwidth-delay product. */
-    public static final FindingKind WINDOW_LIMITED = new FindingKind(
-            "WINDOW_LIMITED",
-            FindingCategory.LINK,
-            "window-limited",
-            "one window ({window}) per RTT does not fill the link: {remedy}; see docs/how-to/impaired-links.md#window-sizes");
 
     /** At least half of the forks were measured before their warm-up had settled. */
     public static final FindingKind WARM_UP_UNSETTLED = new FindingKind(

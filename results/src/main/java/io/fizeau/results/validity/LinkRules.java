@@ -1,13 +1,11 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.LinkLoad;
-import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,7 +33,7 @@ final class LinkRules {
                 .count();
         final Stream.Builder<Finding> findings = Stream.builder();
         emulatedForks.stream().flatMap(fork -> fault(row, fork)).distinct().forEach(findings);
-        if (overrunCount > 0) {
+        if (overrunCount > 0 && row.suite().filter(SuiteDescriptor::diagnosed).isEmpty()) {
             findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overrunCount, emulatedForks.size()));
         }
         final long relayLimitedCount = emulatedForks.stream()
@@ -49,16 +47,7 @@ final class LinkRules {
                     relayLimitedCount,
                     emulatedForks.size()));
         }
-        emulatedForks.stream()
-                .filter(fork -> measuresRate(row, fork))
-                .map(LinkLoad::of)
-                .filter(LinkLoad::isWindowLimited)
-                .limit(1)
-                .map(load -> Finding.warning(
-                        FindingKind.WINDOW_LIMITED,
-                        NumberFormats.bytes(Math.round(load.get(LinkLoad.WINDOW))),
-                        windowRemedy(load)))
-                .forEach(findings);
+
         if (emulatedForks.size() < row.successfulForks().size() && !NO_IMPAIRMENT.contains(impairment)) {
             findings.add(Finding.invalid(FindingKind.IMPAIRMENT_NOT_APPLIED, impairment));
         }
@@ -86,18 +75,5 @@ final class LinkRules {
                                 .filter(fork -> fork.note("link.status").equals("DELAY_INACCURATE"))
                                 .count()
                 <= row.successfulForks().size();
-    }
-
-    private static boolean measuresRate(final Row row, final ForkResult fork) {
-        return Invariants.isThroughputRow(row)
-                || fork.secondary(Metrics.GOODPUT.id()).isPresent()
-                || Saturation.isSaturated(fork);
-    }
-
-    private static String windowRemedy(final LinkLoad load) {
-        final double bdpBytes = load.get(LinkLoad.BYTES_PER_RTT) / load.get(LinkLoad.UTILIZATION);
-        return Double.isFinite(bdpBytes)
-                ? "window and queue= must exceed the BDP of " + Math.round(bdpBytes / 1e3) + " kB"
-                : "Fizeau sizes it only if --impair has a rate";
     }
 }

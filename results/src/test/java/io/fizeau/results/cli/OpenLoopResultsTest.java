@@ -133,12 +133,7 @@ class OpenLoopResultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0.3, 0.2, 100000, WINDOW_LIMITED",
-        "0.3, 0.2, 20000,",
-        "1, 0.9, 100000,",
-        "0, 0.9, 20000, LINK_EMULATOR_LIMITED"
-    })
+    @CsvSource({"0.3, 0.2, 20000,", "1, 0.9, 100000,", "0, 0.9, 20000, LINK_EMULATOR_LIMITED"})
     void shouldSayWhatKeptALinkFromBeingFull(
             final double utilization, final double relayBusy, final double bytesPerRtt, final String kind) {
         builder.transport("aeron-udp", "spinning")

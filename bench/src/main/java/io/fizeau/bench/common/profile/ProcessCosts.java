@@ -1,6 +1,7 @@
 package io.fizeau.bench.common.profile;
 
 import com.sun.management.ThreadMXBean;
+import io.fizeau.bench.common.usage.ResourceUsage;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.util.ArrayList;

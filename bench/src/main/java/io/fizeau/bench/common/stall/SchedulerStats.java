@@ -2,12 +2,9 @@ package io.fizeau.bench.common.stall;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import io.fizeau.bench.common.usage.SchedStatFile;
 import io.fizeau.core.host.HostPlatform;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.util.Optional;
-import org.agrona.CloseHelper;
 
 /**
  * The Linux scheduler's counters for one thread, from getrusage(2) and {@code /proc/thread-self/schedstat}. Only that
@@ -22,12 +19,10 @@ final class SchedulerStats implements AutoCloseable {
     private static final int RU_NVCSW = 16;
     private static final int RU_NIVCSW = 17;
 
-    private final RandomAccessFile schedstat;
+    private final SchedStatFile schedstat;
     private final long[] rusage = new long[RUSAGE_LENGTH];
-    private final byte[] line = new byte[128];
-    private long runQueueNs; // written by update
 
-    private SchedulerStats(final RandomAccessFile schedstat) {
+    private SchedulerStats(final SchedStatFile schedstat) {
         this.schedstat = schedstat;
     }
 
@@ -37,9 +32,9 @@ final class SchedulerStats implements AutoCloseable {
             return HostPlatform.isLinux()
                             && Platform.is64Bit()
                             && LibC.getrusage(RUSAGE_THREAD, new long[RUSAGE_LENGTH]) == 0
-                    ? Optional.of(new SchedulerStats(new RandomAccessFile("/proc/thread-self/schedstat", "r")))
+                    ? SchedStatFile.ofCurrentThread().map(SchedulerStats::new)
                     : Optional.empty();
-        } catch (final IOException | LinkageError e) {
+        } catch (final LinkageError e) {
             return Optional.empty();
         }
     }
@@ -54,7 +49,7 @@ final class SchedulerStats implements AutoCloseable {
         final long switches = rusage[RU_NVCSW] + rusage[RU_NIVCSW];
         LibC.getrusage(RUSAGE_THREAD, rusage);
         if (rusage[RU_NVCSW] + rusage[RU_NIVCSW] != switches) {
-            runQueueNs = readRunQueueNs();
+            schedstat.update();
         }
     }
 
@@ -64,31 +59,12 @@ final class SchedulerStats implements AutoCloseable {
 
     /** Returns the total time for which the thread was runnable without a CPU. */
     long runQueueNs() {
-        return runQueueNs;
-    }
-
-    private long readRunQueueNs() {
-        try {
-            schedstat.seek(0);
-            final int length = schedstat.read(line);
-            int field = 0;
-            long value = 0;
-            for (int i = 0; i < length; i++) {
-                if (line[i] == ' ') {
-                    field++;
-                } else if (field == 1) {
-                    value = 10 * value + line[i] - '0';
-                }
-            }
-            return value;
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return schedstat.runQueueNs();
     }
 
     @Override
     public void close() {
-        CloseHelper.quietClose(schedstat);
+        schedstat.close();
     }
 
     private static final class LibC {

@@ -19,6 +19,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECIS
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.settings.Terminal;
@@ -185,6 +186,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String options = Document.joinNonEmpty(
                 "; ",
                 experiment.get(FLAMEGRAPH) ? profiling : "",
+                experiment.get(WHY) ? "then up to two trials per row, of at least eight forks each" : "",
                 experiment.isDefault(METRIC) ? "" : "metrics " + String.join(", ", experiment.get(METRIC)),
                 experiment.has(THRESHOLD) ? "threshold " + THRESHOLD.format(experiment.get(THRESHOLD)) : "",
                 experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",

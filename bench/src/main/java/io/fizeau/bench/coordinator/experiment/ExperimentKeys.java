@@ -249,6 +249,12 @@ public final class ExperimentKeys {
             ValueType.FLAG,
             "",
             "profile in extra forks, name the frames that grew, and add flame graphs to the report");
+    public static final ExperimentKey<Boolean> WHY = common(
+            "why",
+            FOR_SUITES,
+            ValueType.FLAG,
+            "",
+            "explain the bottleneck of each row, and test it by changing the setting that should relieve it");
     public static final ExperimentKey<Boolean> ADAPTIVE = advanced(
             "adaptive",
             FOR_JAR,

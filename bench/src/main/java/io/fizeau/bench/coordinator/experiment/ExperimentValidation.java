@@ -22,6 +22,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.VIA;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
 import java.util.List;
 import org.openjdk.jmh.runner.options.Options;
@@ -34,6 +35,15 @@ public final class ExperimentValidation {
     public static void check(final Experiment experiment) {
         checkHosts(experiment);
         checkVariants(experiment);
+        WHY.rejectIf(
+                experiment.get(WHY)
+                        && !(experiment.isDefault(AGAINST)
+                                && experiment.declaredVariants().isEmpty()),
+                "cannot be combined with --against or variants: run it for one of them");
+        WHY.rejectIf(
+                experiment.get(WHY)
+                        && (experiment.isRemote() || new ServerLocation(experiment.get(SERVER)).isExternal()),
+                "needs a server that it can restart on this host: 'fizeau show --full' has the diagnosis without trials");
         final boolean hasTrace = !experiment.isDefault(REPLAY);
         SPREAD.rejectIf(experiment.get(SPREAD) && !hasTrace, "has no effect without --replay");
         SPEED.rejectIf(!experiment.isDefault(SPEED) && !hasTrace, "has no effect without --replay");

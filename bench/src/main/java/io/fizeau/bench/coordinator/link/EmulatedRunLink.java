@@ -13,6 +13,7 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkSpeed;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,6 +93,7 @@ public final class EmulatedRunLink implements RunLink {
             return;
         }
         link.configureTcp(route(trialImpairment));
+        NetworkNamespace.setSlowStartAfterIdle(LinkRequirements.hasSlowStartAfterIdle(row));
         link.apply(impairment.isNone() ? impairment : impairment.withSeed(roundSeed(impairment.seed(), round)));
     }
 

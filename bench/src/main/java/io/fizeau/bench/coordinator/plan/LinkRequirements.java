@@ -6,6 +6,7 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.impair.Impairment;
@@ -55,6 +56,20 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
                 || Suites.forPlanning(row.benchmark()).needsLink(row.params());
     }
 
+    /**
+     * Returns whether TCP restarts slow start after an idle RTO (RFC 5681, section 4.1), as Linux does by default.
+     *
+     * @throws TransportException if the parameter is invalid.
+     */
+    public static boolean hasSlowStartAfterIdle(final PlannedRow row) {
+        final String value = row.params().getOrDefault(LinkParameter.SLOW_START_AFTER_IDLE, "on");
+        if (!List.of("on", "off").contains(value)) {
+            throw TransportException.badRequest(
+                    LinkParameter.SLOW_START_AFTER_IDLE + '=' + value + " is invalid: expected on or off");
+        }
+        return value.equals("on");
+    }
+
     /** Returns whether any row needs an emulated link. */
     public boolean needsLink() {
         return rows.stream().anyMatch(this::usesLink);
@@ -99,6 +114,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
         if (isCaptured && rows.stream().anyMatch(TransportRows::isCluster)) {
             throw TransportException.badRequest("--pcap captures one client and one server, not a cluster");
         }
+        rows.forEach(LinkRequirements::hasSlowStartAfterIdle);
         final List<String> reasons = new ArrayList<>();
         for (final LinkKind kind : name.isEmpty() ? linksByPreference() : List.of(Links.named(name))) {
             final Optional<String> reason = unsupportedReason(kind, host);

@@ -23,6 +23,7 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -439,7 +440,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
         /** Returns the targets that have the parameter. */
         List<SelectedBenchmark> accepting() {
             return targets.stream()
-                    .filter(benchmark -> benchmark.has(name) || Params.TCP_DEFAULTS.containsKey(name))
+                    .filter(benchmark -> benchmark.has(name) || LinkParameter.TCP_SETTINGS.contains(name))
                     .toList();
         }
     }

@@ -14,12 +14,14 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECIS
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.run.RunChecks;
@@ -53,6 +55,15 @@ public final class Planner {
                     !experiment.isDefault(key) && !rows.hasComparison(),
                     "needs something to compare: select two transports, or use --against or variants");
         }
+        WHY.rejectIf(
+                experiment.get(WHY)
+                        && rows.schedule().rows().stream()
+                                .noneMatch(row -> Suites.forPlanning(row.benchmark())
+                                        .descriptor()
+                                        .diagnosed()),
+                "needs one of the suites "
+                        + String.join(
+                                ", ", Suites.labels(suite -> suite.descriptor().diagnosed())));
         for (final String id : experiment.get(METRIC)) {
             METRIC.rejectIf(
                     !rows.comparableMetrics().contains(id),

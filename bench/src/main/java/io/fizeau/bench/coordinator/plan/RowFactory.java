@@ -365,14 +365,22 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
             return Stream.of(
                     benchmark.has(param) ? merged(params, Map.of(param, TrialImpairment.HOST_DEFAULT)) : params);
         }
-        final List<String> defaults = List.of(Objects.requireNonNull(Params.TCP_DEFAULTS.get(param)));
-        return benchmark.settings().params().getOrDefault(param, defaults).stream()
-                .map(value -> merged(params, Map.of(param, value)));
+        final List<String> values = benchmark
+                .settings()
+                .params()
+                .getOrDefault(
+                        param, Stream.ofNullable(Params.TCP_DEFAULTS.get(param)).toList());
+        return values.isEmpty()
+                ? Stream.of(params)
+                : values.stream().map(value -> merged(params, Map.of(param, value)));
     }
 
     private PlannedRow row(final SelectedBenchmark benchmark, final Map<String, String> values) {
         final Map<String, String> params = new LinkedHashMap<>();
-        Stream.concat(benchmark.params().keySet().stream(), Stream.of(Params.IMPAIR, Params.CONGESTION, Params.RTO_MIN))
+        Stream.concat(
+                        benchmark.params().keySet().stream(),
+                        Stream.of(
+                                Params.IMPAIR, Params.CONGESTION, Params.RTO_MIN, LinkParameter.SLOW_START_AFTER_IDLE))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
         // A row names only the workload parameters that are in use.
         params.remove(Params.WORKLOAD, Workload.NO_SIZES);

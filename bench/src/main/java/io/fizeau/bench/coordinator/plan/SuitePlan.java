@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The rows of Fizeau's suites, and the settings of their forks. Immutable.
@@ -52,6 +53,45 @@ public record SuitePlan(
     /** Returns the JMH options of a row's forks. */
     public JmhArguments jmh(final PlannedRow row) {
         return Objects.requireNonNull(jmhByRow.get(row), row.benchmark());
+    }
+
+    /** Returns the transport of a row. */
+    public ConfiguredTransport transport(final PlannedRow row) {
+        return transports.stream()
+                .filter(transport -> transport.spec().text().equals(TransportRows.transport(row)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the plan that compares one row with a copy that has other parameters. Both have the row's times and link. */
+    public SuitePlan paired(final PlannedRow row, final Map<String, String> changedParams, final int rounds) {
+        final Map<String, String> params = new LinkedHashMap<>(row.params());
+        params.putAll(changedParams);
+        final List<PlannedRow> pair = Stream.of(row.params(), params)
+                .map(values -> TransportRows.of(row.benchmark(), values, row.scenarioLabel(), rounds))
+                .toList();
+        final Map<PlannedRow, Slicing> slicings = new HashMap<>();
+        Optional.ofNullable(slices.slicedRows().get(row))
+                .ifPresent(slicing -> pair.forEach(member -> slicings.put(member, slicing)));
+        return new SuitePlan(
+                pair,
+                new Schedule(
+                        List.of(pair),
+                        rounds,
+                        schedule.seed(),
+                        schedule.forkTime(),
+                        slicings.keySet(),
+                        schedule.controlledRows().contains(row) ? slicings.keySet() : Set.of(),
+                        Map.of()),
+                "",
+                Map.of(),
+                comparableMetrics,
+                List.of(transport(row)),
+                link.filter(kind -> new LinkRequirements(pair, false).needsLink()),
+                workload,
+                new SlicePlan(slicings, Map.of(), slices.description()),
+                Map.of(pair.get(0), jmh(row), pair.get(1), jmh(row)),
+                List.of());
     }
 
     /** Returns the rows of a variant. */

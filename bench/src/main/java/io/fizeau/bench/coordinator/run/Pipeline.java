@@ -6,6 +6,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SBATCH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
@@ -16,6 +17,8 @@ import io.fizeau.bench.coordinator.jar.JarSource;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.Planner;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.RunRecorder;
@@ -42,6 +45,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Takes an experiment of any kind to its report. {@link #run} is the whole sequence. Used by one thread. */
@@ -94,36 +99,71 @@ public final class Pipeline {
             }
 
             return context.withLock(() -> {
-                try (GracefulShutdown shutdown = new GracefulShutdown();
-                        Testbed testbed = source.open(plan)) {
-                    final RunFolder folder;
-                    RunOutcome outcome;
-                    try (ProgressListener progress = listener.onStart(plan, variants)) {
-                        final RunMetadata metadata = testbed.collectMetadata(progress, shutdown);
-                        if (shutdown.isRequested()) {
-                            return ExitStatus.INTERRUPTED;
-                        }
-                        folder = createFolder(plan, source, metadata.startedAt());
-                        final RunRecorder recorder = RunRecorder.of(folder, plan, metadata);
-
-                        if (plan.isSweep()) {
-                            outcome = new SweepRunner(SweepPlan.of(plan), testbed, progress, shutdown)
-                                    .run(folder, recorder);
-                        } else {
-                            final var launchers = testbed.launchers(folder, progress);
-                            outcome = new Engine(plan.schedule(), launchers, recorder, progress, shutdown::isRequested)
-                                    .run(plan.newSequentialStop(), listener::onResult);
-                        }
-                        if (experiment.get(FLAMEGRAPH) && outcome.isComplete()) {
-                            outcome = new ProfileRunner(plan.schedule(), testbed.profiler(folder))
-                                    .run(recorder.measuredRows(), outcome, folder, progress, shutdown);
-                        }
+                try (GracefulShutdown shutdown = new GracefulShutdown()) {
+                    final Optional<MeasuredRun> measured = measure(
+                            plan, source, context.outputDirectory(), () -> listener.onStart(plan, variants), shutdown);
+                    if (measured.isEmpty()) {
+                        return ExitStatus.INTERRUPTED;
+                    }
+                    final RunFolder folder = measured.get().folder();
+                    RunOutcome outcome = measured.get().outcome();
+                    if (experiment.get(WHY) && outcome.isComplete() && !tryRemedies(plan, source, folder, shutdown)) {
+                        outcome = new RunOutcome(false, "", outcome.failedForks());
                     }
                     listener.onEnd(folder, outcome);
                     return RunReports.report(context.out(), folder.path(), outcome);
                 }
             });
         }
+    }
+
+    /** Measures a prepared plan into a new folder; empty if it is interrupted before its first fork. */
+    private Optional<MeasuredRun> measure(
+            final Plan plan,
+            final BenchmarkSource source,
+            final Path parent,
+            final Supplier<ProgressListener> display,
+            final GracefulShutdown shutdown) {
+        try (Testbed testbed = source.open(plan);
+                ProgressListener progress = display.get()) {
+            final RunMetadata metadata = testbed.collectMetadata(progress, shutdown);
+            if (shutdown.isRequested()) {
+                return Optional.empty();
+            }
+            final RunFolder folder = createFolder(plan, source, parent, metadata.startedAt());
+            final RunRecorder recorder = RunRecorder.of(folder, plan, metadata);
+            RunOutcome outcome;
+            if (plan.isSweep()) {
+                outcome = new SweepRunner(SweepPlan.of(plan), testbed, progress, shutdown).run(folder, recorder);
+            } else {
+                final var launchers = testbed.launchers(folder, progress);
+                outcome = new Engine(plan.schedule(), launchers, recorder, progress, shutdown::isRequested)
+                        .run(plan.newSequentialStop(), listener::onResult);
+            }
+            if (plan.experiment().get(FLAMEGRAPH) && outcome.isComplete()) {
+                outcome = new ProfileRunner(plan.schedule(), testbed.profiler(folder))
+                        .run(recorder.measuredRows(), outcome, folder, progress, shutdown);
+            }
+            return Optional.of(new MeasuredRun(folder, outcome));
+        }
+    }
+
+    /** Runs the trials of {@code --why}, and returns whether all of them are complete. */
+    private boolean tryRemedies(
+            final Plan plan, final BenchmarkSource source, final RunFolder folder, final GracefulShutdown shutdown) {
+        final BiFunction<Plan, String, Optional<Path>> runTrial = (trial, title) -> {
+            context.out().println("Trial: " + title);
+            source.prepare(trial);
+            return measure(
+                            trial,
+                            source,
+                            folder.path().resolve(RemedyTrials.DIRECTORY),
+                            () -> ProgressListeners.create(context.settings().terminal(), trial.schedule()),
+                            shutdown)
+                    .filter(run -> run.outcome().isComplete())
+                    .map(run -> run.folder().path());
+        };
+        return new RemedyTrials(plan, (SuitePlan) plan.rows(), folder, runTrial).run();
     }
 
     private BenchmarkSource resolve(final Experiment experiment, final HostCapabilities host) {
@@ -166,9 +206,10 @@ public final class Pipeline {
                 context.settings().home());
     }
 
-    private RunFolder createFolder(final Plan plan, final BenchmarkSource source, final Instant startedAt) {
-        final RunFolder folder = RunFolder.create(
-                context.outputDirectory(), startedAt, plan.experiment().label(), RunRedaction.of(plan));
+    private RunFolder createFolder(
+            final Plan plan, final BenchmarkSource source, final Path parent, final Instant startedAt) {
+        final RunFolder folder =
+                RunFolder.create(parent, startedAt, plan.experiment().label(), RunRedaction.of(plan));
         final Optional<Path> file = context.dispatch().storedExperiment();
         try {
             folder.writeExperiment(
@@ -188,4 +229,6 @@ public final class Pipeline {
                 + '\n'
                 + ExperimentYaml.write(experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment);
     }
+
+    private record MeasuredRun(RunFolder folder, RunOutcome outcome) {}
 }

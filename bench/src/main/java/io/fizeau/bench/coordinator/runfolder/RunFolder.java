@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.RemedyTrial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -228,6 +229,11 @@ public final class RunFolder {
     /** Writes the resolved experiment, in YAML. */
     public void writeExperiment(final String yaml) {
         writeAtomically(EXPERIMENT_FILE, redaction.redactText(yaml));
+    }
+
+    /** Writes the trials of {@code --why} so far. */
+    public void writeTrials(final List<RemedyTrial> trials) {
+        writeObject(RemedyTrial.FILE, Map.of("schema", RemedyTrial.SCHEMA, "trials", trials));
     }
 
     /** Writes the current state of the manifest. */

@@ -103,7 +103,10 @@ public final class SuiteSource implements BenchmarkSource {
     @Override
     public List<PreparedVariant> prepare(final Plan plan) {
         final SuitePlan rows = (SuitePlan) plan.rows();
-        variants.checkUse(rows);
+        if (deployments.isEmpty()) {
+            variants.checkUse(rows); // a later plan, such as a trial, has only some of the rows
+        }
+        deployments.clear();
         // What can fail quickly is checked before a build takes a minute.
         deploy(plan);
         if (!context.isDryRun()) {

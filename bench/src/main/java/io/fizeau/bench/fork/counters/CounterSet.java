@@ -47,4 +47,10 @@ public record CounterSet(Map<String, Long> values, String reason) {
         });
         return of(deltas);
     }
+
+    /** Returns a count, or NaN if there is none. */
+    double get(final String name) {
+        final Long value = values.get(name);
+        return value == null ? Double.NaN : value;
+    }
 }

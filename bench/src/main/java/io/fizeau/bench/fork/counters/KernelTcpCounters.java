@@ -44,13 +44,16 @@ public final class KernelTcpCounters {
 
     /** Returns those of {@link #COUNTER_NAMES} that this kernel provides, or the reason why they are unavailable. */
     public static CounterSet read(final HostFiles files) {
-        final String snmp = files.readText(SNMP_FILE);
+        return parse(files.readText(SNMP_FILE), files.readText(NETSTAT_FILE));
+    }
+
+    static CounterSet parse(final String snmp, final String netstat) {
         if (!HostFiles.isAvailable(snmp)) {
             return CounterSet.unavailable(snmp);
         }
         final Map<String, Long> allCounters = new LinkedHashMap<>(ProtocolCounters.parse(snmp, "Tcp"));
         // A kernel without TcpExt still counts retransmissions.
-        allCounters.putAll(ProtocolCounters.parse(files.readText(NETSTAT_FILE), "TcpExt"));
+        allCounters.putAll(ProtocolCounters.parse(netstat, "TcpExt"));
         final Map<String, Long> selectedCounters = new LinkedHashMap<>();
         COUNTER_NAMES.stream()
                 .filter(allCounters::containsKey)

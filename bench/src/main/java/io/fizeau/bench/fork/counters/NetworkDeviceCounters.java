@@ -15,23 +15,29 @@ final class NetworkDeviceCounters {
     private NetworkDeviceCounters() {}
 
     /** Returns the transmitted bytes by device name, or the reason why they are unavailable. */
-    static CounterSet sentBytes(final HostFiles files) {
-        final String text = files.readText(DEVICES_FILE);
+    static CounterSet sentBytes(final String text) {
+        return column(text, TX_BYTES_FIELD);
+    }
+
+    /** Returns the transmitted packets. With segmentation offload, as on loopback, one may hold many segments. */
+    static CounterSet sentPackets(final String text) {
+        return column(text, TX_BYTES_FIELD + 1);
+    }
+
+    private static CounterSet column(final String text, final int field) {
         if (!HostFiles.isAvailable(text)) {
             return CounterSet.unavailable(text);
         }
-        final Map<String, Long> sentBytesByDevice = new LinkedHashMap<>();
+        final Map<String, Long> countsByDevice = new LinkedHashMap<>();
         text.lines().forEach(line -> {
             final int colon = line.indexOf(':');
             final String[] fields = line.substring(colon + 1).strip().split("\\s+", -1);
-            if (colon > 0
-                    && fields.length > TX_BYTES_FIELD
-                    && fields[TX_BYTES_FIELD].chars().allMatch(Character::isDigit)) {
-                sentBytesByDevice.put(line.substring(0, colon).strip(), Long.parseLong(fields[TX_BYTES_FIELD]));
+            if (colon > 0 && fields.length > field && fields[field].chars().allMatch(Character::isDigit)) {
+                countsByDevice.put(line.substring(0, colon).strip(), Long.parseLong(fields[field]));
             }
         });
-        return sentBytesByDevice.isEmpty()
+        return countsByDevice.isEmpty()
                 ? CounterSet.unavailable(DEVICES_FILE + " lists no device")
-                : CounterSet.of(sentBytesByDevice);
+                : CounterSet.of(countsByDevice);
     }
 }

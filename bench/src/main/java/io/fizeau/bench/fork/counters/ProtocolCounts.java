@@ -10,14 +10,20 @@ import java.util.List;
  * @param retransmissions the TCP segments or Aeron frames that client and server retransmitted.
  * @param spuriousRetransmissions the spurious retransmissions, as reported by the receiver (D-SACK for TCP).
  * @param wireBytes the bytes transmitted by the network device in both directions.
- * @param mssBytes the MSS of the client's connection.
+ * @param packets the packets that carried them.
+ * @param socketDrops the datagrams that found a receive buffer full.
+ * @param windowStalls how often Aeron's sender reached the limit that its receiver had granted.
+ * @param tcp the state of the TCP connection.
  */
 public record ProtocolCounts(
         List<SecondaryMetric> metrics,
         double retransmissions,
         double spuriousRetransmissions,
         double wireBytes,
-        double mssBytes) {
+        double packets,
+        double socketDrops,
+        double windowStalls,
+        TcpState tcp) {
     /** Copies the list. */
     public ProtocolCounts {
         metrics = List.copyOf(metrics);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The TCP_INFO of one connection, as printed by {@code ss -tin}. Immutable.
@@ -18,8 +19,11 @@ import java.util.regex.Pattern;
  * @param fields the {@code name:value} fields.
  */
 public record TcpInfo(String localAddress, String remoteAddress, String congestionControl, Map<String, String> fields) {
+    /** The field for the column {@code Recv-Q}: the bytes that the application has not read. */
+    static final String UNREAD = "unread";
+
     private static final Pattern SOCKET_PATTERN =
-            Pattern.compile("^[A-Z][A-Z0-9-]*\\s+\\d+\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s*$");
+            Pattern.compile("^[A-Z][A-Z0-9-]*\\s+(\\d+)\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s*$");
     /** Connection flags, which must not be mistaken for the congestion control algorithm. */
     private static final Pattern FLAG_PATTERN =
             Pattern.compile("ts|sack|ecn|ecnseen|fastopen|app_limited|fallback|[a-z_]+limited");
@@ -34,13 +38,16 @@ public record TcpInfo(String localAddress, String remoteAddress, String congesti
         final List<TcpInfo> connections = new ArrayList<>();
         String localAddress = "";
         String remoteAddress = "";
+        String unreadBytes = "";
         for (final String line : output.lines().toList()) {
             final Matcher socket = SOCKET_PATTERN.matcher(line);
             if (socket.matches()) {
-                localAddress = socket.group(1);
-                remoteAddress = socket.group(2);
+                unreadBytes = socket.group(1);
+                localAddress = socket.group(2);
+                remoteAddress = socket.group(3);
             } else if (!localAddress.isEmpty() && line.startsWith("\t")) {
-                connections.add(parseDetails(localAddress, remoteAddress, line.strip()));
+                connections.add(
+                        parseDetails(localAddress, remoteAddress, line.strip() + ' ' + UNREAD + ':' + unreadBytes));
                 localAddress = "";
             }
         }
@@ -105,6 +112,13 @@ public record TcpInfo(String localAddress, String remoteAddress, String congesti
     public double retransmissions() {
         final String text = fields.getOrDefault("retrans", "0/0");
         return parseDouble(text.substring(text.indexOf('/') + 1), 0);
+    }
+
+    /** Returns the total time in which the peer's receive window or the own send buffer held data back. */
+    double windowLimitedMs() {
+        return Stream.of("rwnd_limited", "sndbuf_limited")
+                .mapToDouble(name -> parseDouble(fields.getOrDefault(name, "").split("ms", 2)[0], 0))
+                .sum();
     }
 
     private static double parseDouble(final String text, final double defaultValue) {

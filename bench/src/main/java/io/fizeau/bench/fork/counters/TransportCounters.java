@@ -2,6 +2,7 @@ package io.fizeau.bench.fork.counters;
 
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.IOException;
@@ -15,25 +16,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the protocol counters of a transport over an interval, as metrics: {@code tcp:*} and {@code tcpinfo.*} for
- * kernel TCP, {@code aeron.*} for Aeron, {@code datagrams.*} for the built-in datagram protocols, and
+ * kernel TCP, {@code aeron.*} for Aeron, {@code datagrams.*} for the built-in datagram protocols, {@code transport:*} for
+ * those that a connection declares, and
  * {@code wire:bytes} for all. Counters that the platform lacks are omitted; {@link #notes()} gives the reason. Not
  * thread-safe.
  */
 public final class TransportCounters {
     private static final String LOOPBACK = "lo";
+    private static final double NS_PER_MS = 1e6;
+
+    /** Listing thousands of sockets would take seconds. */
+    private static final int MAX_LISTED_CONNECTIONS = 100;
+
     private static final CounterSet NO_COUNTERS = CounterSet.unavailable("this protocol has no per-process counters");
 
     private final HostFiles files = HostFiles.ofThisHost();
     private final CounterEndpoints endpoints;
-    private CounterSet tcpAtStart = CounterSet.unavailable("counting has not started");
-    private CounterSet devicesAtStart = tcpAtStart;
-    private CounterSet clientAtStart = tcpAtStart;
-    private CounterSet serverAtStart = tcpAtStart;
-    private double clientRetransmissionsAtStart;
-    private double serverRetransmissionsAtStart;
+    private final NamespaceCounters namespace = new NamespaceCounters();
+    private final AtomicInteger connectionCount = new AtomicInteger();
+    private volatile @Nullable Connection firstConnection; // written by the connecting thread
+
+    // Written by begin.
+    private CounterSet clientAtStart = NO_COUNTERS;
+    private CounterSet serverAtStart = NO_COUNTERS;
+    private CounterSet declaredAtStart = NO_COUNTERS;
+    private SocketTable socketsAtStart = SocketTable.unavailable("counting has not started");
 
     /** Creates a collector for the given endpoints. */
     public TransportCounters(final CounterEndpoints endpoints) {
@@ -45,69 +57,107 @@ public final class TransportCounters {
         return endpoints.protocol();
     }
 
-    /** Takes the initial snapshot. Blocks for a few milliseconds. */
-    public void begin() {
-        if (endpoints.protocol() == WireProtocol.TCP) {
-            final SocketTable table = SocketTable.read();
-            clientRetransmissionsAtStart =
-                    clientSocket(table).map(TcpInfo::retransmissions).orElse(0.0);
-            serverRetransmissionsAtStart =
-                    serverSocket(table).map(TcpInfo::retransmissions).orElse(0.0);
+    /** Adds a connection of the client. The first one provides the transport's own counters. Thread-safe. */
+    public void onConnected(final Connection connection) {
+        if (connectionCount.getAndIncrement() == 0) {
+            firstConnection = connection;
         }
+    }
+
+    /** Returns the number of connections that the client has opened. */
+    public int connectionCount() {
+        return connectionCount.get();
+    }
+
+    /** Takes the initial snapshot of the connection's counters. Blocks for a few milliseconds. */
+    public void begin() {
+        socketsAtStart = readSockets();
         clientAtStart = readClientCounters();
         serverAtStart = readServerCounters();
-        devicesAtStart = NetworkDeviceCounters.sentBytes(files);
-        tcpAtStart = KernelTcpCounters.read(files);
+        declaredAtStart = readDeclaredCounters();
+    }
+
+    /** Discards the slices so far. */
+    public void clearSlices() {
+        namespace.clear();
+    }
+
+    /** Starts or ends a time slice, or an unsliced iteration. Takes about 0.1 ms. */
+    public void setRunning(final boolean shouldRun) {
+        namespace.setRunning(shouldRun);
+    }
+
+    private SocketTable readSockets() {
+        return protocol() == WireProtocol.TCP && connectionCount() <= MAX_LISTED_CONNECTIONS
+                ? SocketTable.read()
+                : SocketTable.unavailable("the sockets are not listed");
+    }
+
+    private CounterSet readDeclaredCounters() {
+        final Connection connection = firstConnection;
+        return connection == null ? NO_COUNTERS : CounterSet.of(connection.counters());
     }
 
     /** Returns the deltas since {@link #begin()}. Blocks for a few milliseconds. */
     public ProtocolCounts end() {
-        final CounterSet tcpDelta = KernelTcpCounters.read(files).since(tcpAtStart);
-        final CounterSet sentBytes = NetworkDeviceCounters.sentBytes(files).since(devicesAtStart);
+        final SocketTable sockets = readSockets();
+        final CounterSet tcp = protocol() == WireProtocol.TCP ? namespace.tcp() : NO_COUNTERS;
+        final CounterSet client = readClientCounters().since(clientAtStart);
+        final CounterSet server = readServerCounters().since(serverAtStart);
+        final CounterSet declared = readDeclaredCounters().since(declaredAtStart);
+        final double wireBytes = onWire(namespace.sentBytes());
+
         final List<SecondaryMetric> metrics = new ArrayList<>();
-        double retransmissions = Double.NaN;
-        double spuriousRetransmissions = Double.NaN;
-        double mssBytes = Double.NaN;
-        if (endpoints.protocol() == WireProtocol.TCP) {
-            tcpDelta.values()
-                    .forEach((name, value) -> metrics.add(SecondaryMetric.count("tcp:" + name, (double) value)));
-            final SocketTable table = SocketTable.read();
-            clientSocket(table)
-                    .ifPresent(connection ->
-                            addTcpInfoMetrics(metrics, "tcpinfo.client:", connection, clientRetransmissionsAtStart));
-            serverSocket(table)
-                    .ifPresent(connection ->
-                            addTcpInfoMetrics(metrics, "tcpinfo.server:", connection, serverRetransmissionsAtStart));
-            retransmissions = tcpDelta.values().getOrDefault("RetransSegs", -1L);
-            spuriousRetransmissions = tcpDelta.values().getOrDefault(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS, -1L);
-            mssBytes = clientSocket(table)
-                    .map(connection -> connection.numericField("mss"))
-                    .orElse(Double.NaN);
-        } else {
-            final CounterSet clientCounters = readClientCounters().since(clientAtStart);
-            final CounterSet serverCounters = readServerCounters().since(serverAtStart);
-            final String label = endpoints.protocol() == WireProtocol.AERON ? "aeron" : "datagrams";
-            clientCounters
-                    .values()
-                    .forEach((name, value) ->
-                            metrics.add(SecondaryMetric.count(label + ".client:" + name, (double) value)));
-            serverCounters
-                    .values()
-                    .forEach((name, value) ->
-                            metrics.add(SecondaryMetric.count(label + ".server:" + name, (double) value)));
-            if (endpoints.protocol() == WireProtocol.AERON && clientCounters.isAvailable()) {
-                retransmissions = sum(clientCounters, serverCounters, "retransmits");
-            } else if (endpoints.protocol() == WireProtocol.UDP
-                    && clientCounters.isAvailable()
-                    && serverCounters.isAvailable()) {
-                retransmissions = sum(clientCounters, serverCounters, "retransmitted");
-                spuriousRetransmissions = sum(clientCounters, serverCounters, "spurious");
-            }
-        }
-        final double wireBytes = wireBytes(sentBytes);
+        final String label = protocol() == WireProtocol.AERON ? "aeron" : "datagrams";
+        addCounts(metrics, "tcp:", tcp);
+        addCounts(metrics, label + ".client:", client);
+        addCounts(metrics, label + ".server:", server);
+        addCounts(metrics, "transport:", declared);
+        clientSocket(sockets)
+                .ifPresent(
+                        socket -> addTcpInfoMetrics(metrics, "tcpinfo.client:", socket, clientSocket(socketsAtStart)));
+        serverSocket(sockets)
+                .ifPresent(
+                        socket -> addTcpInfoMetrics(metrics, "tcpinfo.server:", socket, serverSocket(socketsAtStart)));
         metrics.add(SecondaryMetric.count("wire:bytes", wireBytes));
+
+        final double retransmissions = switch (protocol()) {
+            case TCP -> tcp.get("RetransSegs");
+            case AERON -> client.get("retransmits") + server.values().getOrDefault("retransmits", 0L);
+            case UDP, OTHER -> client.get("retransmitted") + server.get("retransmitted");
+        };
         return new ProtocolCounts(
-                metrics, nanIfNegative(retransmissions), nanIfNegative(spuriousRetransmissions), wireBytes, mssBytes);
+                metrics,
+                Double.isNaN(retransmissions) ? declared.get(Connection.RETRANSMISSIONS) : retransmissions,
+                tcp.isAvailable()
+                        ? tcp.get(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS)
+                        : client.get("spurious") + server.get("spurious"),
+                wireBytes,
+                onWire(namespace.sentPackets()),
+                protocol().usesDatagrams() && !Double.isNaN(wireBytes)
+                        ? namespace.udp().get("RcvbufErrors")
+                        : Double.NaN,
+                client.get("flowControlLimits"),
+                tcpState(sockets));
+    }
+
+    private static void addCounts(final List<SecondaryMetric> metrics, final String prefix, final CounterSet counters) {
+        counters.values().forEach((name, value) -> metrics.add(SecondaryMetric.count(prefix + name, (double) value)));
+    }
+
+    private TcpState tcpState(final SocketTable sockets) {
+        final Optional<TcpInfo> client = clientSocket(sockets);
+        final double limitedMs = client.map(TcpInfo::windowLimitedMs).orElse(Double.NaN)
+                - clientSocket(socketsAtStart).map(TcpInfo::windowLimitedMs).orElse(0.0);
+        return new TcpState(
+                field(client, "mss"),
+                field(client, "minrtt") * NS_PER_MS,
+                limitedMs * NS_PER_MS,
+                field(serverSocket(sockets), TcpInfo.UNREAD));
+    }
+
+    private static double field(final Optional<TcpInfo> socket, final String name) {
+        return socket.map(info -> info.numericField(name)).orElse(Double.NaN);
     }
 
     /**
@@ -157,11 +207,6 @@ public final class TransportCounters {
         return notes;
     }
 
-    private static double sum(final CounterSet clientCounters, final CounterSet serverCounters, final String name) {
-        return clientCounters.values().getOrDefault(name, 0L)
-                + serverCounters.values().getOrDefault(name, 0L);
-    }
-
     /** Reads the client's per-process counters. Kernel TCP counters are read separately. */
     private CounterSet readClientCounters() {
         return switch (endpoints.protocol()) {
@@ -192,28 +237,24 @@ public final class TransportCounters {
         return counters.isAvailable() ? source : counters.reason();
     }
 
-    private static double nanIfNegative(final double value) {
-        return value < 0 ? Double.NaN : value;
-    }
-
     /**
-     * Returns the bytes transmitted on the loopback device or the link's device, or NaN if they are unknown. The link's
+     * Returns the count of the loopback device or the link's device, or NaN if they are unknown. The link's
      * namespace carries no other traffic, because the harness controls its child processes through pipes. Returns NaN
      * if the client connects through a proxy, because the proxy would double the loopback count.
      */
-    private double wireBytes(final CounterSet sentBytes) {
-        if (!sentBytes.isAvailable()) {
+    private double onWire(final CounterSet byDevice) {
+        if (!byDevice.isAvailable()) {
             return Double.NaN;
         }
         if (endpoints.connectAddress().startsWith("127.")) {
             return endpoints.connectAddress().equals(endpoints.listenAddress())
-                    ? sentBytes.values().getOrDefault(LOOPBACK, 0L)
+                    ? byDevice.values().getOrDefault(LOOPBACK, 0L)
                     : Double.NaN;
         }
         if (!endpoints.hasLink()) {
             return Double.NaN;
         }
-        return sentBytes.values().entrySet().stream()
+        return byDevice.values().entrySet().stream()
                 .filter(entry -> !entry.getKey().equals(LOOPBACK))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
@@ -223,7 +264,9 @@ public final class TransportCounters {
             final List<SecondaryMetric> metrics,
             final String prefix,
             final TcpInfo connection,
-            final double retransmissionsAtStart) {
+            final Optional<TcpInfo> atStart) {
+        final double retransmissionsAtStart =
+                atStart.map(TcpInfo::retransmissions).orElse(0.0);
         metrics.add(SecondaryMetric.mean(prefix + "rtt", connection.numericField("rtt"), "ms"));
         metrics.add(SecondaryMetric.mean(prefix + "rto", connection.numericField("rto"), "ms"));
         metrics.add(SecondaryMetric.mean(prefix + "cwnd", connection.numericField("cwnd"), "segments"));

@@ -1,6 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.ControlFrameType;
 import io.fizeau.bench.protocol.EchoHandler;
@@ -65,6 +66,7 @@ public final class ControlChannel {
     private final IdleStrategy idleStrategy;
     private final StallDetector stallDetector;
     private final int pollsPerCheck;
+    private final IdleTimer idleTimer;
 
     // Written by the load generator's thread between phases; published by the next request.
     private volatile int runId;
@@ -79,6 +81,7 @@ public final class ControlChannel {
     private long lastResponseId = -1;
 
     // Confined to the load generator's thread.
+    private long progressAtLastIdle;
     private long creditPeriodNs;
     private boolean areServerCountersPaused;
     private int pollsUntilCheck;
@@ -99,6 +102,7 @@ public final class ControlChannel {
         this.shouldPollOnBackPressure =
                 isCallerDriven && !(isBlocking && settings.guarantees().has(Guarantee.DUPLEX));
         this.isEchoedByServer = settings.guarantees().has(Guarantee.CLIENT_ONLY);
+        this.idleTimer = IdleTimer.ofCurrentThread();
         this.idleStrategy = settings.idleMode().newStrategy();
         this.pollsPerCheck = settings.idleMode() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
     }
@@ -135,6 +139,7 @@ public final class ControlChannel {
                     ? e
                     : new TransportException(e.recoveryAction(), e.getMessage() + "; " + diagnosis, e);
         }
+        context.peerMonitor().onConnected(connection);
         return new ControlChannel(context, connection, deliveryThread);
     }
 
@@ -259,12 +264,22 @@ public final class ControlChannel {
      * @throws TransportException if progress has timed out, the connection is closed, or the server has exited.
      */
     public void idle(final long progress) {
+        if (progress != progressAtLastIdle) {
+            progressAtLastIdle = progress;
+            idleTimer.onWork();
+        }
+        idleTimer.onPoll(0);
         idleStrategy.idle();
         stallDetector.onPoll();
         // A blocking poll costs more than a check.
         if (isBlocking || --pollsUntilCheck <= 0) {
             checkLiveness(progress);
         }
+    }
+
+    /** Reports work that the progress value does not show. */
+    void onWork() {
+        idleTimer.onWork();
     }
 
     /**

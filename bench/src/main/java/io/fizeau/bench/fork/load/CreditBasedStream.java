@@ -390,6 +390,9 @@ public final class CreditBasedStream implements AutoCloseable {
             messages.onSent(messageBytes);
             sequence++;
         }
+        if (sequence != nextSequence) {
+            controlChannel.onWork();
+        }
         nextSequence = sequence;
         return status;
     }

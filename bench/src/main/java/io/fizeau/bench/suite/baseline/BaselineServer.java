@@ -4,6 +4,7 @@ import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.settings.JvmNotes;
+import io.fizeau.bench.common.usage.Usage;
 import io.fizeau.bench.server.BenchmarkServer;
 import io.fizeau.bench.server.ServerMain;
 import io.fizeau.bench.server.ServerSettings;
@@ -85,7 +86,7 @@ public final class BaselineServer implements BenchmarkServer {
     @Override
     public Optional<ServerStatistics> statistics() {
         return Optional.of(new ServerStatistics(
-                context.receivedCount(), 0, 0, 0, threads.cpuNs(), threads.allocatedBytes(), 0, 0));
+                context.receivedCount(), 0, 0, 0, threads.cpuNs(), threads.allocatedBytes(), 0, 0, Usage.NONE));
     }
 
     @Override

@@ -86,6 +86,7 @@ class OptionEffectIT {
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),
             Map.entry("flamegraph", "true"),
+            Map.entry("why", "true"),
             Map.entry("slo", "p99=1ms"),
             Map.entry("from", "3k"),
             Map.entry("arrivals", "poisson"),

@@ -9,6 +9,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
@@ -37,6 +38,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.results.diagnosis.Counter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -51,6 +53,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs an experiment of each kind from code to the printed table. Only the forks are fakes. */
 class PipelineIT {
@@ -76,6 +80,34 @@ class PipelineIT {
                 .containsPattern("tcp-nio +1.00 us .*baseline")
                 .containsPattern("udp +3.00 us .*3.0x slower");
         assertRepeatable(Experiment.ofSuites());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"250 | system calls | 4.0x faster", "1000 | unknown | no gain"})
+    void shouldConfirmOrWithdrawADiagnosisByATrial(double batchedNs, String bottleneck, String trial) {
+        forks.timeNs = row -> row.name().contains("batched") ? batchedNs : 1_000;
+        forks.counters = row -> Map.of(
+                Counter.CLIENT_BUSY,
+                1.0,
+                Counter.CLIENT_KERNEL,
+                0.8,
+                Counter.KERNEL_TIME,
+                800.0,
+                Counter.MESSAGE_INTERVAL,
+                1_000.0,
+                Counter.WAKE_UPS,
+                0.0);
+        Experiment experiment = Experiment.ofSuites()
+                .with(SUITES, List.of("throughput"))
+                .with(TRANSPORTS, List.of("inproc"))
+                .with(ROUNDS, 1)
+                .with(WHY, true)
+                .withJmh(List.of("-p", "sends=each"));
+
+        assertThat(run(experiment, ExitStatus.OK))
+                .contains("inproc is limited by " + bottleneck, "sends=batched: " + trial);
     }
 
     @Test

@@ -85,7 +85,8 @@ class KernelTcpCountersTest {
                 fizeau0:    1000      10    0    0    0     0          0         0     2500      20    0    0    0     0       0          0
                 """);
 
-        assertThat(NetworkDeviceCounters.sentBytes(new HostFiles(root)).values())
+        assertThat(NetworkDeviceCounters.sentBytes(new HostFiles(root).readText(NetworkDeviceCounters.DEVICES_FILE))
+                        .values())
                 .containsExactly(Map.entry("lo", 4508413L), Map.entry("fizeau0", 2500L));
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.validity.Finding;
@@ -77,6 +78,11 @@ record CommandResult(Path folder, String text, JsonNode table) {
                 .orElseThrow(() -> new AssertionError(text))
                 .path("value")
                 .asDouble();
+    }
+
+    /** Returns the diagnosis of the only row. */
+    Diagnosis diagnosis() {
+        return Diagnosis.of(RunReader.read(folder).rows().get(0)).orElseThrow();
     }
 
     /** Returns the text of a finding of the only row. */

@@ -2,6 +2,7 @@ package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,8 @@ class UdpGoodputIT extends DifferentialCases {
 
         double mbit = link.mbit() * messageBytes / wireBytes(transport, messageBytes);
         if (transport.equals("aeron-udp") && result.value("goodput") < 0.85 * mbit && !hasRoomForAeronsWindow(link)) {
-            result.finding("WINDOW_LIMITED").ifPresent(CommandResult::refuse);
+            assertThat(result.diagnosis().bottleneck()).isEqualTo(Bottleneck.WINDOW);
+            CommandResult.refuse(result.diagnosis().text());
         }
         assertBetween(result.value("goodput"), 0.85 * mbit, 1.01 * mbit);
         result.assertEstimate();

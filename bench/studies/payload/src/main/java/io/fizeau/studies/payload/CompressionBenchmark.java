@@ -158,7 +158,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         compressedFixture.warmUpInOnePhase(
                 () -> compressedStream.begin(MessageCheck.SEQUENCE), this::oneWay, compressedStream::endPhase);
         compressedStream.begin(MessageCheck.SEQUENCE);
-        compressedFixture.protocolCounters().begin();
+
         compressedFixture.beginIteration();
     }
 
@@ -170,7 +170,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         final List<SecondaryMetric> costMetrics = compressedFixture.costMetrics(counts.received(), Double.NaN);
         final double ratio = (double) counts.received()
                 * messageBytes
-                / compressedFixture.protocolCounters().end().wireBytes();
+                / compressedFixture.protocolCounts().wireBytes();
         final LayerTimes times =
                 LayerTimes.measure(Transports.installed().resolve(transport), this::payloads, messageBytes);
         // Without a transform, only the wire shows what the layers save.

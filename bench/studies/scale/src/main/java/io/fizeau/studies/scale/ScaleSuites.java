@@ -69,6 +69,7 @@ public final class ScaleSuites implements SuiteProvider {
     private static final SuiteDescriptor FAN_OUT = SuiteDescriptor.builder(
                     "fanout", "FanOutBenchmark.published", "Fan-out")
             .messageLatency()
+            .diagnosed()
             .loop(LoadModel.OPEN)
             .compares(SuiteDescriptor.TRANSPORT, "slowSubscriber")
             .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)

@@ -1,4 +1,4 @@
-package io.fizeau.bench.common.profile;
+package io.fizeau.bench.common.usage;
 
 import com.sun.jna.Native;
 import java.time.Duration;
@@ -7,9 +7,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * The CPU time and the context switches of all threads of this process, including those that have exited.
  *
- * @param contextSwitches the voluntary and involuntary context switches.
+ * @param wakeUps the voluntary context switches.
+ * @param preemptions the involuntary ones.
  */
-record ResourceUsage(long cpuNs, long contextSwitches) {
+public record ResourceUsage(long userNs, long kernelNs, long wakeUps, long preemptions) {
     // The layout of struct rusage on 64-bit Linux and macOS, in longs.
     private static final int LENGTH = 18;
     private static final int USER_TIME = 0;
@@ -17,8 +18,8 @@ record ResourceUsage(long cpuNs, long contextSwitches) {
     private static final int VOLUNTARY_SWITCHES = 16;
     private static final int INVOLUNTARY_SWITCHES = 17;
 
-    /** Reads the totals. Without {@code getrusage}, the context switches are always 0. */
-    static ResourceUsage read() {
+    /** Reads the totals. Without {@code getrusage}, all time counts as user time, and there are no switches. */
+    public static ResourceUsage read() {
         final long[] usage = new long[LENGTH];
         if (!isAvailable() || Libc.getrusage(0, usage) != 0) {
             return new ResourceUsage(
@@ -27,15 +28,29 @@ record ResourceUsage(long cpuNs, long contextSwitches) {
                             .totalCpuDuration()
                             .orElse(Duration.ZERO)
                             .toNanos(),
+                    0,
+                    0,
                     0);
         }
         return new ResourceUsage(
-                timeNs(usage, USER_TIME) + timeNs(usage, SYSTEM_TIME),
-                usage[VOLUNTARY_SWITCHES] + usage[INVOLUNTARY_SWITCHES]);
+                timeNs(usage, USER_TIME),
+                timeNs(usage, SYSTEM_TIME),
+                usage[VOLUNTARY_SWITCHES],
+                usage[INVOLUNTARY_SWITCHES]);
+    }
+
+    /** Returns the sum of user and kernel time. */
+    public long cpuNs() {
+        return userNs + kernelNs;
+    }
+
+    /** Returns the context switches of both kinds. */
+    public long contextSwitches() {
+        return wakeUps + preemptions;
     }
 
     /** Returns whether {@code getrusage} can be called. */
-    static boolean isAvailable() {
+    public static boolean isAvailable() {
         try {
             return Libc.IS_64_BIT;
         } catch (final LinkageError e) {

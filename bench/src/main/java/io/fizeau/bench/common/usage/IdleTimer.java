@@ -1,0 +1,75 @@
+package io.fizeau.bench.common.usage;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.NanoClock;
+import org.openjdk.jmh.annotations.CompilerControl;
+
+/**
+ * Estimates the time that a polling thread spends in empty polls. Its CPU time cannot tell, because a spinning thread always
+ * looks busy.
+ *
+ * <p>Reading the clock in every poll would delay the messages. So the timer alternates between timing one empty poll and a
+ * block of many. A block without work is idle time. In any other block, each empty poll counts as long as the one that was timed.
+ *
+ * <p>Only the owning thread reports polls, which does not allocate. Any thread may read the total.
+ */
+public final class IdleTimer {
+    /** Two clock reads in this time cost about 0.3%. */
+    private static final long BLOCK_NS = 20_000;
+
+    private static final ThreadLocal<IdleTimer> TIMERS = ThreadLocal.withInitial(() -> new IdleTimer(System::nanoTime));
+
+    private final NanoClock clock;
+    private final AtomicLong idleNs = new AtomicLong();
+
+    // Written by the owning thread.
+    private long blockStartNs;
+    private long blockPolls = 1;
+    private long remainingPolls = 1;
+    private long emptyPollNs;
+    private boolean hasWorked = true;
+
+    IdleTimer(final NanoClock clock) {
+        this.clock = clock;
+        this.blockStartNs = clock.nanoTime();
+    }
+
+    /** Returns the timer of the calling thread. */
+    public static IdleTimer ofCurrentThread() {
+        return TIMERS.get();
+    }
+
+    /** Reports that the thread has done something other than an empty poll. */
+    public void onWork() {
+        hasWorked = true;
+    }
+
+    /** Reports a poll, which was empty if its work count is 0. */
+    public void onPoll(final int workCount) {
+        if (workCount > 0) {
+            hasWorked = true;
+        } else if (--remainingPolls <= 0) {
+            endBlock();
+        }
+    }
+
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // a rare branch must not deoptimise the measured loop
+    private void endBlock() {
+        final long nowNs = clock.nanoTime();
+        final long elapsedNs = nowNs - blockStartNs;
+        idleNs.lazySet(idleNs.getPlain() + (hasWorked ? Math.min(elapsedNs, blockPolls * emptyPollNs) : elapsedNs));
+        if (!hasWorked) {
+            // The limit keeps one stall from turning the following work into idle time.
+            emptyPollNs = Math.min(elapsedNs / blockPolls, 2 * emptyPollNs + 1);
+        }
+        blockPolls = blockPolls > 1 || emptyPollNs == 0 ? 1 : Math.max(1, BLOCK_NS / Math.max(elapsedNs, emptyPollNs));
+        remainingPolls = blockPolls;
+        blockStartNs = nowNs;
+        hasWorked = false;
+    }
+
+    /** Returns the idle time so far. */
+    long idleNs() {
+        return idleNs.get();
+    }
+}

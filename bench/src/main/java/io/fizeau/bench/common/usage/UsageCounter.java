@@ -1,0 +1,21 @@
+package io.fizeau.bench.common.usage;
+
+/** What a {@link UsageMeter} counts. The <em>message thread</em> sends the messages of a client, or handles those of a server. */
+public enum UsageCounter {
+    /** The time in which the meter ran. */
+    ELAPSED_NS,
+    /** The user time of the process. */
+    USER_NS,
+    /** The kernel time of the process. */
+    KERNEL_NS,
+    /** The voluntary context switches of the process. */
+    WAKE_UPS,
+    /** The involuntary context switches of the process. */
+    PREEMPTIONS,
+    /** The CPU time of the message thread; 0 if the platform does not report it. */
+    THREAD_CPU_NS,
+    /** The time in which the message thread was runnable without a CPU. */
+    RUN_QUEUE_NS,
+    /** The time of the message thread in the empty polls of the harness. */
+    IDLE_NS
+}

@@ -1,0 +1,72 @@
+package io.fizeau.bench.common.usage;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Sums the {@link Usage} of this process, except while it is paused. A reading takes two system calls. Thread-safe. */
+public final class UsageMeter implements AutoCloseable {
+    /** While paused, the totals; otherwise the totals minus the readings. */
+    private final long[] sums = new long[UsageCounter.values().length];
+
+    // Guarded by this.
+    private boolean isRunning;
+    private @Nullable Thread messageThread;
+    private @Nullable IdleTimer idleTimer;
+    private Optional<SchedStatFile> schedStat = Optional.empty();
+
+    /** Creates a paused meter. */
+    public UsageMeter() {}
+
+    /** Resumes or pauses counting. The calling thread becomes the message thread, unless a live thread is that already. */
+    public synchronized void setRunning(final boolean shouldRun) {
+        if (messageThread == null || !messageThread.isAlive()) {
+            close();
+            messageThread = Thread.currentThread();
+            idleTimer = IdleTimer.ofCurrentThread();
+            schedStat = SchedStatFile.ofCurrentThread();
+        }
+        switchTo(shouldRun);
+    }
+
+    private void switchTo(final boolean shouldRun) {
+        if (shouldRun != isRunning) {
+            addReadings(sums, shouldRun ? -1 : 1);
+            isRunning = shouldRun;
+        }
+    }
+
+    /** Returns the totals so far. */
+    public synchronized Usage total() {
+        final long[] totals = sums.clone();
+        if (isRunning) {
+            addReadings(totals, 1);
+        }
+        return Usage.of(counter -> totals[index(counter)]);
+    }
+
+    private void addReadings(final long[] totals, final int sign) {
+        final ResourceUsage process = ResourceUsage.read();
+        totals[index(UsageCounter.ELAPSED_NS)] += sign * System.nanoTime();
+        totals[index(UsageCounter.USER_NS)] += sign * process.userNs();
+        totals[index(UsageCounter.KERNEL_NS)] += sign * process.kernelNs();
+        totals[index(UsageCounter.WAKE_UPS)] += sign * process.wakeUps();
+        totals[index(UsageCounter.PREEMPTIONS)] += sign * process.preemptions();
+        if (idleTimer != null && schedStat.isPresent()) {
+            schedStat.get().update();
+            totals[index(UsageCounter.THREAD_CPU_NS)] += sign * schedStat.get().cpuNs();
+            totals[index(UsageCounter.RUN_QUEUE_NS)] += sign * schedStat.get().runQueueNs();
+            totals[index(UsageCounter.IDLE_NS)] += sign * idleTimer.idleNs();
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal") // a map would box each reading
+    private static int index(final UsageCounter counter) {
+        return counter.ordinal();
+    }
+
+    @Override
+    public synchronized void close() {
+        switchTo(false);
+        schedStat.ifPresent(SchedStatFile::close);
+    }
+}

@@ -1,0 +1,5 @@
+/** How a process and its message thread spend their time. */
+@NullMarked
+package io.fizeau.bench.common.usage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,162 @@
+package io.fizeau.bench.coordinator.run;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LABEL;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
+
+import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.RoundPolicy;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The trials of {@code --why}. Each is an ordinary run of two rows, in a subfolder of the run that it explains. Not thread-safe. */
+final class RemedyTrials {
+    /** The folder of the trials. */
+    static final String DIRECTORY = "why";
+
+    /** A bottleneck whose removal gains less than this was not the limit. */
+    private static final double MIN_GAIN = 1.1;
+
+    private final Plan plan;
+    private final SuitePlan rows;
+    private final RunFolder folder;
+    private final BiFunction<Plan, String, Optional<Path>> pipeline;
+    private final List<RemedyTrial> trials = new ArrayList<>();
+
+    /**
+     * Prepares the trials of a complete run.
+     *
+     * @param pipeline measures a plan under a title, and returns its folder; empty if it was interrupted.
+     */
+    RemedyTrials(
+            final Plan plan,
+            final SuitePlan rows,
+            final RunFolder folder,
+            final BiFunction<Plan, String, Optional<Path>> pipeline) {
+        this.plan = plan;
+        this.rows = rows;
+        this.folder = folder;
+        this.pipeline = pipeline;
+    }
+
+    /** Tries the remedies of each row until one helps, and stores each result at once. Returns false if it was interrupted. */
+    boolean run() {
+        folder.writeTrials(trials);
+        final Run run = RunReader.read(folder.path());
+        for (final PlannedRow planned : rows.rows()) {
+            final RowKey key = new RowKey(planned.benchmark(), planned.params());
+            final Optional<Row> row = run.rows().stream()
+                    .filter(stored -> stored.key().equals(key))
+                    .findFirst();
+            final List<Remedy> remedies = row.flatMap(Diagnosis::of)
+                    .map(diagnosis -> Remedy.of(row.orElseThrow(), diagnosis.bottleneck(), rows.transport(planned)))
+                    .orElse(List.of());
+            for (final Remedy remedy : remedies) {
+                final Optional<Path> measured =
+                        pipeline.apply(plan(planned, remedy), planned + " with " + remedy.text());
+                if (measured.isEmpty()) {
+                    return false;
+                }
+                final RemedyTrial trial = summarize(key, remedy, measured.get());
+                trials.add(trial);
+                folder.writeTrials(trials);
+                if (trial.outcome() == TrialOutcome.GAIN) {
+                    break;
+                }
+            }
+        }
+        return true;
+    }
+
+    private Plan plan(final PlannedRow row, final Remedy remedy) {
+        final int rounds = Math.max(Verdict.MIN_ROUNDS, row.rounds());
+        return new Plan(
+                plan.experiment().without(FLAMEGRAPH, PCAP).with(LABEL, "trial"),
+                plan.host(),
+                new RoundPolicy(rounds, Optional.empty(), plan.policy().isSliced()),
+                rows.paired(row, remedy.params(), rounds),
+                new RunChecks(List.of(), 0, false, false));
+    }
+
+    private RemedyTrial summarize(final RowKey key, final Remedy remedy, final Path trialFolder) {
+        final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(trialFolder));
+        final Scenario scenario = evaluation.scenario(key);
+        final ScenarioMember changed = scenario.members().stream()
+                .filter(member -> !member.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+        // The diagnosis of a latency explains the median.
+        final Optional<MetricComparison> comparison = evaluation.comparison(
+                changed, scenario.suite().messageLatency() ? Metrics.P50 : evaluation.leadMetric(scenario));
+        final Validity validity = evaluation.validity(changed);
+        final TrialOutcome outcome;
+        final String text;
+        if (validity.isValid()
+                && evaluation
+                        .validity(scenario.member(key))
+                        .firstReason()
+                        .filter(reason -> reason.kind().equals(FindingKind.SATURATED))
+                        .isPresent()) {
+            outcome = TrialOutcome.GAIN;
+            text = "no longer saturated";
+        } else if (validity.isValid()
+                && comparison.filter(found -> found.verdict().isTested()).isPresent()) {
+            outcome = outcome(comparison.get());
+            text = (outcome == TrialOutcome.NO_GAIN ? "no gain, " : "")
+                    + comparison.get().outcomeText();
+        } else {
+            outcome = TrialOutcome.UNDECIDED;
+            text = "no verdict"
+                    + validity.firstReason()
+                            .map(Finding::text)
+                            .or(() -> comparison.map(MetricComparison::verdictText))
+                            .map(reason -> " (" + reason + ')')
+                            .orElse("");
+        }
+        final String next = Diagnosis.of(changed.row())
+                .filter(any -> outcome == TrialOutcome.GAIN)
+                .map(diagnosis -> ", then limited by " + diagnosis.bottleneck().label())
+                .orElse("");
+        return new RemedyTrial(
+                key.benchmark(),
+                key.params(),
+                remedy.text(),
+                outcome,
+                text + next,
+                folder.path().relativize(trialFolder).toString());
+    }
+
+    private static TrialOutcome outcome(final MetricComparison comparison) {
+        final double highestGain = comparison.metric().better() == MetricDirection.HIGHER
+                ? comparison.ratio().high()
+                : 1 / comparison.ratio().low();
+        if (comparison.verdict() == Verdict.BETTER) {
+            return TrialOutcome.GAIN;
+        }
+        return highestGain < MIN_GAIN ? TrialOutcome.NO_GAIN : TrialOutcome.UNDECIDED;
+    }
+}

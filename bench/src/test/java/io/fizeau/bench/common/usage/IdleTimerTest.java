@@ -1,0 +1,35 @@
+package io.fizeau.bench.common.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IdleTimerTest {
+    private long nowNs;
+    private long clockReads;
+
+    @ParameterizedTest
+    @CsvSource({"20, 10, 200", "500, 20, 10000", "500, 20000, 1000000", "500, 4, 100000", "150000, 5, 30000"})
+    void shouldFindTheIdleTimeWithFewClockReads(long pollNs, int meanEmptyPolls, long workNs) {
+        IdleTimer timer = new IdleTimer(() -> {
+            clockReads++;
+            return nowNs;
+        });
+        SplittableRandom random = new SplittableRandom(1);
+        long idleNs = 0;
+        while (nowNs < 500_000_000) {
+            for (int polls = random.nextInt(2 * meanEmptyPolls); polls > 0; polls--) {
+                nowNs += pollNs;
+                idleNs += pollNs;
+                timer.onPoll(0);
+            }
+            nowNs += workNs;
+            timer.onPoll(1);
+        }
+        assertThat((double) timer.idleNs() / nowNs).isCloseTo((double) idleNs / nowNs, within(0.02));
+        assertThat(nowNs / clockReads).isGreaterThan(8_000);
+    }
+}

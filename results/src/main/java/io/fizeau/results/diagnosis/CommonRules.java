@@ -1,0 +1,115 @@
+package io.fizeau.results.diagnosis;
+
+import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
+import static io.fizeau.results.diagnosis.Counter.CLIENT_KERNEL;
+import static io.fizeau.results.diagnosis.Counter.CLIENT_RUN_QUEUE;
+import static io.fizeau.results.diagnosis.Counter.KERNEL_TIME;
+import static io.fizeau.results.diagnosis.Counter.LINK_DROPS;
+import static io.fizeau.results.diagnosis.Counter.MEDIAN_LATENCY;
+import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
+import static io.fizeau.results.diagnosis.Counter.PACKETS;
+import static io.fizeau.results.diagnosis.Counter.QUEUE_DROPS;
+import static io.fizeau.results.diagnosis.Counter.RELAY_BUSY;
+import static io.fizeau.results.diagnosis.Counter.RETRANSMISSIONS;
+import static io.fizeau.results.diagnosis.Counter.SCHEDULE_LAG;
+import static io.fizeau.results.diagnosis.Counter.SERVER_BUSY;
+import static io.fizeau.results.diagnosis.Counter.SERVER_KERNEL;
+import static io.fizeau.results.diagnosis.Counter.SERVER_RUN_QUEUE;
+import static io.fizeau.results.diagnosis.Counter.SOCKET_DROPS;
+import static io.fizeau.results.diagnosis.Counter.WAKE_UPS;
+
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.LinkLoad;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The rules that apply to both a rate and a latency. Stateless. */
+final class CommonRules {
+    /** The share from which a cause dominates. */
+    static final double DOMINANT = 0.6;
+
+    /** The share of its time from which a thread has no capacity left. Host stalls can take the rest. */
+    static final double SATURATED = 0.75;
+
+    /** The share of a thread's CPU time from which the kernel is its main cost. */
+    static final double MOSTLY_KERNEL = 0.5;
+
+    /** A thread that shares its CPU with another busy one waits for half of the time. */
+    private static final double LONG_RUN_QUEUE = 0.3;
+
+    private CommonRules() {}
+
+    static Optional<Diagnosis> emulator(final Evidence row) {
+        return Diagnosis.when(
+                row.get(RELAY_BUSY) > LinkLoad.MAX_RELAY_BUSY,
+                Bottleneck.HARNESS,
+                "the link emulator is busy for " + row.text(RELAY_BUSY) + " of the time");
+    }
+
+    static Optional<Diagnosis> generator(final Evidence row) {
+        return Diagnosis.when(
+                row.get(SCHEDULE_LAG) >= DOMINANT * row.get(MEDIAN_LATENCY),
+                Bottleneck.HARNESS,
+                "the load generator is " + row.text(SCHEDULE_LAG) + " late, of a p50 of " + row.text(MEDIAN_LATENCY));
+    }
+
+    static Optional<Diagnosis> cpuShortage(final Evidence row) {
+        final boolean isServer = row.get(SERVER_RUN_QUEUE) > row.sum(CLIENT_RUN_QUEUE);
+        final Counter wait = isServer ? SERVER_RUN_QUEUE : CLIENT_RUN_QUEUE;
+        if (row.get(wait) >= LONG_RUN_QUEUE
+                && row.sum(CLIENT_RUN_QUEUE, SERVER_RUN_QUEUE) - row.sum(Counter.JIT) < LONG_RUN_QUEUE) {
+            return Optional.of(new Diagnosis(Bottleneck.UNKNOWN, "the JIT compilers still competed for the CPUs"));
+        }
+        return Diagnosis.when(
+                row.get(wait) >= LONG_RUN_QUEUE,
+                Bottleneck.CPU_SHORTAGE,
+                (isServer ? "the server" : "the client") + " waits in the run queue for " + row.text(wait)
+                        + " of the time");
+    }
+
+    /** Names a side whose thread is the limit, or the kernel if that takes most of a saturated thread. */
+    static Optional<Diagnosis> side(final Evidence row, final boolean isServer, final boolean applies) {
+        final Counter kernel = isServer ? SERVER_KERNEL : CLIENT_KERNEL;
+        if (row.get(isServer ? SERVER_BUSY : CLIENT_BUSY) >= SATURATED
+                && row.get(kernel) >= MOSTLY_KERNEL
+                && row.get(KERNEL_TIME) >= MOSTLY_KERNEL * SATURATED * row.get(MESSAGE_INTERVAL)
+                && row.get(WAKE_UPS) < MOSTLY_KERNEL) {
+            return Diagnosis.when(
+                    applies,
+                    Bottleneck.SYSTEM_CALLS,
+                    (isServer ? "the server" : "the client") + " is saturated, " + row.text(kernel)
+                            + " of it in the kernel"
+                            + (row.get(PACKETS) > 0
+                                    ? ", with " + NumberFormats.significant(1 / row.get(PACKETS))
+                                            + " messages per packet"
+                                    : ""));
+        }
+        return Diagnosis.when(
+                applies,
+                isServer == row.isFanOut() ? Bottleneck.SENDER : Bottleneck.RECEIVER,
+                busyText(row)
+                        + (row.get(Counter.WIRE_BYTES) > 0
+                                ? "; a message takes " + NumberFormats.count(row.get(Counter.WIRE_BYTES))
+                                        + " wire bytes"
+                                : ""));
+    }
+
+    static String busyText(final Evidence row) {
+        return "the client is busy for " + row.text(CLIENT_BUSY) + " of the time"
+                + (Double.isNaN(row.get(SERVER_BUSY)) ? "" : ", the server for " + row.text(SERVER_BUSY));
+    }
+
+    /** Says where most packets were dropped. */
+    static String lossText(final Evidence row) {
+        final Map<Counter, String> places = new EnumMap<>(Map.of(
+                LINK_DROPS, "the link", QUEUE_DROPS, "the link's full queue", SOCKET_DROPS, "a full socket buffer"));
+        final Counter most = Collections.max(places.keySet(), Comparator.comparingDouble(row::sum));
+        return places.get(most) + " drops " + NumberFormats.count(1000 * row.sum(most)) + " packets per 1000 messages"
+                + (row.get(RETRANSMISSIONS) > 0
+                        ? ", with " + NumberFormats.count(1000 * row.get(RETRANSMISSIONS)) + " retransmissions"
+                        : "");
+    }
+}

@@ -1,0 +1,92 @@
+package io.fizeau.results.diagnosis;
+
+import io.fizeau.results.metric.LinkLoad;
+import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+
+/** The inputs of a diagnosis. A value with the unit {@code /op} is per message, and a fraction is of the measured time. */
+@SuppressWarnings("ImmutableEnumChecker") // a metric is immutable
+public enum Counter {
+    /** The measured time divided by the messages. */
+    MESSAGE_INTERVAL("messages:interval", "ns"),
+    /** The connections of the client. */
+    CONNECTIONS("client:connections", "connections"),
+    /** The time in which the sending thread ran, except for its empty polls. */
+    CLIENT_BUSY(Metrics.fraction("client:busy")),
+    /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. */
+    SERVER_BUSY(Metrics.fraction("server:busy")),
+    /** The time in which the sending thread was runnable without a CPU. */
+    CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),
+    /** The same for the handler's thread. */
+    SERVER_RUN_QUEUE(Metrics.fraction("server:runQueue")),
+    /** The kernel's share of the client's CPU time. */
+    CLIENT_KERNEL(Metrics.fraction("client:kernel")),
+    /** The kernel's share of the server's CPU time. */
+    SERVER_KERNEL(Metrics.fraction("server:kernel")),
+    /** The user time of both processes, including empty polls. */
+    USER_TIME("cpu:user.norm", "ns/op"),
+    /** The kernel time of both processes, including empty polls. */
+    KERNEL_TIME("cpu:kernel.norm", "ns/op"),
+    /** The voluntary context switches of both processes. */
+    WAKE_UPS("cpu:wakeUps.norm", "#/op"),
+    /** All context switches of both processes. */
+    CONTEXT_SWITCHES("cpu:switches.norm", "#/op"),
+    /** The bytes on the network device, in both directions and with all headers. */
+    WIRE_BYTES("wire:bytes.norm", "B/op"),
+    /** The packets on the network device, in both directions. */
+    PACKETS("wire:packets.norm", "#/op"),
+    /** The retransmissions that the protocol reports. */
+    RETRANSMISSIONS("wire:retransmissions.norm", "#/op"),
+    /** The datagrams that found a receive buffer full. */
+    SOCKET_DROPS("socket:drops.norm", "#/op"),
+    /** The bytes in the server's TCP socket at the end of the measurement. */
+    UNREAD_BYTES("socket:unread", "B"),
+    /** TCP's {@code rwnd_limited} plus {@code sndbuf_limited}. */
+    WINDOW_LIMITED(Metrics.fraction("socket:windowLimited")),
+    /** How often the sender's position reached the limit that the receiver had granted. */
+    WINDOW_STALLS("socket:windowStalls.norm", "#/op"),
+    /** The configured RTT of an emulated link, or TCP's minimum on a network. */
+    RTT("link:rtt", "ns"),
+    /** The packets that the link lost regardless of its load. */
+    LINK_DROPS("link:drops.norm", "#/op"),
+    /** The packets that found the link's queue full. */
+    QUEUE_DROPS("link:queueDrops.norm", "#/op"),
+    /** The serialisation delay at the link's rate, in both directions. */
+    TRANSMISSION_TIME("link:transmission.norm", "ns/op"),
+    /** See {@link LinkLoad#UTILIZATION}. */
+    LINK_UTILIZATION(LinkLoad.UTILIZATION),
+    /** See {@link LinkLoad#RELAY_BUSY}. */
+    RELAY_BUSY(LinkLoad.RELAY_BUSY),
+    /** See {@link LinkLoad#BYTES_PER_RTT}. */
+    BYTES_PER_RTT(LinkLoad.BYTES_PER_RTT),
+    /** See {@link LinkLoad#WINDOW}. */
+    WINDOW(LinkLoad.WINDOW),
+    /** The median latency. */
+    MEDIAN_LATENCY(Metrics.P50),
+    /** The 99th percentile of the latency. */
+    TAIL_LATENCY(Metrics.P99),
+    /** The median time for which a message waited for the load generator. */
+    SCHEDULE_LAG(Metrics.percentile("scheduleLag:p50")),
+    /** The median time from the acceptance of a message of an open loop to its response. */
+    FLIGHT_TIME(Metrics.percentile("flight:p50")),
+    /** The CPUs that the JIT compilers used. */
+    JIT(Metrics.fraction(WarmUpMetrics.JIT)),
+    /** See {@link Metrics#BLOCKING_QUEUE}. */
+    BLOCKING_QUEUE(Metrics.BLOCKING_QUEUE);
+
+    private final Metric metric;
+
+    Counter(final String id, final String unit) {
+        this(Metric.descriptive(id, unit));
+    }
+
+    Counter(final Metric metric) {
+        this.metric = metric;
+    }
+
+    /** Returns the metric under which a fork stores it. */
+    public Metric metric() {
+        return metric;
+    }
+}

@@ -1,0 +1,57 @@
+package io.fizeau.results.diagnosis;
+
+import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What limits a row; see {@code docs/methodology/bottlenecks.md}. Immutable.
+ *
+ * @param evidence the counters that decided, in a phrase.
+ */
+public record Diagnosis(Bottleneck bottleneck, String evidence) {
+    /** Returns the diagnosis of a stored row, which depends only on its counters; empty if its suite has none. */
+    public static Optional<Diagnosis> of(final Row row) {
+        return row.suite().filter(SuiteDescriptor::diagnosed).map(suite -> of(Evidence.of(row, suite)));
+    }
+
+    /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the trials of the run have withdrawn it. */
+    public static Optional<Diagnosis> of(final Run run, final Row row) {
+        final List<RemedyTrial> trials = RemedyTrial.of(run, row.key());
+        final boolean isWithdrawn =
+                !trials.isEmpty() && trials.stream().allMatch(trial -> trial.outcome() == TrialOutcome.NO_GAIN);
+        return of(row).map(diagnosis -> isWithdrawn
+                ? new Diagnosis(
+                        Bottleneck.UNKNOWN,
+                        "the diagnosis '" + diagnosis.bottleneck.label()
+                                + "' is withdrawn, because its remedy gained nothing")
+                : diagnosis);
+    }
+
+    static Diagnosis of(final Evidence evidence) {
+        if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
+            return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the counters of Linux's scheduler");
+        }
+        final List<Function<Evidence, Optional<Diagnosis>>> rules =
+                evidence.load() == Load.SATURATING ? RateRules.BY_PRECEDENCE : LatencyRules.BY_PRECEDENCE;
+        return rules.stream()
+                .flatMap(rule -> rule.apply(evidence).stream())
+                .findFirst()
+                .orElseGet(() ->
+                        new Diagnosis(Bottleneck.UNKNOWN, "no evidence dominates; " + CommonRules.busyText(evidence)));
+    }
+
+    static Optional<Diagnosis> when(final boolean applies, final Bottleneck bottleneck, final String evidence) {
+        return applies ? Optional.of(new Diagnosis(bottleneck, evidence)) : Optional.empty();
+    }
+
+    /** Returns the bottleneck and its evidence, as in {@code limited by window: ...}. */
+    public String text() {
+        return "limited by " + bottleneck.label() + ": " + evidence;
+    }
+}

@@ -1,0 +1,77 @@
+package io.fizeau.results.diagnosis;
+
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * All that a diagnosis knows about a row. Immutable.
+ *
+ * @param isFanOut whether the server sends copies, which the client receives.
+ * @param isAboutTail whether the suite's first metric is p99.
+ * @param counters the medians over the forks.
+ */
+record Evidence(Load load, boolean isFanOut, boolean isAboutTail, Map<Counter, Double> counters) {
+    static Evidence of(final Row row, final SuiteDescriptor suite) {
+        final Map<Counter, Double> counters = new EnumMap<>(Counter.class);
+        for (final Counter counter : Counter.values()) {
+            counters.put(
+                    counter, RowMetrics.value(row, counter.metric()).forks().median());
+        }
+        return new Evidence(
+                load(row, suite),
+                row.successfulForks().stream()
+                        .anyMatch(fork ->
+                                fork.secondary(Metrics.RECEIVER + ":max").isPresent()),
+                suite.primaryMetrics().get(0).equals(Metrics.P99),
+                counters);
+    }
+
+    private static Load load(final Row row, final SuiteDescriptor suite) {
+        if (suite.loop() == LoadModel.OPEN) {
+            return 2 * row.forks().stream().filter(Saturation::isSaturated).count()
+                            >= row.forks().size()
+                    ? Load.SATURATING
+                    : Load.SUSTAINED;
+        }
+        return suite.messageLatency() ? Load.CLOSED_LOOP : Load.SATURATING;
+    }
+
+    /** Returns a value, or NaN if it is missing. Every comparison with NaN is false, so a rule that needs it does not apply. */
+    double get(final Counter counter) {
+        return counters.getOrDefault(counter, Double.NaN);
+    }
+
+    /** Returns the sum of those values that are present. */
+    double sum(final Counter... terms) {
+        return Stream.of(terms).mapToDouble(this::get).filter(Double::isFinite).sum();
+    }
+
+    /** Returns the packets per message that were dropped anywhere. */
+    double drops() {
+        return sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS, Counter.SOCKET_DROPS);
+    }
+
+    /** Returns the messages that are sent within one RTT; 0 without a delay. */
+    double messagesPerRtt() {
+        return sum(Counter.RTT) / get(Counter.MESSAGE_INTERVAL);
+    }
+
+    /** Returns a value with its unit. */
+    String text(final Counter counter) {
+        final double value = get(counter);
+        return switch (counter.metric().unit()) {
+            case "fraction" -> Math.round(100 * value) + "%";
+            case "ns", "ns/op" -> NumberFormats.duration(value);
+            case "B" -> Math.round(value / 1024) + " KiB";
+            default -> NumberFormats.significant(value);
+        };
+    }
+}

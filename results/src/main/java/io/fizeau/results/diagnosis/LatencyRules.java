@@ -1,0 +1,155 @@
+package io.fizeau.results.diagnosis;
+
+import static io.fizeau.results.diagnosis.Counter.BLOCKING_QUEUE;
+import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
+import static io.fizeau.results.diagnosis.Counter.KERNEL_TIME;
+import static io.fizeau.results.diagnosis.Counter.LINK_UTILIZATION;
+import static io.fizeau.results.diagnosis.Counter.MEDIAN_LATENCY;
+import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
+import static io.fizeau.results.diagnosis.Counter.RETRANSMISSIONS;
+import static io.fizeau.results.diagnosis.Counter.RTT;
+import static io.fizeau.results.diagnosis.Counter.SERVER_BUSY;
+import static io.fizeau.results.diagnosis.Counter.TAIL_LATENCY;
+import static io.fizeau.results.diagnosis.Counter.TRANSMISSION_TIME;
+import static io.fizeau.results.diagnosis.Counter.USER_TIME;
+import static io.fizeau.results.diagnosis.Counter.WAKE_UPS;
+import static io.fizeau.results.diagnosis.Counter.WIRE_BYTES;
+
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.Saturation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The rules that explain why a latency is not lower. Stateless. */
+final class LatencyRules {
+    /** The first rule that applies decides. What the link adds is known exactly, so it comes first. */
+    static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
+            LatencyRules::loss,
+            LatencyRules::linkRate,
+            LatencyRules::linkDelay,
+            CommonRules::emulator,
+            CommonRules::cpuShortage,
+            CommonRules::generator,
+            LatencyRules::oneSide,
+            LatencyRules::window,
+            LatencyRules::wakeUps,
+            LatencyRules::systemCalls,
+            LatencyRules::offeredRate);
+
+    /** The initial congestion window of ten segments (RFC 6928). */
+    private static final double INITIAL_WINDOW_BYTES = 14_600;
+
+    /** Slow start reaches 1 MB in seven RTTs, and so does the response. */
+    private static final double MAX_FLIGHTS = 14;
+
+    /** Both sides pay for the transport. One is the limit if it has this many times the work of the other. */
+    private static final double ASYMMETRY = 3;
+
+    /** Waking a thread on an idle virtual CPU takes up to this long. A longer wait is a timer. */
+    private static final double MAX_WAKE_UP_NS = 100_000;
+
+    /** Cold caches and polls that sleep can add this much to a latency. More than that has a cause. */
+    private static final double MAX_UNEXPLAINED_NS = 300_000;
+
+    private LatencyRules() {}
+
+    private static Optional<Diagnosis> loss(final Evidence row) {
+        final boolean hasTail = row.isAboutTail() && row.get(TAIL_LATENCY) > 0;
+        final double latencyNs = row.get(hasTail ? TAIL_LATENCY : MEDIAN_LATENCY);
+        // The messages behind a lost one wait for its repair.
+        final double delayedShare = row.drops() * Math.max(1, latencyNs / row.get(MESSAGE_INTERVAL));
+        final double losslessNs = row.sum(RTT, TRANSMISSION_TIME) + workNs(row) + MAX_UNEXPLAINED_NS;
+        return Diagnosis.when(
+                delayedShare >= (hasTail ? 0.01 : 0.5)
+                        && row.get(RETRANSMISSIONS) != 0
+                        && losslessNs < CommonRules.DOMINANT * latencyNs,
+                Bottleneck.LOSS,
+                CommonRules.lossText(row));
+    }
+
+    private static Optional<Diagnosis> linkRate(final Evidence row) {
+        return Diagnosis.when(
+                dominates(row, row.get(TRANSMISSION_TIME)) && !dominates(row, row.get(RTT)),
+                Bottleneck.LINK_RATE,
+                "serialisation takes " + row.text(TRANSMISSION_TIME) + " of a p50 of " + row.text(MEDIAN_LATENCY));
+    }
+
+    private static Optional<Diagnosis> linkDelay(final Evidence row) {
+        return Diagnosis.when(dominates(row, row.get(RTT)), Bottleneck.LINK_DELAY, roundTripsText(row));
+    }
+
+    private static Optional<Diagnosis> oneSide(final Evidence row) {
+        final boolean isServer = row.get(SERVER_BUSY) > row.get(CLIENT_BUSY);
+        final double busy = row.get(isServer ? SERVER_BUSY : CLIENT_BUSY);
+        final boolean isMainPart = row.load() == Load.CLOSED_LOOP
+                ? busy >= CommonRules.DOMINANT
+                : busy >= CommonRules.SATURATED
+                        || (dominates(row, busy * row.get(MESSAGE_INTERVAL))
+                                && row.get(MEDIAN_LATENCY) > MAX_UNEXPLAINED_NS / 2);
+        return CommonRules.side(
+                row, isServer, isMainPart && busy >= ASYMMETRY * row.get(isServer ? CLIENT_BUSY : SERVER_BUSY));
+    }
+
+    /** A message that exceeds a window needs further round trips, in which link and hosts are idle. */
+    private static Optional<Diagnosis> window(final Evidence row) {
+        final double waitNs = row.get(MEDIAN_LATENCY) - row.sum(TRANSMISSION_TIME) - workNs(row);
+        final double flights = waitNs / row.get(RTT);
+        final double maxFlights = Math.min(MAX_FLIGHTS, 1 + row.get(WIRE_BYTES) / INITIAL_WINDOW_BYTES);
+        return Diagnosis.when(
+                dominates(row, waitNs)
+                        && row.get(SERVER_BUSY) < CommonRules.DOMINANT
+                        && row.drops() == 0
+                        && row.sum(LINK_UTILIZATION) < CommonRules.DOMINANT
+                        && flights >= 1 / CommonRules.DOMINANT
+                        && flights <= maxFlights,
+                Bottleneck.WINDOW,
+                roundTripsText(row) + " without loss, so a message does not fit into one window");
+    }
+
+    private static Optional<Diagnosis> wakeUps(final Evidence row) {
+        final double intervalNs = row.get(MESSAGE_INTERVAL);
+        return Diagnosis.when(
+                row.load() == Load.CLOSED_LOOP
+                        && row.get(WAKE_UPS) >= CommonRules.DOMINANT
+                        && intervalNs <= MAX_WAKE_UP_NS * row.get(WAKE_UPS)
+                        && row.sum(RTT) == 0
+                        && row.get(USER_TIME) < CommonRules.DOMINANT * intervalNs
+                        && row.get(SERVER_BUSY) < CommonRules.SATURATED,
+                Bottleneck.WAKE_UPS,
+                "threads block and wake " + row.text(WAKE_UPS) + " times per round trip");
+    }
+
+    private static Optional<Diagnosis> systemCalls(final Evidence row) {
+        final double kernelShare = row.get(KERNEL_TIME) / row.sum(KERNEL_TIME, USER_TIME);
+        return Diagnosis.when(
+                row.load() == Load.CLOSED_LOOP
+                        && kernelShare >= CommonRules.MOSTLY_KERNEL
+                        && row.get(CLIENT_BUSY) + row.get(SERVER_BUSY) >= CommonRules.DOMINANT,
+                Bottleneck.SYSTEM_CALLS,
+                Math.round(100 * kernelShare) + "% of the CPU time is in the kernel");
+    }
+
+    private static Optional<Diagnosis> offeredRate(final Evidence row) {
+        return Diagnosis.when(
+                row.load() == Load.SUSTAINED
+                        && row.get(MEDIAN_LATENCY) <= MAX_UNEXPLAINED_NS
+                        && row.sum(BLOCKING_QUEUE) <= Saturation.MAX_STANDING_QUEUE,
+                Bottleneck.OFFERED_RATE,
+                "the schedule is met and no queue grows; " + CommonRules.busyText(row));
+    }
+
+    private static boolean dominates(final Evidence row, final double timeNs) {
+        return timeNs >= CommonRules.DOMINANT * row.get(MEDIAN_LATENCY);
+    }
+
+    /** Returns the busy time of both sides per message. */
+    private static double workNs(final Evidence row) {
+        return row.sum(CLIENT_BUSY, SERVER_BUSY) * row.get(MESSAGE_INTERVAL);
+    }
+
+    private static String roundTripsText(final Evidence row) {
+        return "p50 is " + NumberFormats.significant(row.get(MEDIAN_LATENCY) / row.get(RTT)) + " RTTs of "
+                + row.text(RTT);
+    }
+}

@@ -1,0 +1,159 @@
+package io.fizeau.results.diagnosis;
+
+import static io.fizeau.results.diagnosis.Counter.BLOCKING_QUEUE;
+import static io.fizeau.results.diagnosis.Counter.BYTES_PER_RTT;
+import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
+import static io.fizeau.results.diagnosis.Counter.CONNECTIONS;
+import static io.fizeau.results.diagnosis.Counter.LINK_DROPS;
+import static io.fizeau.results.diagnosis.Counter.LINK_UTILIZATION;
+import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
+import static io.fizeau.results.diagnosis.Counter.PACKETS;
+import static io.fizeau.results.diagnosis.Counter.QUEUE_DROPS;
+import static io.fizeau.results.diagnosis.Counter.RTT;
+import static io.fizeau.results.diagnosis.Counter.SERVER_BUSY;
+import static io.fizeau.results.diagnosis.Counter.SOCKET_DROPS;
+import static io.fizeau.results.diagnosis.Counter.UNREAD_BYTES;
+import static io.fizeau.results.diagnosis.Counter.WINDOW;
+import static io.fizeau.results.diagnosis.Counter.WINDOW_LIMITED;
+
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.Saturation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The rules that explain why a rate is not higher. Stateless. */
+final class RateRules {
+    /** The first rule that applies decides. Back pressure travels upstream, so the sender comes last. */
+    static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
+            RateRules::linkRate,
+            CommonRules::emulator,
+            RateRules::slowSubscriber,
+            RateRules::unreadSocket,
+            RateRules::window,
+            RateRules::loss,
+            CommonRules::cpuShortage,
+            RateRules::ownLoop,
+            RateRules::server,
+            CommonRules::generator,
+            RateRules::client);
+
+    private static final double FULL_LINK = 0.9;
+
+    /** A congestion window that backs off from a short queue leaves part of the link unused. */
+    private static final double OVERFLOWING_LINK = 0.8;
+
+    /** A receiver that updates its window after each half leaves that much unused, and the hosts add to the RTT. */
+    private static final double MIN_USED_WINDOW = 0.45;
+
+    private static final double FULL_WINDOW = 0.75;
+
+    /** Headers add to the bytes on the link. Beyond this, the window has grown. */
+    private static final double MAX_USED_WINDOW = 1.25;
+
+    /** The losses per RTT below which their repair takes little of the time. */
+    private static final double RARE_LOSSES = 0.05;
+
+    /** Reno's window is 1.22 / sqrt(p) packets (Mathis et al., 1997). Loss does not explain one that is far smaller. */
+    private static final double MIN_MATHIS_CONSTANT = 0.3;
+
+    /** The share of dropped packets from which timeouts set the rate. */
+    private static final double HEAVY_LOSS = 0.02;
+
+    private static final double MIN_UNREAD_BYTES = 32 << 10;
+
+    /** Within this time per message, writing and checking Fizeau's header is much of the work. */
+    private static final double OWN_LOOP_NS = 10;
+
+    private RateRules() {}
+
+    private static Optional<Diagnosis> linkRate(final Evidence row) {
+        final boolean overflows = row.get(QUEUE_DROPS) > row.get(LINK_DROPS);
+        return Diagnosis.when(
+                row.get(LINK_UTILIZATION) >= (overflows ? OVERFLOWING_LINK : FULL_LINK),
+                Bottleneck.LINK_RATE,
+                "the link is used to " + row.text(LINK_UTILIZATION) + (overflows ? ", and its queue overflows" : ""));
+    }
+
+    private static Optional<Diagnosis> slowSubscriber(final Evidence row) {
+        return Diagnosis.when(
+                row.get(BLOCKING_QUEUE) > Saturation.MAX_STANDING_QUEUE && row.get(CLIENT_BUSY) < CommonRules.SATURATED,
+                Bottleneck.RECEIVER,
+                "the server waits for the slow subscriber");
+    }
+
+    /** A slow reader closes the receive window too, and one that blocks uses no CPU. But its socket is full. */
+    private static Optional<Diagnosis> unreadSocket(final Evidence row) {
+        return Diagnosis.when(
+                row.get(WINDOW_LIMITED) >= CommonRules.DOMINANT
+                        && row.get(SERVER_BUSY) < CommonRules.SATURATED
+                        && row.get(UNREAD_BYTES) >= Math.max(MIN_UNREAD_BYTES, 2 * row.sum(BYTES_PER_RTT)),
+                Bottleneck.RECEIVER,
+                row.text(UNREAD_BYTES) + " wait in the server's socket");
+    }
+
+    private static Optional<Diagnosis> window(final Evidence row) {
+        if (!(row.get(RTT) > 0 && row.get(SERVER_BUSY) < CommonRules.DOMINANT)) {
+            return Optional.empty();
+        }
+        final boolean hasLosses = row.drops() * row.messagesPerRtt() >= RARE_LOSSES;
+        final double used = row.get(BYTES_PER_RTT) / row.get(WINDOW);
+        if (row.get(CONNECTIONS) == 1
+                && row.get(CLIENT_BUSY) < CommonRules.SATURATED
+                && used >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW)
+                && used <= MAX_USED_WINDOW) {
+            final double mbit = row.get(WINDOW) * Byte.SIZE * 1e3 / row.get(RTT);
+            return Optional.of(new Diagnosis(
+                    Bottleneck.WINDOW,
+                    row.text(WINDOW) + " per " + row.text(RTT) + " is " + NumberFormats.significant(mbit) + " Mbit/s"));
+        }
+        return Diagnosis.when(
+                row.get(WINDOW_LIMITED) >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW),
+                Bottleneck.WINDOW,
+                "TCP waits for the receive window or its send buffer for " + row.text(WINDOW_LIMITED)
+                        + " of the time, while the server is idle");
+    }
+
+    private static Optional<Diagnosis> loss(final Evidence row) {
+        final double lossRate = row.drops() / row.get(PACKETS);
+        final double packetsPerRtt = row.get(PACKETS) * row.messagesPerRtt();
+        final boolean explainsRate =
+                lossRate >= HEAVY_LOSS || packetsPerRtt * Math.sqrt(lossRate) >= MIN_MATHIS_CONSTANT;
+        return Diagnosis.when(
+                explainsRate
+                        && row.get(CLIENT_BUSY) < CommonRules.DOMINANT
+                        && row.get(SERVER_BUSY) < CommonRules.DOMINANT,
+                Bottleneck.LOSS,
+                CommonRules.lossText(row));
+    }
+
+    private static Optional<Diagnosis> ownLoop(final Evidence row) {
+        return Diagnosis.when(
+                row.get(MESSAGE_INTERVAL) < OWN_LOOP_NS,
+                Bottleneck.HARNESS,
+                row.text(MESSAGE_INTERVAL) + " per message is near the cost of Fizeau's own loop");
+    }
+
+    /** A server that finds a few messages in every poll is never idle either. It is the limit only if it holds the client back. */
+    private static Optional<Diagnosis> server(final Evidence row) {
+        final boolean holdsBack = queuesBeyondClient(row)
+                || row.get(CLIENT_BUSY) < CommonRules.SATURATED
+                || row.get(WINDOW_LIMITED) >= CommonRules.DOMINANT
+                || row.get(SOCKET_DROPS) >= HEAVY_LOSS * row.get(PACKETS);
+        return CommonRules.side(row, true, row.get(SERVER_BUSY) >= CommonRules.SATURATED && holdsBack);
+    }
+
+    private static Optional<Diagnosis> client(final Evidence row) {
+        return CommonRules.side(
+                row,
+                false,
+                row.get(CLIENT_BUSY) >= CommonRules.SATURATED
+                        && !queuesBeyondClient(row)
+                        && row.sum(WINDOW_LIMITED) < CommonRules.DOMINANT);
+    }
+
+    /** Returns whether the backlog of an open loop consists of messages that the client has sent. */
+    private static boolean queuesBeyondClient(final Evidence row) {
+        return row.get(Counter.FLIGHT_TIME) >= CommonRules.DOMINANT * row.get(Counter.MEDIAN_LATENCY);
+    }
+}

@@ -1,0 +1,59 @@
+package io.fizeau.results.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The summary of a paired run of {@code run --why}, which compares a row with and without a remedy. Immutable.
+ *
+ * @param benchmark the row's benchmark.
+ * @param params the row's parameters.
+ * @param remedy the changed settings, as in {@code windowBytes=1m}.
+ * @param result the comparison in words.
+ * @param folder the complete run, relative to the run of the row.
+ */
+public record RemedyTrial(
+        String benchmark,
+        Map<String, String> params,
+        String remedy,
+        TrialOutcome outcome,
+        String result,
+        String folder) {
+    /** The file in a run folder. It exists if the run had {@code --why}. */
+    public static final String FILE = "why.json";
+
+    /** The schema of that file, whose array {@code trials} has these records. */
+    public static final String SCHEMA = "fizeau.trials/1";
+
+    /**
+     * Reads the trials of a row, in their order.
+     *
+     * @throws ResultsException if the file is damaged.
+     */
+    public static List<RemedyTrial> of(final Run run, final RowKey row) {
+        if (!run.files().contains(FILE)) {
+            return List.of();
+        }
+        return JsonFile.read(run.files().file(FILE), SCHEMA)
+                .path("trials")
+                .valueStream()
+                .map(RemedyTrial::read)
+                .filter(trial -> trial.benchmark.equals(row.benchmark()) && trial.params.equals(row.params()))
+                .toList();
+    }
+
+    private static RemedyTrial read(final JsonNode json) {
+        return new RemedyTrial(
+                JsonFile.text(json, "benchmark"),
+                JsonFile.textMap(json.path("params")),
+                JsonFile.text(json, "remedy"),
+                Stream.of(TrialOutcome.values())
+                        .filter(value -> value.name().equals(JsonFile.text(json, "outcome")))
+                        .findFirst()
+                        .orElse(TrialOutcome.UNDECIDED),
+                JsonFile.text(json, "result"),
+                JsonFile.text(json, "folder"));
+    }
+}

@@ -1,0 +1,11 @@
+package io.fizeau.results.run;
+
+/** What a {@link RemedyTrial} says about a diagnosis. */
+public enum TrialOutcome {
+    /** The remedy helped significantly, which confirms the diagnosis. */
+    GAIN,
+    /** The confidence interval excludes a gain that matters. */
+    NO_GAIN,
+    /** The interval is too wide, or a row is invalid. */
+    UNDECIDED
+}

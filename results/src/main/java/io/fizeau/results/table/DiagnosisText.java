@@ -1,0 +1,111 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.diagnosis.Counter;
+import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.Fields;
+import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.suite.SuiteColumn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The bottlenecks of a run as text: their evidence, the cost per message, and the trials of {@code --why}. Stateless. */
+final class DiagnosisText {
+    static final String HEADING = "limited by";
+    static final String LEGEND =
+            "Per message: both directions and both processes, with empty polls; switches: context switches; busy: the time of client/server without empty polls.";
+
+    private static final List<SuiteColumn> COSTS = List.of(
+            SuiteColumn.of("wire", Counter.WIRE_BYTES.metric()),
+            SuiteColumn.of("packets", Counter.PACKETS.metric()),
+            SuiteColumn.of("user", Counter.USER_TIME.metric()),
+            SuiteColumn.of("kernel", Counter.KERNEL_TIME.metric()),
+            SuiteColumn.of("switches", Counter.CONTEXT_SWITCHES.metric()),
+            SuiteColumn.of("busy", Counter.CLIENT_BUSY.metric(), Counter.SERVER_BUSY.metric()));
+
+    private DiagnosisText() {}
+
+    /** Returns the term for a row; empty if its suite has no diagnosis. */
+    static String label(final Run run, final Row row) {
+        return Diagnosis.of(run, row)
+                .map(diagnosis -> diagnosis.bottleneck().label())
+                .orElse("");
+    }
+
+    /** Returns the diagnosis for CSV and JSON. */
+    static Fields fields(final Run run, final Row row) {
+        final Optional<Diagnosis> diagnosis = Diagnosis.of(run, row);
+        return new Fields()
+                .with(
+                        "limited_by",
+                        diagnosis.map(found -> found.bottleneck().label()).orElse(""))
+                .with("evidence", diagnosis.map(Diagnosis::evidence).orElse(""));
+    }
+
+    /** Returns a table for each diagnosed scenario: the costs side by side, and below them the evidence. */
+    static List<DocumentTable> costTables(final RunEvaluation evaluation) {
+        final List<DocumentTable> tables = new ArrayList<>();
+        for (final Scenario scenario : evaluation.scenarios()) {
+            if (scenario.suite().diagnosed()) {
+                final Grid grid = new Grid(Stream.concat(
+                                Stream.of(GridColumn.left("per message")),
+                                COSTS.stream().map(column -> GridColumn.right(column.heading())))
+                        .toArray(GridColumn[]::new));
+                final List<LabeledText> lines = new ArrayList<>();
+                for (final ScenarioMember member : scenario.members()) {
+                    grid.add(Stream.concat(
+                                    Stream.of(member.name()),
+                                    COSTS.stream()
+                                            .map(column -> SuiteTable.text(evaluation, member, column)
+                                                    .replace(" #/op", "")))
+                            .toList());
+                    lines.addAll(lines(evaluation.run(), member.row(), member.name(), false));
+                }
+                tables.add(new DocumentTable(scenario.fullTitle(), grid, lines));
+            }
+        }
+        return tables;
+    }
+
+    /** Returns the lines of all rows if the run had {@code --why}, and otherwise none. */
+    static List<LabeledText> requestedLines(final RunEvaluation evaluation) {
+        if (!evaluation.run().files().contains(RemedyTrial.FILE)) {
+            return List.of();
+        }
+        final boolean hasOneScenario = evaluation.scenarios().size() == 1;
+        return evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .flatMap(member -> lines(
+                        evaluation.run(),
+                        member.row(),
+                        hasOneScenario ? member.name() : evaluation.fullName(member.key()),
+                        true)
+                        .stream())
+                .toList();
+    }
+
+    /** Returns a row's diagnosis and its trials. The next step can follow, unless a trial has found a remedy. */
+    static List<LabeledText> lines(final Run run, final Row row, final String name, final boolean hasNextStep) {
+        final List<LabeledText> lines = new ArrayList<>();
+        Diagnosis.of(run, row).ifPresent(diagnosis -> {
+            lines.add(new LabeledText("why", name + " is " + diagnosis.text()));
+            final List<RemedyTrial> trials = RemedyTrial.of(run, row.key());
+            trials.forEach(trial -> lines.add(new LabeledText("  with", trial.remedy() + ": " + trial.result())));
+            if (hasNextStep && trials.stream().noneMatch(trial -> trial.outcome() == TrialOutcome.GAIN)) {
+                lines.add(new LabeledText("  next", diagnosis.bottleneck().nextStep()));
+            }
+        });
+        return lines;
+    }
+}

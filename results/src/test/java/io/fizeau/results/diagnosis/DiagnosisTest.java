@@ -1,0 +1,61 @@
+package io.fizeau.results.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumMap;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiagnosisTest {
+    /** Both sides are idle, and a message takes 100 us. */
+    private static final String DEFAULTS =
+            "CLIENT_BUSY=0.1 SERVER_BUSY=0.1 MESSAGE_INTERVAL=1e5 CONNECTIONS=1 PACKETS=1 WAKE_UPS=0 ";
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            SATURATING, LINK_RATE, LINK_UTILIZATION=0.99 RTT=2e7 QUEUE_DROPS=0.01
+            SATURATING, HARNESS, RELAY_BUSY=0.9 CLIENT_BUSY=0.9
+            SATURATING, HARNESS, MESSAGE_INTERVAL=6 CLIENT_BUSY=1
+            SATURATING, WINDOW, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=110000
+            SATURATING, WINDOW, RTT=2e7 WINDOW_LIMITED=0.9 UNREAD_BYTES=0
+            # The library has enlarged its window.
+            SATURATING, UNKNOWN, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=400000
+            # A slow reader also shows as rwnd_limited, whether it computes or blocks.
+            SATURATING, RECEIVER, RTT=2e7 WINDOW_LIMITED=0.9 SERVER_BUSY=1
+            SATURATING, RECEIVER, RTT=2e7 WINDOW_LIMITED=0.9 UNREAD_BYTES=1e6 BYTES_PER_RTT=1e5
+            SATURATING, LOSS, RTT=2e6 LINK_DROPS=0.01
+            # Too few losses for so small a window.
+            SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.00001
+            SATURATING, CPU_SHORTAGE, SERVER_RUN_QUEUE=0.5 SERVER_BUSY=0.9
+            SATURATING, UNKNOWN, SERVER_RUN_QUEUE=0.4 CLIENT_RUN_QUEUE=0.4 JIT=0.8 SERVER_BUSY=0.9
+            SATURATING, RECEIVER, CLIENT_BUSY=0.9 SERVER_BUSY=1 MEDIAN_LATENCY=5e7 FLIGHT_TIME=4.9e7
+            # The server is never idle, but the client does not wait for it.
+            SATURATING, SENDER, CLIENT_BUSY=1 SERVER_BUSY=1
+            SATURATING, SYSTEM_CALLS, CLIENT_BUSY=1 CLIENT_KERNEL=0.8 KERNEL_TIME=1e5
+            CLOSED_LOOP, LINK_DELAY, RTT=2e7 MEDIAN_LATENCY=2.1e7
+            CLOSED_LOOP, LINK_RATE, RTT=1e6 TRANSMISSION_TIME=2e7 MEDIAN_LATENCY=2.1e7
+            CLOSED_LOOP, RECEIVER, SERVER_BUSY=0.9
+            CLOSED_LOOP, WAKE_UPS, WAKE_UPS=2 USER_TIME=1e4
+            # A timer, such as that of a delayed ACK.
+            CLOSED_LOOP, UNKNOWN, WAKE_UPS=2 USER_TIME=1e4 MESSAGE_INTERVAL=4e7 MEDIAN_LATENCY=4e7
+            # The kernel time is that of empty polls.
+            CLOSED_LOOP, UNKNOWN, KERNEL_TIME=1.5e5 USER_TIME=5e4
+            SUSTAINED, WINDOW, RTT=2e7 MEDIAN_LATENCY=6e7 WIRE_BYTES=1e5
+            SUSTAINED, LOSS, RTT=2e7 MEDIAN_LATENCY=2e7 TAIL_LATENCY=5e7 LINK_DROPS=0.02 RETRANSMISSIONS=0.02
+            SUSTAINED, OFFERED_RATE, MEDIAN_LATENCY=2e4
+            SUSTAINED, UNKNOWN, MEDIAN_LATENCY=5e6
+            # As on macOS.
+            SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2e4 CLIENT_BUSY=NaN
+            """)
+    void shouldNameTheBottleneckThatTheCountersShow(Load load, Bottleneck expected, String counters) {
+        Map<Counter, Double> values = new EnumMap<>(Counter.class);
+        for (String pair : (DEFAULTS + counters).split(" ", -1)) {
+            String[] parts = pair.split("=", 2);
+            values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
+        }
+        assertThat(Diagnosis.of(new Evidence(load, false, load == Load.SUSTAINED, values))
+                        .bottleneck())
+                .isEqualTo(expected);
+    }
+}
