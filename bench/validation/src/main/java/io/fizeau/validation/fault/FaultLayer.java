@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A layer that pauses the client's sends. It is not a built-in layer: {@link FaultPlugin} installs it. Stateless. */
+/** A layer that pauses the client's sends, or the server's receives. It is not a built-in layer: {@link FaultPlugin} installs it. Stateless. */
 public final class FaultLayer implements TransformLayer {
     private static final Option<FaultAction> ACTION =
             Option.choice("action", FaultAction.class, FaultAction.SPIN, "how the sender is delayed");
@@ -25,6 +25,9 @@ public final class FaultLayer implements TransformLayer {
             0,
             100_000_000,
             "the time in microseconds from the start of one pause until the next send that pauses; 0 pauses every send");
+
+    private static final Option<Boolean> IN_RECEIVER =
+            Option.flag("receiver", false, "pause in the server's receives instead");
 
     /** Creates the layer; called by the service loader. */
     public FaultLayer() {}
@@ -41,7 +44,7 @@ public final class FaultLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(ACTION, PAUSE_US, PERIOD_US);
+        return List.of(ACTION, PAUSE_US, PERIOD_US, IN_RECEIVER);
     }
 
     @Override
@@ -52,16 +55,18 @@ public final class FaultLayer implements TransformLayer {
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
         final Settings noFaults = Settings.of(name(), options(), Map.of());
-        return isConnecting -> new Injector(isConnecting ? settings : noFaults);
+        return isConnecting -> new Injector(isConnecting != settings.get(IN_RECEIVER) ? settings : noFaults);
     }
 
     private static final class Injector implements Transform {
         private final FaultAction action;
         private final long pauseNs;
         private final long periodNs;
-        private long lastPauseStartNs = System.nanoTime(); // written by the sending thread
+        private final boolean isInReceiver;
+        private long lastPauseStartNs = System.nanoTime(); // written by the pausing thread
 
         Injector(final Settings settings) {
+            isInReceiver = settings.get(IN_RECEIVER);
             action = settings.get(ACTION);
             pauseNs = settings.get(PAUSE_US) * 1_000L;
             periodNs = settings.get(PERIOD_US) * 1_000L;
@@ -70,7 +75,7 @@ public final class FaultLayer implements TransformLayer {
         @Override
         public int encode(
                 final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {
-            if (pauseNs > 0 && System.nanoTime() - lastPauseStartNs >= periodNs) {
+            if (!isInReceiver && isDue()) {
                 pause();
             }
             target.putBytes(0, message, offset, length);
@@ -80,8 +85,15 @@ public final class FaultLayer implements TransformLayer {
         @Override
         public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
+            if (isInReceiver && isDue()) {
+                pause();
+            }
             message.wrap(encoded, offset, length);
             return DecodeResult.MESSAGE;
+        }
+
+        private boolean isDue() {
+            return pauseNs > 0 && System.nanoTime() - lastPauseStartNs >= periodNs;
         }
 
         private void pause() {

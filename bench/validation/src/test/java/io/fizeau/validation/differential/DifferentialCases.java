@@ -32,7 +32,7 @@ import org.opentest4j.TestAbortedException;
 abstract class DifferentialCases {
     private static final long SEED =
             Long.parseLong(System.getenv().getOrDefault("FIZEAU_SEED", "" + new SplittableRandom().nextInt(1_000_000)));
-    private static final int MAX_REFUSED = 2;
+
     private static final int REFERENCE_RUNS = 5;
 
     /** Every transport streams more than twice this many messages per second on loopback. */
@@ -51,6 +51,10 @@ abstract class DifferentialCases {
 
     int drawnCaseCount() {
         return 5;
+    }
+
+    int maxRefusedCount() {
+        return 2;
     }
 
     @TestFactory
@@ -78,7 +82,7 @@ abstract class DifferentialCases {
             System.out.println("  right");
         } catch (TestAbortedException e) {
             System.out.println("  " + e.getMessage());
-            assertThat(++refusedCount).as("refused cases").isLessThanOrEqualTo(MAX_REFUSED);
+            assertThat(++refusedCount).as("refused cases").isLessThanOrEqualTo(maxRefusedCount());
             throw e;
         } catch (AssertionError e) {
             System.out.println("  WRONG: " + e.getMessage());

@@ -1,0 +1,214 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.core.simple.SimpleTransport;
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.validation.fault.FaultPlugin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Plants one bottleneck per case, and compares it with the diagnosis, which sees only counters. A case that ends in {@code unknown} is refused. */
+@Tag("bottleneck")
+class BottleneckIT extends DifferentialCases {
+    /** The template of {@code fizeau new transport}: a plug-in that declares no window, counter or remedy. */
+    private static final String PLUGIN = "plain-tcp";
+
+    private static final String SHORT = " -- -r 1s";
+    private static final String ON_LINK = " -- -w 2s -r 3s";
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        return Map.of(
+                "slow-reader",
+                        () -> check(
+                                Bottleneck.RECEIVER,
+                                "goodput",
+                                "tcp-blocking+fault?receiver=true&action=sleep&us=300",
+                                8192,
+                                " --impair delay=1ms" + ON_LINK),
+                "http2-window",
+                        () -> check(
+                                Bottleneck.WINDOW,
+                                "goodput",
+                                "grpc?windowBytes=64k",
+                                4096,
+                                " --impair delay=20ms:rate=100mbit" + ON_LINK));
+    }
+
+    @Override
+    int drawnCaseCount() {
+        return 40;
+    }
+
+    @Override
+    int maxRefusedCount() {
+        return 10;
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        String transport = oneOf(random, "tcp-nio", "tcp-blocking", "netty", "aeron-udp", "arq-selective", PLUGIN);
+        long bytes = draw(random, 64, 1300);
+        switch (random.nextInt(10)) {
+            case 0 ->
+                check(
+                        Bottleneck.LINK_RATE,
+                        "goodput",
+                        transport,
+                        4 * bytes,
+                        " --impair " + DrawnLink.draw(random, 40, 50, 2) + ON_LINK);
+            case 1 ->
+                check(
+                        Bottleneck.LINK_DELAY,
+                        oneOf(random, "roundtrip", "openloop --rates 200"),
+                        transport,
+                        bytes,
+                        " --impair delay=" + draw(random, 1, 40) + "ms" + SHORT);
+            case 2 -> checkLoss(random, transport, bytes);
+            case 3 -> checkWindow(random, 4 * bytes);
+            case 4 -> checkSlowSide(random, Bottleneck.SENDER, transport, bytes);
+            case 5 -> checkSlowSide(random, Bottleneck.RECEIVER, transport, bytes);
+            case 6 ->
+                check(
+                        Bottleneck.WAKE_UPS,
+                        "roundtrip",
+                        oneOf(random, "tcp-blocking", "tcp-nio?wait=select", "netty?wait=select"),
+                        bytes,
+                        SHORT);
+            case 7 ->
+                check(
+                        Bottleneck.SYSTEM_CALLS,
+                        "throughput",
+                        oneOf(random, "tcp-nio", "tcp-blocking", "netty", PLUGIN),
+                        bytes,
+                        SHORT + " -p sends=each");
+            case 8 -> checkCpuShortage(oneOf(random, "tcp-nio", "aeron-udp", "aeron-ipc", PLUGIN), bytes);
+            default ->
+                check(Bottleneck.OFFERED_RATE, "openloop --rates " + draw(random, 500, 5000), transport, bytes, SHORT);
+        }
+    }
+
+    private void checkLoss(SplittableRandom random, String transport, long bytes) throws Exception {
+        String link = " --impair loss=" + draw(random, 2, 5) + "%:delay=" + draw(random, 3, 20)
+                + "ms:rate=200mbit:queue=2m" + ON_LINK;
+        check(Bottleneck.LOSS, oneOf(random, "goodput", "openloop --rates 500"), transport, bytes, link);
+    }
+
+    private void checkWindow(SplittableRandom random, long bytes) throws Exception {
+        String option = oneOf(
+                random,
+                "aeron-udp?windowBytes=%dk",
+                "tcp-nio?receiveBuffer=%dk",
+                "tcp-blocking?sendBuffer=%dk",
+                "netty?sendBuffer=%dk",
+                "grpc?windowBytes=%dk",
+                "arq-selective?windowDatagrams=%d");
+        check(
+                Bottleneck.WINDOW,
+                "goodput",
+                option.formatted(draw(random, 32, 96)),
+                bytes,
+                " --impair delay=" + draw(random, 10, 50) + "ms:rate=200mbit:queue=2m" + ON_LINK);
+    }
+
+    private void checkSlowSide(SplittableRandom random, Bottleneck side, String transport, long bytes)
+            throws Exception {
+        String spec = transport + "+fault?receiver=" + (side == Bottleneck.RECEIVER) + "&us=";
+        switch (random.nextInt(3)) {
+            case 0 -> check(side, "roundtrip", spec + draw(random, 200, 2000), bytes, SHORT);
+            case 1 -> check(side, "throughput", spec + draw(random, 5, 30), bytes, SHORT);
+            default ->
+                check(
+                        side,
+                        "goodput",
+                        spec + draw(random, 150, 400),
+                        1000 + bytes,
+                        " --impair delay=" + draw(random, 1, 10) + "ms:rate=250mbit:queue=2m" + ON_LINK);
+        }
+    }
+
+    /** Runs a stream beside one busy thread per CPU. */
+    private void checkCpuShortage(String transport, long bytes) throws Exception {
+        int cpus = Runtime.getRuntime().availableProcessors();
+        ExecutorService competitors = Executors.newFixedThreadPool(cpus);
+        try {
+            for (int cpu = 0; cpu < cpus; cpu++) {
+                CpuSet affinity = CpuSet.of(cpu);
+                competitors.execute(() -> {
+                    CpuAffinity.set(affinity);
+                    while (!Thread.currentThread().isInterrupted()) {
+                        Thread.onSpinWait();
+                    }
+                });
+            }
+            check(Bottleneck.CPU_SHORTAGE, "throughput", transport, bytes, SHORT);
+        } finally {
+            competitors.shutdownNow();
+        }
+    }
+
+    private void check(Bottleneck planted, String suite, String spec, long bytes, String options) throws Exception {
+        String plugins = (spec.startsWith(PLUGIN) ? " --plugin " + templateJar() : "")
+                + (spec.contains("+fault") ? " --plugin " + faultJar() : "");
+        Diagnosis diagnosis = fizeau(
+                        "run --suites %s --transports %s --sizes %s%s%s", suite, spec, bytes, plugins, options)
+                .diagnosis();
+        System.out.println("  planted " + planted.label() + "; " + diagnosis.text());
+        if (diagnosis.bottleneck() == Bottleneck.UNKNOWN) {
+            CommandResult.refuse("unknown");
+        }
+        assertThat(diagnosis.bottleneck()).isEqualTo(planted);
+    }
+
+    private Path templateJar() throws IOException {
+        Path classes = home.resolve("template");
+        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+        Files.writeString(services.resolve(SimpleTransport.class.getName()), "example.PlainTcp");
+        runTool(
+                "javac",
+                "-proc:none",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-d",
+                classes.toString(),
+                "src/main/project/transport/src/main/java/example/PlainTcp.java");
+        return jar("template.jar", classes);
+    }
+
+    private Path faultJar() throws IOException {
+        try (FaultPlugin plugin = new FaultPlugin()) {
+            return jar("fault.jar", plugin.directory());
+        }
+    }
+
+    private Path jar(String name, Path classes) {
+        Path jar = home.resolve(name);
+        runTool("jar", "cf", jar.toString(), "-C", classes.toString(), ".");
+        return jar;
+    }
+
+    private static void runTool(String name, String... arguments) {
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
+    }
+
+    private static long draw(SplittableRandom random, double min, double max) {
+        return Math.round(logUniform(random, min, max));
+    }
+
+    private static String oneOf(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
