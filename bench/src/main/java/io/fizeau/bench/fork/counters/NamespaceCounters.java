@@ -1,19 +1,21 @@
 package io.fizeau.bench.fork.counters;
 
-import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.ProtocolCounters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.agrona.CloseHelper;
 
 /**
  * The kernel's counters of this network namespace, summed over time slices. Other forks change them between the slices. A slice
  * boundary only copies the files: parsing them there would keep the JIT compiler busy. Not thread-safe.
  */
-final class NamespaceCounters {
-    private final HostFiles files = HostFiles.ofThisHost();
+final class NamespaceCounters implements AutoCloseable {
+    private final ProcFile snmp = new ProcFile(KernelTcpCounters.SNMP_FILE);
+    private final ProcFile netstat = new ProcFile(KernelTcpCounters.NETSTAT_FILE);
+    private final ProcFile devices = new ProcFile(NetworkDeviceCounters.DEVICES_FILE);
 
     /** The texts at the start and at the end of each slice. */
     private final List<ProcNetText> boundaries = new ArrayList<>();
@@ -28,10 +30,7 @@ final class NamespaceCounters {
         if (shouldRun == isRunning) {
             return;
         }
-        boundaries.add(new ProcNetText(
-                files.readText(KernelTcpCounters.SNMP_FILE),
-                files.readText(KernelTcpCounters.NETSTAT_FILE),
-                files.readText(NetworkDeviceCounters.DEVICES_FILE)));
+        boundaries.add(new ProcNetText(snmp.read(), netstat.read(), devices.read()));
     }
 
     CounterSet tcp() {
@@ -60,6 +59,11 @@ final class NamespaceCounters {
             slice.values().forEach((name, value) -> sums.merge(name, value, Long::sum));
         }
         return CounterSet.of(sums);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(snmp, netstat, devices);
     }
 
     private record ProcNetText(String snmp, String netstat, String devices) {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@code wire:bytes} for all. Counters that the platform lacks are omitted; {@link #notes()} gives the reason. Not
  * thread-safe.
  */
-public final class TransportCounters {
+public final class TransportCounters implements AutoCloseable {
     private static final String LOOPBACK = "lo";
     private static final double NS_PER_MS = 1e6;
 
@@ -82,9 +82,14 @@ public final class TransportCounters {
         namespace.clear();
     }
 
-    /** Starts or ends a time slice, or an unsliced iteration. Takes about 0.1 ms. */
+    /** Starts or ends a time slice, or an unsliced iteration.  */
     public void setRunning(final boolean shouldRun) {
         namespace.setRunning(shouldRun);
+    }
+
+    @Override
+    public void close() {
+        namespace.close();
     }
 
     private SocketTable readSockets() {
