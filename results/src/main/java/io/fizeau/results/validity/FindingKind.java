@@ -175,7 +175,7 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "impairment not applied",
             "measured without the impairment {impairment}");
 
-    /** A socket receive buffer overflowed, in a suite whose rows do not name their bottleneck. */
+    /** A socket receive buffer overflowed, and the row's diagnosis does not already name loss. */
     public static final FindingKind RECEIVE_BUFFER_OVERRUN = new FindingKind(
             "RECEIVE_BUFFER_OVERRUN",
             FindingCategory.LINK,

@@ -1,11 +1,12 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,7 +34,10 @@ final class LinkRules {
                 .count();
         final Stream.Builder<Finding> findings = Stream.builder();
         emulatedForks.stream().flatMap(fork -> fault(row, fork)).distinct().forEach(findings);
-        if (overrunCount > 0 && row.suite().filter(SuiteDescriptor::diagnosed).isEmpty()) {
+        if (overrunCount > 0
+                && Diagnosis.of(row)
+                        .filter(diagnosis -> diagnosis.bottleneck() == Bottleneck.LOSS)
+                        .isEmpty()) {
             findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overrunCount, emulatedForks.size()));
         }
         final long relayLimitedCount = emulatedForks.stream()
