@@ -52,7 +52,7 @@ class EverySuiteTest {
             .primary(Metric.higherIsBetter("lock:fairness", "fairness", "points"))
             .build();
 
-    private static final Pattern VALUE = Pattern.compile("(?:~|>=)?([\\d.]+)([kMG]?)(?: (\\S+)|/s)?");
+    private static final Pattern VALUE = Pattern.compile("[*~>=]*([\\d.]+)([kMG]?)(?: (\\S+)|/s)?");
     private static final Map<String, Double> SCALES =
             Map.of("k", 1e3, "M", 1e6, "G", 1e9, "us", 1e3, "ms", 1e6, "s", 1e9);
 

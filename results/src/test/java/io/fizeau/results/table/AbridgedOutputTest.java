@@ -23,11 +23,11 @@ class AbridgedOutputTest {
     @Test
     void shouldListTheBestRowFirstWithItsOutcome() {
         assertThat(abridgedText(rounds(6))).contains("""
-                        Round trip, 32 B      p50      p99  p50 vs tcp-nio (95% CI)
-                          shm              201 ns   603 ns  40x faster (39.7-40.1)
-                          tcp-nio         8.02 us  24.1 us  baseline
-                          uds             8.03 us  24.1 us  same (within 3%)
-                          udp             12.0 us  36.1 us  1.5x slower (1.49-1.51)
+                        Round trip, 32 B      p50      p99  limited by  p50 vs tcp-nio (95% CI)
+                          shm              201 ns   603 ns  unknown     40x faster (39.7-40.1)
+                          tcp-nio         8.02 us  24.1 us  unknown     baseline
+                          uds             8.03 us  24.1 us  unknown     same (within 3%)
+                          udp             12.0 us  36.1 us  unknown     1.5x slower (1.49-1.51)
                         """);
     }
 
