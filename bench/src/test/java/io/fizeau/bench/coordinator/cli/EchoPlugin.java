@@ -65,7 +65,7 @@ public final class EchoPlugin implements SimpleTransport {
 
     /** The server. It must not use the outer class, which needs the SPI. */
     public static final class Server {
-        private static final int FAULTY_MESSAGE = 300; // after the first verification
+        private static final int FAULTY_MESSAGE = 300; // the two verifications alone send 400
 
         private Server() {}
 
@@ -94,12 +94,15 @@ public final class EchoPlugin implements SimpleTransport {
                 socket.setTcpNoDelay(true);
                 DataInputStream in = new DataInputStream(socket.getInputStream());
                 byte[] previous = {};
-                for (int count = 0; ; count++) {
+                int count = 0;
+while (true) {
                     byte[] message = in.readNBytes(in.readInt());
                     for (long startNs = System.nanoTime(); System.nanoTime() - startNs < serviceNs; ) {
                         Thread.onSpinWait();
                     }
-                    switch (count == FAULTY_MESSAGE ? fault : "none") {
+                    // Control frames are retried and never measured, and their positions depend on the machine's speed.
+boolean isFaulty = message.length != ControlFrame.FRAME_BYTES && count++ == FAULTY_MESSAGE;
+switch (isFaulty ? fault : "none") {
                         case "corrupt" -> write(socket, new byte[message.length]);
                         case "repeat" -> write(socket, previous);
                         case "duplicate" -> {
