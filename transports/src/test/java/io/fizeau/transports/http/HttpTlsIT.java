@@ -111,7 +111,12 @@ class HttpTlsIT {
                 EchoClient validClient = new EchoClient(cleartextSpec, server.address()).awaitOpen();
                 RejectedClient client = new RejectedClient(transport + "keys=" + KEYS, server.address())) {
             assertThat(client.awaitClose()).isIn(CloseReason.PROTOCOL_ERROR, CloseReason.UNREACHABLE);
-            assertRejected(server, "");
+            // The JDK's client may repeat its first GET after a reset, so there can be two rejections.
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(server.errors())
+                            .isNotEmpty()
+                            .allSatisfy(error -> assertThat(error).hasMessageContaining(" refused 127.0.0.1:")));
+            assertThat(server.listener().rejectedCount()).isBetween(1L, 2L);
             validClient.roundTrip(32);
         }
     }
