@@ -66,7 +66,7 @@ final class MemoryRun implements RunWriter {
                 .map(row -> new Row(row.getKey(), row.getValue(), Optional.empty()))
                 .toList();
         return RunEvaluation.of(
-                new Run(template.location(), template.files(), manifest, true, rows, List.of()), "", GATE);
+                new Run(template.location(), template.files(), manifest, true, rows, List.of(), List.of()), "", GATE);
     }
 
     @Override

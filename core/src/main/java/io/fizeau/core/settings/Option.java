@@ -24,8 +24,6 @@ import java.util.stream.Stream;
 public final class Option<T> {
     private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-zA-Z0-9]*");
 
-    private static final String BYTE_SUFFIXES = " bytes, k, m and g allowed";
-
     private final String name;
     private final T defaultValue;
     private final String allowedValues;
@@ -85,8 +83,12 @@ public final class Option<T> {
             final int minBytes,
             final int maxBytes,
             final String description) {
-        return new Option<>(name, defaultBytes, minBytes + " to " + maxBytes + BYTE_SUFFIXES, description, text ->
-                (int) checkRange(parseQuantity(Quantity.BYTE_SIZE, text), minBytes, maxBytes));
+        return new Option<>(
+                name,
+                defaultBytes,
+                minBytes + " to " + maxBytes + " bytes, k, m and g allowed",
+                description,
+                new SizeParser(minBytes, maxBytes));
     }
 
     /**
@@ -185,7 +187,7 @@ public final class Option<T> {
         if (value.isEmpty() && current instanceof Integer number && number > 0) {
             final long larger = (long) number * factor;
             return Optional.of(
-                    allowedValues.endsWith(BYTE_SUFFIXES) ? Quantity.BYTE_SIZE.format(larger) : Long.toString(larger));
+                    parser instanceof SizeParser ? Quantity.BYTE_SIZE.format(larger) : Long.toString(larger));
         }
         return value.filter(remedy -> !remedy.equals(current)).map(Option::format);
     }
@@ -264,5 +266,12 @@ public final class Option<T> {
 
     private static long parseQuantity(final Quantity quantity, final String text) {
         return quantity.parseLong(text).orElseThrow(() -> new IllegalArgumentException("malformed"));
+    }
+
+    private record SizeParser(int minBytes, int maxBytes) implements Function<String, Integer> {
+        @Override
+        public Integer apply(final String text) {
+            return (int) checkRange(parseQuantity(Quantity.BYTE_SIZE, text), minBytes, maxBytes);
+        }
     }
 }

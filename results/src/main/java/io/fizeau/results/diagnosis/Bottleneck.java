@@ -11,9 +11,9 @@ public enum Bottleneck {
     /** The bytes that may be in flight. */
     WINDOW("window", "see the bytes in flight with --pcap"),
     /** The work of the sending thread. */
-    SENDER("sender", "find its hot code with --flamegraph"),
+    SENDER("sender", "find the hot spots with 'fizeau run --flamegraph'"),
     /** The work of the receiving thread. */
-    RECEIVER("receiver", "find its hot code with --flamegraph"),
+    RECEIVER("receiver", "find the hot spots with 'fizeau run --flamegraph'"),
     /** The time to wake threads that have blocked. */
     WAKE_UPS("wake-ups", "compare with a transport that busy-polls"),
     /** The kernel's work for the messages. */
@@ -25,7 +25,7 @@ public enum Bottleneck {
     /** Fizeau's load generator or link emulator. */
     HARNESS("harness", "lower the rate, or use larger messages"),
     /** No evidence dominates, or counters are missing. */
-    UNKNOWN("unknown", "profile it with --flamegraph");
+    UNKNOWN("unknown", "read the notes and the costs in --full, or profile with 'fizeau run --flamegraph'");
 
     private final String label;
     private final String nextStep;

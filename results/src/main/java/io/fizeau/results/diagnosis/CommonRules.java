@@ -80,26 +80,23 @@ final class CommonRules {
             return Diagnosis.when(
                     applies,
                     Bottleneck.SYSTEM_CALLS,
-                    (isServer ? "the server" : "the client") + " is saturated, " + row.text(kernel)
-                            + " of it in the kernel"
+                    (isServer ? "the server" : "the client") + " is CPU-bound with " + row.text(kernel) + " kernel time"
                             + (row.get(PACKETS) > 0
-                                    ? ", with " + NumberFormats.significant(1 / row.get(PACKETS))
-                                            + " messages per packet"
+                                    ? ", at " + NumberFormats.significant(1 / row.get(PACKETS)) + " messages per packet"
                                     : ""));
         }
         return Diagnosis.when(
                 applies,
                 isServer == row.isFanOut() ? Bottleneck.SENDER : Bottleneck.RECEIVER,
-                busyText(row)
-                        + (row.get(Counter.WIRE_BYTES) > 0
-                                ? "; a message takes " + NumberFormats.count(row.get(Counter.WIRE_BYTES))
-                                        + " wire bytes"
-                                : ""));
+                busyText(row) + "; " + (isServer ? "the server" : "the client") + " takes "
+                        + NumberFormats.duration(
+                                row.get(isServer ? SERVER_BUSY : CLIENT_BUSY) * row.get(MESSAGE_INTERVAL))
+                        + " per message");
     }
 
     static String busyText(final Evidence row) {
-        return "the client is busy for " + row.text(CLIENT_BUSY) + " of the time"
-                + (Double.isNaN(row.get(SERVER_BUSY)) ? "" : ", the server for " + row.text(SERVER_BUSY));
+        return "client " + row.text(CLIENT_BUSY) + " busy"
+                + (Double.isNaN(row.get(SERVER_BUSY)) ? "" : ", server " + row.text(SERVER_BUSY));
     }
 
     /** Says where most packets were dropped. */

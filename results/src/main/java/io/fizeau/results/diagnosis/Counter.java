@@ -12,6 +12,8 @@ public enum Counter {
     MESSAGE_INTERVAL("messages:interval", "ns"),
     /** The connections of the client. */
     CONNECTIONS("client:connections", "connections"),
+    /** The subscribers to which the server sends a copy of each message; absent if it only responds or consumes. */
+    SUBSCRIBERS("server:subscribers", "connections"),
     /** The time in which the sending thread ran, except for its empty polls. */
     CLIENT_BUSY(Metrics.fraction("client:busy")),
     /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. */
@@ -42,6 +44,12 @@ public enum Counter {
     SOCKET_DROPS("socket:drops.norm", "#/op"),
     /** The bytes in the server's TCP socket at the end of the measurement. */
     UNREAD_BYTES("socket:unread", "B"),
+    /** The bytes in the client's TCP socket that were not sent at the end of the measurement. */
+    UNSENT_BYTES("socket:unsent", "B"),
+    /** TCP's retransmission timeout. */
+    RTO("socket:rto", "ns"),
+    /** How often that timer expired. */
+    TIMEOUTS("socket:timeouts.norm", "#/op"),
     /** TCP's {@code rwnd_limited} plus {@code sndbuf_limited}. */
     WINDOW_LIMITED(Metrics.fraction("socket:windowLimited")),
     /** How often the sender's position reached the limit that the receiver had granted. */

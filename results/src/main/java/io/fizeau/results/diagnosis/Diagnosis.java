@@ -22,7 +22,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
 
     /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the trials of the run have withdrawn it. */
     public static Optional<Diagnosis> of(final Run run, final Row row) {
-        final List<RemedyTrial> trials = RemedyTrial.of(run, row.key());
+        final List<RemedyTrial> trials = run.trials(row.key());
         final boolean isWithdrawn =
                 !trials.isEmpty() && trials.stream().allMatch(trial -> trial.outcome() == TrialOutcome.NO_GAIN);
         return of(row).map(diagnosis -> isWithdrawn
@@ -42,8 +42,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         return rules.stream()
                 .flatMap(rule -> rule.apply(evidence).stream())
                 .findFirst()
-                .orElseGet(() ->
-                        new Diagnosis(Bottleneck.UNKNOWN, "no evidence dominates; " + CommonRules.busyText(evidence)));
+                .orElseGet(() -> new Diagnosis(Bottleneck.UNKNOWN, CommonRules.busyText(evidence)));
     }
 
     static Optional<Diagnosis> when(final boolean applies, final Bottleneck bottleneck, final String evidence) {
@@ -52,6 +51,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
 
     /** Returns the bottleneck and its evidence, as in {@code limited by window: ...}. */
     public String text() {
-        return "limited by " + bottleneck.label() + ": " + evidence;
+        return (bottleneck == Bottleneck.UNKNOWN ? "no clear bottleneck" : "limited by " + bottleneck.label()) + ": "
+                + evidence;
     }
 }

@@ -14,24 +14,17 @@ import java.util.stream.Stream;
 /**
  * All that a diagnosis knows about a row. Immutable.
  *
- * @param isFanOut whether the server sends copies, which the client receives.
  * @param isAboutTail whether the suite's first metric is p99.
  * @param counters the medians over the forks.
  */
-record Evidence(Load load, boolean isFanOut, boolean isAboutTail, Map<Counter, Double> counters) {
+record Evidence(Load load, boolean isAboutTail, Map<Counter, Double> counters) {
     static Evidence of(final Row row, final SuiteDescriptor suite) {
         final Map<Counter, Double> counters = new EnumMap<>(Counter.class);
         for (final Counter counter : Counter.values()) {
             counters.put(
                     counter, RowMetrics.value(row, counter.metric()).forks().median());
         }
-        return new Evidence(
-                load(row, suite),
-                row.successfulForks().stream()
-                        .anyMatch(fork ->
-                                fork.secondary(Metrics.RECEIVER + ":max").isPresent()),
-                suite.primaryMetrics().get(0).equals(Metrics.P99),
-                counters);
+        return new Evidence(load(row, suite), suite.primaryMetrics().get(0).equals(Metrics.P99), counters);
     }
 
     private static Load load(final Row row, final SuiteDescriptor suite) {
@@ -62,6 +55,19 @@ record Evidence(Load load, boolean isFanOut, boolean isAboutTail, Map<Counter, D
     /** Returns the messages that are sent within one RTT; 0 without a delay. */
     double messagesPerRtt() {
         return sum(Counter.RTT) / get(Counter.MESSAGE_INTERVAL);
+    }
+
+    /** Returns whether the server sends copies, which the client receives. */
+    boolean isFanOut() {
+        return get(Counter.SUBSCRIBERS) > 0;
+    }
+
+    /**
+     * Returns the packets per RTT times the square root of the loss rate. It is 1.22 for a Reno flow that loss limits (Mathis
+     * et al., 1997), and up to twice that here, because the packets include the ACKs.
+     */
+    double mathisConstant() {
+        return messagesPerRtt() * Math.sqrt(drops() * get(Counter.PACKETS));
     }
 
     /** Returns a value with its unit. */

@@ -52,20 +52,40 @@ final class LatencyRules {
     /** Cold caches and polls that sleep can add this much to a latency. More than that has a cause. */
     private static final double MAX_UNEXPLAINED_NS = 300_000;
 
+    /** Fast retransmit needs an RTT and the next few messages, and the retransmission can be lost again. */
+    private static final double MAX_RECOVERY_RTTS = 10;
+
+    /** What a latency may exceed the measured work by, once and again per wake-up, before a timer such as Nagle's is suspected. */
+    private static final double SLACK_NS = 50_000;
+
     private LatencyRules() {}
 
     private static Optional<Diagnosis> loss(final Evidence row) {
         final boolean hasTail = row.isAboutTail() && row.get(TAIL_LATENCY) > 0;
         final double latencyNs = row.get(hasTail ? TAIL_LATENCY : MEDIAN_LATENCY);
-        // The messages behind a lost one wait for its repair.
-        final double delayedShare = row.drops() * Math.max(1, latencyNs / row.get(MESSAGE_INTERVAL));
+        final double share = hasTail ? 0.01 : 0.5;
+        final boolean isClosedLoop = row.load() == Load.CLOSED_LOOP;
+        // The messages behind a lost one wait for its retransmission.
+        final double delayedPerLoss = isClosedLoop ? 1 : Math.max(1, latencyNs / row.get(MESSAGE_INTERVAL));
         final double losslessNs = row.sum(RTT, TRANSMISSION_TIME) + workNs(row) + MAX_UNEXPLAINED_NS;
-        return Diagnosis.when(
-                delayedShare >= (hasTail ? 0.01 : 0.5)
-                        && row.get(RETRANSMISSIONS) != 0
-                        && losslessNs < CommonRules.DOMINANT * latencyNs,
-                Bottleneck.LOSS,
-                CommonRules.lossText(row));
+        if (!(row.drops() * delayedPerLoss >= share
+                && row.get(RETRANSMISSIONS) != 0
+                && losslessNs < CommonRules.DOMINANT * latencyNs)) {
+            return Optional.empty();
+        }
+        // Any long pause passes the test above, so something must also explain why recovery takes that long.
+        final double timeouts = isClosedLoop || Double.isNaN(row.get(Counter.TIMEOUTS))
+                ? row.drops()
+                : row.get(Counter.TIMEOUTS) * delayedPerLoss;
+        final boolean isExplained = latencyNs <= MAX_RECOVERY_RTTS * row.sum(RTT, TRANSMISSION_TIME, MESSAGE_INTERVAL)
+                || timeouts >= share
+                || row.mathisConstant() >= 1;
+        return Optional.of(
+                isExplained
+                        ? new Diagnosis(Bottleneck.LOSS, CommonRules.lossText(row))
+                        : new Diagnosis(
+                                Bottleneck.UNKNOWN,
+                                "packets are lost, but their recovery does not explain so high a latency"));
     }
 
     private static Optional<Diagnosis> linkRate(final Evidence row) {
@@ -96,15 +116,26 @@ final class LatencyRules {
         final double waitNs = row.get(MEDIAN_LATENCY) - row.sum(TRANSMISSION_TIME) - workNs(row);
         final double flights = waitNs / row.get(RTT);
         final double maxFlights = Math.min(MAX_FLIGHTS, 1 + row.get(WIRE_BYTES) / INITIAL_WINDOW_BYTES);
+        // A timer adds idle time too, so a counter must point to a window.
+        final boolean restartsSlowStart =
+                row.get(MESSAGE_INTERVAL) > row.get(Counter.RTO) && row.load() == Load.SUSTAINED;
+        final boolean isWindowSmall =
+                row.get(Counter.WINDOW_LIMITED) * row.get(MESSAGE_INTERVAL) >= CommonRules.DOMINANT * row.get(RTT)
+                        || row.get(Counter.WINDOW_STALLS) >= CommonRules.DOMINANT
+                        || (row.get(Counter.WINDOW) > 0 && row.get(Counter.WINDOW) < row.get(WIRE_BYTES));
         return Diagnosis.when(
-                dominates(row, waitNs)
+                (restartsSlowStart || isWindowSmall)
+                        && dominates(row, waitNs)
                         && row.get(SERVER_BUSY) < CommonRules.DOMINANT
                         && row.drops() == 0
                         && row.sum(LINK_UTILIZATION) < CommonRules.DOMINANT
                         && flights >= 1 / CommonRules.DOMINANT
                         && flights <= maxFlights,
                 Bottleneck.WINDOW,
-                roundTripsText(row) + " without loss, so a message does not fit into one window");
+                roundTripsText(row)
+                        + (isWindowSmall
+                                ? ", and a message exceeds the window"
+                                : ", after an idle time that restarts slow start"));
     }
 
     private static Optional<Diagnosis> wakeUps(final Evidence row) {
@@ -133,7 +164,8 @@ final class LatencyRules {
     private static Optional<Diagnosis> offeredRate(final Evidence row) {
         return Diagnosis.when(
                 row.load() == Load.SUSTAINED
-                        && row.get(MEDIAN_LATENCY) <= MAX_UNEXPLAINED_NS
+                        && row.get(MEDIAN_LATENCY)
+                                <= Math.min(MAX_UNEXPLAINED_NS, workNs(row) + SLACK_NS * (1 + row.sum(WAKE_UPS)))
                         && row.sum(BLOCKING_QUEUE) <= Saturation.MAX_STANDING_QUEUE,
                 Bottleneck.OFFERED_RATE,
                 "the schedule is met and no queue grows; " + CommonRules.busyText(row));

@@ -48,13 +48,19 @@ final class RateRules {
 
     private static final double FULL_WINDOW = 0.75;
 
+    /** A window stays closed during a retransmission, so under loss it can be the limit at this low a mean. */
+    private static final double STALLED_WINDOW = 0.25;
+
+    /** The RTTs beyond which a message has queued behind others, and not only waited for one retransmission. */
+    private static final double QUEUED_RTTS = 3;
+
     /** Headers add to the bytes on the link. Beyond this, the window has grown. */
     private static final double MAX_USED_WINDOW = 1.25;
 
     /** The losses per RTT below which their repair takes little of the time. */
     private static final double RARE_LOSSES = 0.05;
 
-    /** Reno's window is 1.22 / sqrt(p) packets (Mathis et al., 1997). Loss does not explain one that is far smaller. */
+    /** Loss does not explain a rate that is this far below the Mathis model. */
     private static final double MIN_MATHIS_CONSTANT = 0.3;
 
     /** The share of dropped packets from which timeouts set the rate. */
@@ -72,7 +78,8 @@ final class RateRules {
         return Diagnosis.when(
                 row.get(LINK_UTILIZATION) >= (overflows ? OVERFLOWING_LINK : FULL_LINK),
                 Bottleneck.LINK_RATE,
-                "the link is used to " + row.text(LINK_UTILIZATION) + (overflows ? ", and its queue overflows" : ""));
+                "the link's utilisation is " + row.text(LINK_UTILIZATION)
+                        + (overflows ? ", and its queue overflows" : ""));
     }
 
     private static Optional<Diagnosis> slowSubscriber(final Evidence row) {
@@ -86,7 +93,7 @@ final class RateRules {
     private static Optional<Diagnosis> unreadSocket(final Evidence row) {
         return Diagnosis.when(
                 row.get(WINDOW_LIMITED) >= CommonRules.DOMINANT
-                        && row.get(SERVER_BUSY) < CommonRules.SATURATED
+                        && row.sum(SERVER_BUSY) < CommonRules.SATURATED
                         && row.get(UNREAD_BYTES) >= Math.max(MIN_UNREAD_BYTES, 2 * row.sum(BYTES_PER_RTT)),
                 Bottleneck.RECEIVER,
                 row.text(UNREAD_BYTES) + " wait in the server's socket");
@@ -105,7 +112,11 @@ final class RateRules {
             final double mbit = row.get(WINDOW) * Byte.SIZE * 1e3 / row.get(RTT);
             return Optional.of(new Diagnosis(
                     Bottleneck.WINDOW,
-                    row.text(WINDOW) + " per " + row.text(RTT) + " is " + NumberFormats.significant(mbit) + " Mbit/s"));
+                    row.text(WINDOW) + " per " + row.text(RTT) + " allows " + NumberFormats.significant(mbit)
+                            + " Mbit/s"
+                            + (used < FULL_WINDOW
+                                    ? "; the sender gets " + Math.round(100 * used) + "% of that between window updates"
+                                    : "")));
         }
         return Diagnosis.when(
                 row.get(WINDOW_LIMITED) >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW),
@@ -115,12 +126,18 @@ final class RateRules {
     }
 
     private static Optional<Diagnosis> loss(final Evidence row) {
-        final double lossRate = row.drops() / row.get(PACKETS);
-        final double packetsPerRtt = row.get(PACKETS) * row.messagesPerRtt();
+        // A pacer or a window above TCP leaves the socket empty, however much the link drops.
+        final boolean hasBacklog =
+                row.get(Counter.UNSENT_BYTES) > 0 || row.get(Counter.FLIGHT_TIME) > QUEUED_RTTS * row.get(RTT);
+        final boolean isHeavy = row.drops() >= HEAVY_LOSS * row.get(PACKETS);
+        final boolean fitsModel = row.mathisConstant() >= MIN_MATHIS_CONSTANT;
         final boolean explainsRate =
-                lossRate >= HEAVY_LOSS || packetsPerRtt * Math.sqrt(lossRate) >= MIN_MATHIS_CONSTANT;
+                hasBacklog ? isHeavy || fitsModel : fitsModel && Double.isNaN(row.get(Counter.UNSENT_BYTES));
+        final boolean mayBeWindow = row.get(WINDOW) > 0 && row.get(BYTES_PER_RTT) >= STALLED_WINDOW * row.get(WINDOW);
         return Diagnosis.when(
                 explainsRate
+                        && !mayBeWindow
+                        && row.get(Counter.RETRANSMISSIONS) != 0
                         && row.get(CLIENT_BUSY) < CommonRules.DOMINANT
                         && row.get(SERVER_BUSY) < CommonRules.DOMINANT,
                 Bottleneck.LOSS,

@@ -93,9 +93,11 @@ public final class PackedRun {
     }
 
     private static boolean isExcluded(final List<RunFile> files, final String name) {
-        return EXCLUDED_FILES.contains(name)
-                || (name.equals(MERGED_RESULTS)
-                        && files.stream().anyMatch(file -> file.name().startsWith("jmh/")));
+        final String folder = name.substring(0, name.lastIndexOf('/') + 1); // a trial is a run inside the run
+        final String fileName = name.substring(folder.length());
+        return EXCLUDED_FILES.contains(fileName)
+                || (fileName.equals(MERGED_RESULTS)
+                        && files.stream().anyMatch(file -> file.name().startsWith(folder + "jmh/")));
     }
 
     private static boolean isPacked(final Path file) {

@@ -27,21 +27,21 @@ public record RemedyTrial(
     /** The schema of that file, whose array {@code trials} has these records. */
     public static final String SCHEMA = "fizeau.trials/1";
 
-    /**
-     * Reads the trials of a row, in their order.
-     *
-     * @throws ResultsException if the file is damaged.
-     */
-    public static List<RemedyTrial> of(final Run run, final RowKey row) {
-        if (!run.files().contains(FILE)) {
+    /** Reads the trials of a run. A damaged file adds a message to the problems, and leaves the measurements readable. */
+    static List<RemedyTrial> readAll(final RunFiles files, final List<String> problems) {
+        if (!files.contains(FILE)) {
             return List.of();
         }
-        return JsonFile.read(run.files().file(FILE), SCHEMA)
-                .path("trials")
-                .valueStream()
-                .map(RemedyTrial::read)
-                .filter(trial -> trial.benchmark.equals(row.benchmark()) && trial.params.equals(row.params()))
-                .toList();
+        try {
+            return JsonFile.read(files.file(FILE), SCHEMA)
+                    .path("trials")
+                    .valueStream()
+                    .map(RemedyTrial::read)
+                    .toList();
+        } catch (final ResultsException e) {
+            problems.add(String.valueOf(e.getMessage()));
+            return List.of();
+        }
     }
 
     private static RemedyTrial read(final JsonNode json) {

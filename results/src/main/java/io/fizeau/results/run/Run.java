@@ -13,9 +13,24 @@ import java.util.Optional;
  * @param hasManifest false for a JMH JSON file and for a run folder without a manifest.
  * @param rows the rows in order of first execution.
  * @param problems one message per read error; an affected fork is marked as failed with that message as its reason.
+ * @param trials the trials of {@code run --why}, in their order.
  */
 public record Run(
-        Path location, RunFiles files, Manifest manifest, boolean hasManifest, List<Row> rows, List<String> problems) {
+        Path location,
+        RunFiles files,
+        Manifest manifest,
+        boolean hasManifest,
+        List<Row> rows,
+        List<String> problems,
+        List<RemedyTrial> trials) {
+    /** Returns the trials of one row, in their order. */
+    public List<RemedyTrial> trials(final RowKey key) {
+        return trials.stream()
+                .filter(trial -> trial.benchmark().equals(key.benchmark())
+                        && trial.params().equals(key.params()))
+                .toList();
+    }
+
     /** Returns the row with the given key, if any. */
     public Optional<Row> row(final RowKey key) {
         return rows.stream().filter(r -> r.key().equals(key)).findFirst();

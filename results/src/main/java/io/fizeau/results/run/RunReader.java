@@ -106,7 +106,8 @@ public final class RunReader {
                 problems.add(fork.entry().reason());
             }
         }
-        return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems);
+        final List<RemedyTrial> trials = RemedyTrial.readAll(files, problems);
+        return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems, trials);
     }
 
     private static ForkResult readFork(final RunFiles files, final ForkEntry entry) {
@@ -197,7 +198,7 @@ public final class RunReader {
         }
         final Manifest manifest = ManifestReader.placeholder(
                 String.valueOf(location.getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");
-        return new Run(files.location(), files, manifest, false, rows(rows, manifest), problems);
+        return new Run(files.location(), files, manifest, false, rows(rows, manifest), problems, List.of());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.fizeau.results.table;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.DocumentTable;
@@ -24,14 +25,14 @@ import java.util.stream.Stream;
 final class DiagnosisText {
     static final String HEADING = "limited by";
     static final String LEGEND =
-            "Per message: both directions and both processes, with empty polls; switches: context switches; busy: the time of client/server without empty polls.";
+            "Per message: both directions, and all threads of both processes, including JIT, GC and empty polls; busy: client/server thread utilisation, excluding empty polls.";
 
     private static final List<SuiteColumn> COSTS = List.of(
-            SuiteColumn.of("wire", Counter.WIRE_BYTES.metric()),
+            SuiteColumn.of("wire bytes", Counter.WIRE_BYTES.metric()),
             SuiteColumn.of("packets", Counter.PACKETS.metric()),
             SuiteColumn.of("user", Counter.USER_TIME.metric()),
             SuiteColumn.of("kernel", Counter.KERNEL_TIME.metric()),
-            SuiteColumn.of("switches", Counter.CONTEXT_SWITCHES.metric()),
+            SuiteColumn.of("ctx switches", Counter.CONTEXT_SWITCHES.metric()),
             SuiteColumn.of("busy", Counter.CLIENT_BUSY.metric(), Counter.SERVER_BUSY.metric()));
 
     private DiagnosisText() {}
@@ -89,18 +90,31 @@ final class DiagnosisText {
                 .flatMap(member -> lines(
                         evaluation.run(),
                         member.row(),
-                        hasOneScenario ? member.name() : evaluation.fullName(member.key()),
+                        hasOneScenario ? shortName(evaluation, member) : evaluation.fullName(member.key()),
                         true)
                         .stream())
                 .toList();
+    }
+
+    /** Returns the transport alone if no other row has it. */
+    private static String shortName(final RunEvaluation evaluation, final ScenarioMember member) {
+        final String transport = member.key().transport();
+        return evaluation.run().rows().stream()
+                                .filter(row -> row.key().transport().equals(transport))
+                                .count()
+                        == 1
+                ? transport
+                : member.name();
     }
 
     /** Returns a row's diagnosis and its trials. The next step can follow, unless a trial has found a remedy. */
     static List<LabeledText> lines(final Run run, final Row row, final String name, final boolean hasNextStep) {
         final List<LabeledText> lines = new ArrayList<>();
         Diagnosis.of(run, row).ifPresent(diagnosis -> {
-            lines.add(new LabeledText("why", name + " is " + diagnosis.text()));
-            final List<RemedyTrial> trials = RemedyTrial.of(run, row.key());
+            lines.add(new LabeledText(
+                    "why",
+                    name + (diagnosis.bottleneck() == Bottleneck.UNKNOWN ? " has " : " is ") + diagnosis.text()));
+            final List<RemedyTrial> trials = run.trials(row.key());
             trials.forEach(trial -> lines.add(new LabeledText("  with", trial.remedy() + ": " + trial.result())));
             if (hasNextStep && trials.stream().noneMatch(trial -> trial.outcome() == TrialOutcome.GAIN)) {
                 lines.add(new LabeledText("  next", diagnosis.bottleneck().nextStep()));

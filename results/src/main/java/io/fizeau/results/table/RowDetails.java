@@ -26,6 +26,7 @@ import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +69,26 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
         return row.key().simpleName() + ' ' + row.key().paramText();
     }
 
+    /** Returns the transport, and what else distinguishes a row from the others that are shown. */
+    private String shortName(final Row row) {
+        final StringJoiner name = new StringJoiner(" ").add(row.key().transport());
+        if (rows.stream()
+                .anyMatch(other -> !other.key().benchmark().equals(row.key().benchmark()))) {
+            name.add(row.key().simpleName());
+        }
+        row.key().params().forEach((param, value) -> {
+            if (!param.equals(SuiteDescriptor.TRANSPORT)
+                    && rows.stream()
+                            .anyMatch(other -> !other.key()
+                                    .params()
+                                    .getOrDefault(param, value)
+                                    .equals(value))) {
+                name.add(param + '=' + value);
+            }
+        });
+        return name.toString();
+    }
+
     @Override
     public Document document(final boolean isAbridged) {
         final List<DocumentTable> tables = new ArrayList<>();
@@ -90,10 +111,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                 Document.NARROW_WIDTH,
                 "per-fork details of " + NumberFormats.pluralize(rows.size(), "row"),
                 rows.stream()
-                        .flatMap(row ->
-                                DiagnosisText.lines(
-                                        run, row, rows.size() == 1 ? row.key().transport() : name(row), true)
-                                        .stream())
+                        .flatMap(row -> DiagnosisText.lines(run, row, shortName(row), true).stream())
                         .toList(),
                 tables,
                 List.of(),

@@ -25,6 +25,12 @@ class DiagnosisTest {
             SATURATING, RECEIVER, RTT=2e7 WINDOW_LIMITED=0.9 SERVER_BUSY=1
             SATURATING, RECEIVER, RTT=2e7 WINDOW_LIMITED=0.9 UNREAD_BYTES=1e6 BYTES_PER_RTT=1e5
             SATURATING, LOSS, RTT=2e6 LINK_DROPS=0.01
+            SATURATING, LOSS, RTT=2e6 LINK_DROPS=0.03 UNSENT_BYTES=5e4
+            # A pacer or a window above TCP, on a lossy link.
+            SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.03 UNSENT_BYTES=0
+            SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.03 UNSENT_BYTES=4e3 WINDOW=32768 BYTES_PER_RTT=11000
+            # A server that fans out is the sender.
+            SATURATING, SENDER, SERVER_BUSY=1 SUBSCRIBERS=4
             # Too few losses for so small a window.
             SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.00001
             SATURATING, CPU_SHORTAGE, SERVER_RUN_QUEUE=0.5 SERVER_BUSY=0.9
@@ -41,7 +47,14 @@ class DiagnosisTest {
             CLOSED_LOOP, UNKNOWN, WAKE_UPS=2 USER_TIME=1e4 MESSAGE_INTERVAL=4e7 MEDIAN_LATENCY=4e7
             # The kernel time is that of empty polls.
             CLOSED_LOOP, UNKNOWN, KERNEL_TIME=1.5e5 USER_TIME=5e4
-            SUSTAINED, WINDOW, RTT=2e7 MEDIAN_LATENCY=6e7 WIRE_BYTES=1e5
+            SUSTAINED, WINDOW, RTT=2e7 MEDIAN_LATENCY=6e7 WIRE_BYTES=1e5 MESSAGE_INTERVAL=5e8 RTO=2e8 CLIENT_BUSY=0 SERVER_BUSY=0
+            CLOSED_LOOP, WINDOW, RTT=2e7 MEDIAN_LATENCY=6e7 WIRE_BYTES=1e5 WINDOW_STALLS=2
+            # A batching timer delays a large message.
+            CLOSED_LOOP, UNKNOWN, RTT=1e7 MEDIAN_LATENCY=3.1e7 MESSAGE_INTERVAL=3.1e7 WIRE_BYTES=7e4 RTO=2e8
+            # The server pauses for 100 ms, on a link that also loses a few packets.
+            SUSTAINED, UNKNOWN, RTT=2e6 MEDIAN_LATENCY=2.3e6 TAIL_LATENCY=9.5e7 MESSAGE_INTERVAL=5e5 LINK_DROPS=0.002 TIMEOUTS=0
+            # Nagle's algorithm.
+            SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2.1e5 MESSAGE_INTERVAL=2e5
             SUSTAINED, LOSS, RTT=2e7 MEDIAN_LATENCY=2e7 TAIL_LATENCY=5e7 LINK_DROPS=0.02 RETRANSMISSIONS=0.02
             SUSTAINED, OFFERED_RATE, MEDIAN_LATENCY=2e4
             SUSTAINED, UNKNOWN, MEDIAN_LATENCY=5e6
@@ -54,7 +67,7 @@ class DiagnosisTest {
             String[] parts = pair.split("=", 2);
             values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
         }
-        assertThat(Diagnosis.of(new Evidence(load, false, load == Load.SUSTAINED, values))
+        assertThat(Diagnosis.of(new Evidence(load, load == Load.SUSTAINED, values))
                         .bottleneck())
                 .isEqualTo(expected);
     }

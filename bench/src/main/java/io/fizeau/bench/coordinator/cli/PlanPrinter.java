@@ -45,6 +45,7 @@ import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
@@ -183,10 +184,14 @@ record PlanPrinter(RunContext context) implements RunListener {
         final int profiledForks = ProfileRunner.ROUNDS * schedule.rows().size();
         final String profiling = "flame graphs from " + profiledForks + " extra forks, about "
                 + NumberFormats.estimate(schedule.forkTime().multipliedBy(profiledForks));
+        final String trials = "up to 2 trials per row afterwards, about "
+                + NumberFormats.estimate(
+                        schedule.forkTime().multipliedBy(2L * Math.max(Verdict.MIN_ROUNDS, schedule.rounds())))
+                + " each";
         final String options = Document.joinNonEmpty(
                 "; ",
                 experiment.get(FLAMEGRAPH) ? profiling : "",
-                experiment.get(WHY) ? "then up to two trials per row, of at least eight forks each" : "",
+                experiment.get(WHY) ? trials : "",
                 experiment.isDefault(METRIC) ? "" : "metrics " + String.join(", ", experiment.get(METRIC)),
                 experiment.has(THRESHOLD) ? "threshold " + THRESHOLD.format(experiment.get(THRESHOLD)) : "",
                 experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",

@@ -16,6 +16,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SBATCH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER_MANIFEST;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
@@ -39,7 +40,10 @@ public final class ExperimentValidation {
                 experiment.get(WHY)
                         && !(experiment.isDefault(AGAINST)
                                 && experiment.declaredVariants().isEmpty()),
-                "cannot be combined with --against or variants: run it for one of them");
+                "cannot be combined with --against or variants: run each variant separately");
+        WHY.rejectIf(
+                experiment.get(WHY) && experiment.get(SKIP_TCK),
+                "cannot be combined with --skip-tck: a trial needs valid rows");
         WHY.rejectIf(
                 experiment.get(WHY)
                         && (experiment.isRemote() || new ServerLocation(experiment.get(SERVER)).isExternal()),

@@ -14,6 +14,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.run.RemedyTrial;
 import io.fizeau.results.run.Row;
@@ -69,19 +70,18 @@ final class RemedyTrials {
         final Run run = RunReader.read(folder.path());
         for (final PlannedRow planned : rows.rows()) {
             final RowKey key = new RowKey(planned.benchmark(), planned.params());
-            final Optional<Row> row = run.rows().stream()
-                    .filter(stored -> stored.key().equals(key))
-                    .findFirst();
-            final List<Remedy> remedies = row.flatMap(Diagnosis::of)
-                    .map(diagnosis -> Remedy.of(row.orElseThrow(), diagnosis.bottleneck(), rows.transport(planned)))
+            final Optional<Row> row = run.row(key);
+            final Bottleneck bottleneck =
+                    row.flatMap(Diagnosis::of).map(Diagnosis::bottleneck).orElse(Bottleneck.UNKNOWN);
+            final List<Remedy> remedies = row.map(stored -> Remedy.of(stored, bottleneck, rows.transport(planned)))
                     .orElse(List.of());
             for (final Remedy remedy : remedies) {
                 final Optional<Path> measured =
-                        pipeline.apply(plan(planned, remedy), planned + " with " + remedy.text());
+                        pipeline.apply(plan(planned, remedy), key.transport() + " with " + remedy.text());
                 if (measured.isEmpty()) {
                     return false;
                 }
-                final RemedyTrial trial = summarize(key, remedy, measured.get());
+                final RemedyTrial trial = summarize(key, bottleneck, remedy, measured.get());
                 trials.add(trial);
                 folder.writeTrials(trials);
                 if (trial.outcome() == TrialOutcome.GAIN) {
@@ -102,16 +102,21 @@ final class RemedyTrials {
                 new RunChecks(List.of(), 0, false, false));
     }
 
-    private RemedyTrial summarize(final RowKey key, final Remedy remedy, final Path trialFolder) {
+    private RemedyTrial summarize(
+            final RowKey key, final Bottleneck bottleneck, final Remedy remedy, final Path trialFolder) {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(trialFolder));
         final Scenario scenario = evaluation.scenario(key);
         final ScenarioMember changed = scenario.members().stream()
                 .filter(member -> !member.key().equals(key))
                 .findFirst()
                 .orElseThrow();
-        // The diagnosis of a latency explains the median.
+        final Bottleneck next = Diagnosis.of(changed.row()).orElseThrow().bottleneck();
+        // The diagnosis of a latency explains the median. Only loss can be about the tail.
         final Optional<MetricComparison> comparison = evaluation.comparison(
-                changed, scenario.suite().messageLatency() ? Metrics.P50 : evaluation.leadMetric(scenario));
+                changed,
+                scenario.suite().messageLatency() && bottleneck != Bottleneck.LOSS
+                        ? Metrics.P50
+                        : evaluation.leadMetric(scenario));
         final Validity validity = evaluation.validity(changed);
         final TrialOutcome outcome;
         final String text;
@@ -125,8 +130,8 @@ final class RemedyTrials {
             text = "no longer saturated";
         } else if (validity.isValid()
                 && comparison.filter(found -> found.verdict().isTested()).isPresent()) {
-            outcome = outcome(comparison.get());
-            text = (outcome == TrialOutcome.NO_GAIN ? "no gain, " : "")
+            outcome = outcome(comparison.get(), next != bottleneck);
+            text = (outcome == TrialOutcome.NO_GAIN ? "no relevant gain, " : "")
                     + comparison.get().outcomeText();
         } else {
             outcome = TrialOutcome.UNDECIDED;
@@ -137,24 +142,24 @@ final class RemedyTrials {
                             .map(reason -> " (" + reason + ')')
                             .orElse("");
         }
-        final String next = Diagnosis.of(changed.row())
-                .filter(any -> outcome == TrialOutcome.GAIN)
-                .map(diagnosis -> ", then limited by " + diagnosis.bottleneck().label())
-                .orElse("");
+
         return new RemedyTrial(
                 key.benchmark(),
                 key.params(),
                 remedy.text(),
                 outcome,
-                text + next,
+                outcome == TrialOutcome.GAIN && next != Bottleneck.UNKNOWN
+                        ? text + (next == bottleneck ? ", still" : ", then") + " limited by " + next.label()
+                        : text,
                 folder.path().relativize(trialFolder).toString());
     }
 
-    private static TrialOutcome outcome(final MetricComparison comparison) {
+    /** A small gain confirms a diagnosis only if it ends at the next bottleneck. */
+    private static TrialOutcome outcome(final MetricComparison comparison, final boolean hasMoved) {
         final double highestGain = comparison.metric().better() == MetricDirection.HIGHER
                 ? comparison.ratio().high()
                 : 1 / comparison.ratio().low();
-        if (comparison.verdict() == Verdict.BETTER) {
+        if (comparison.verdict() == Verdict.BETTER && (highestGain >= MIN_GAIN || hasMoved)) {
             return TrialOutcome.GAIN;
         }
         return highestGain < MIN_GAIN ? TrialOutcome.NO_GAIN : TrialOutcome.UNDECIDED;

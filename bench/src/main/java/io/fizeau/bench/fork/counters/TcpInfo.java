@@ -114,6 +114,11 @@ public record TcpInfo(String localAddress, String remoteAddress, String congesti
         return parseDouble(text.substring(text.indexOf('/') + 1), 0);
     }
 
+    /** Returns the bytes that the application has written and TCP has not sent yet. */
+    double unsentBytes() {
+        return parseDouble(fields.getOrDefault("notsent", ""), 0);
+    }
+
     /** Returns the total time in which the peer's receive window or the own send buffer held data back. */
     double windowLimitedMs() {
         return Stream.of("rwnd_limited", "sndbuf_limited")

@@ -143,14 +143,14 @@ public final class TransportCounters implements AutoCloseable {
                         ? namespace.udp().get("RcvbufErrors")
                         : Double.NaN,
                 client.get("flowControlLimits"),
-                tcpState(sockets));
+                tcpState(sockets, tcp));
     }
 
     private static void addCounts(final List<SecondaryMetric> metrics, final String prefix, final CounterSet counters) {
         counters.values().forEach((name, value) -> metrics.add(SecondaryMetric.count(prefix + name, (double) value)));
     }
 
-    private TcpState tcpState(final SocketTable sockets) {
+    private TcpState tcpState(final SocketTable sockets, final CounterSet tcp) {
         final Optional<TcpInfo> client = clientSocket(sockets);
         final double limitedMs = client.map(TcpInfo::windowLimitedMs).orElse(Double.NaN)
                 - clientSocket(socketsAtStart).map(TcpInfo::windowLimitedMs).orElse(0.0);
@@ -158,7 +158,10 @@ public final class TransportCounters implements AutoCloseable {
                 field(client, "mss"),
                 field(client, "minrtt") * NS_PER_MS,
                 limitedMs * NS_PER_MS,
-                field(serverSocket(sockets), TcpInfo.UNREAD));
+                field(serverSocket(sockets), TcpInfo.UNREAD),
+                client.map(TcpInfo::unsentBytes).orElse(Double.NaN),
+                field(client, "rto") * NS_PER_MS,
+                tcp.get("TCPTimeouts"));
     }
 
     private static double field(final Optional<TcpInfo> socket, final String name) {

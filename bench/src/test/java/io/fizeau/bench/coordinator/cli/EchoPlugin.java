@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.simple.Endpoint;
 import io.fizeau.core.simple.MessageChannel;
@@ -95,14 +96,14 @@ public final class EchoPlugin implements SimpleTransport {
                 DataInputStream in = new DataInputStream(socket.getInputStream());
                 byte[] previous = {};
                 int count = 0;
-while (true) {
+                while (true) {
                     byte[] message = in.readNBytes(in.readInt());
                     for (long startNs = System.nanoTime(); System.nanoTime() - startNs < serviceNs; ) {
                         Thread.onSpinWait();
                     }
                     // Control frames are retried and never measured, and their positions depend on the machine's speed.
-boolean isFaulty = message.length != ControlFrame.FRAME_BYTES && count++ == FAULTY_MESSAGE;
-switch (isFaulty ? fault : "none") {
+                    boolean isFaulty = message.length != ControlFrame.FRAME_BYTES && count++ == FAULTY_MESSAGE;
+                    switch (isFaulty ? fault : "none") {
                         case "corrupt" -> write(socket, new byte[message.length]);
                         case "repeat" -> write(socket, previous);
                         case "duplicate" -> {

@@ -96,7 +96,10 @@ class ManagedProcessIT {
     })
     void shouldNeverTakeAWrongResponseForARoundTrip(String suite, String fault, String error)
             throws IOException, InterruptedException {
-        try (FizeauProcess fizeau = run(spec(server(0, fault)), "--skip-tck --suites " + suite)) { assertThat(fizeau.exitStatus()).as(() -> suite + ", " + fault + ": " + fizeau.out()).isNotZero();
+        try (FizeauProcess fizeau = run(spec(server(0, fault)), "--skip-tck --suites " + suite)) {
+            assertThat(fizeau.exitStatus())
+                    .as(() -> suite + ", " + fault + ": " + fizeau.out())
+                    .isNotZero();
             assertThat(fizeau.out() + fizeau.err()).contains(error);
         }
     }

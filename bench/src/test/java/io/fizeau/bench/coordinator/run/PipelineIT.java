@@ -85,7 +85,11 @@ class PipelineIT {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"250 | system calls | 4.0x faster", "1000 | unknown | no gain"})
+            value = {
+                "250 | is limited by system calls | 4.0x faster",
+                "970 | has no clear bottleneck | no relevant gain",
+                "1000 | has no clear bottleneck | no relevant gain"
+            })
     void shouldConfirmOrWithdrawADiagnosisByATrial(double batchedNs, String bottleneck, String trial) {
         forks.timeNs = row -> row.name().contains("batched") ? batchedNs : 1_000;
         forks.counters = row -> Map.of(
@@ -106,8 +110,7 @@ class PipelineIT {
                 .with(WHY, true)
                 .withJmh(List.of("-p", "sends=each"));
 
-        assertThat(run(experiment, ExitStatus.OK))
-                .contains("inproc is limited by " + bottleneck, "sends=batched: " + trial);
+        assertThat(run(experiment, ExitStatus.OK)).contains("inproc " + bottleneck, "sends=batched: " + trial);
     }
 
     @Test

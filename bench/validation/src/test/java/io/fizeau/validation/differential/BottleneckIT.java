@@ -32,19 +32,26 @@ class BottleneckIT extends DifferentialCases {
     Map<String, Executable> fixedCases() {
         return Map.of(
                 "slow-reader",
-                        () -> check(
-                                Bottleneck.RECEIVER,
-                                "goodput",
-                                "tcp-blocking+fault?receiver=true&action=sleep&us=300",
-                                8192,
-                                " --impair delay=1ms" + ON_LINK),
+                () -> check(
+                        Bottleneck.RECEIVER,
+                        "goodput",
+                        "tcp-blocking+fault?receiver=true&action=sleep&us=300",
+                        8192,
+                        " --impair delay=1ms" + ON_LINK),
+                "window-under-loss",
+                () -> check(
+                        Bottleneck.WINDOW,
+                        "goodput",
+                        "arq-selective?cc=fixed&cwndDatagrams=16",
+                        1024,
+                        " --impair delay=10ms:loss=1%:rate=100mbit:queue=1m" + ON_LINK),
                 "http2-window",
-                        () -> check(
-                                Bottleneck.WINDOW,
-                                "goodput",
-                                "grpc?windowBytes=64k",
-                                4096,
-                                " --impair delay=20ms:rate=100mbit" + ON_LINK));
+                () -> check(
+                        Bottleneck.WINDOW,
+                        "goodput",
+                        "grpc?windowBytes=64k",
+                        4096,
+                        " --impair delay=20ms:rate=100mbit" + ON_LINK));
     }
 
     @Override

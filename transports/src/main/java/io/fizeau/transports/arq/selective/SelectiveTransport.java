@@ -1,6 +1,7 @@
 package io.fizeau.transports.arq.selective;
 
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
@@ -31,11 +32,12 @@ public final class SelectiveTransport extends DatagramTransport {
             "timer granularity (kGranularity of RFC 9002)");
 
     private static final Option<Integer> CWND_DATAGRAMS = Option.integer(
-            "cwndDatagrams",
-            0,
-            0,
-            16_384,
-            "maximum number of datagrams in flight with cc=fixed; 0 uses windowDatagrams");
+                    "cwndDatagrams",
+                    0,
+                    0,
+                    16_384,
+                    "maximum number of datagrams in flight with cc=fixed; 0 uses windowDatagrams")
+            .relieving(Relief.WINDOW);
 
     /** Creates the transport. Called by the service loader. */
     public SelectiveTransport() {
@@ -59,6 +61,14 @@ public final class SelectiveTransport extends DatagramTransport {
                 settings.get(ACK_DELAY).toNanos(),
                 settings.get(GRANULARITY).toNanos(),
                 settings.get(CWND_DATAGRAMS)));
+    }
+
+    @Override
+    protected int maxDatagramsInFlight(final Settings settings) {
+        final int window = super.maxDatagramsInFlight(settings);
+        return hasCongestionControl(settings) || settings.get(CWND_DATAGRAMS) == 0
+                ? window
+                : Math.min(window, settings.get(CWND_DATAGRAMS));
     }
 
     @Override

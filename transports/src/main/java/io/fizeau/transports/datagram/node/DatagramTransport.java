@@ -98,8 +98,13 @@ public abstract class DatagramTransport extends BaseTransport {
     @Override
     public final int windowBytes(final Settings settings) {
         final Settings options = effectiveSettings(settings).options();
-        final int datagrams = isWindowed() ? options.get(DatagramOptions.WINDOW) : 1;
+        final int datagrams = maxDatagramsInFlight(options);
         return isReliable() ? datagrams * options.get(DatagramOptions.MTU) : 0;
+    }
+
+    /** Returns the smallest of the fixed windows in the given effective settings. */
+    protected int maxDatagramsInFlight(final Settings settings) {
+        return isWindowed() ? settings.get(DatagramOptions.WINDOW) : 1;
     }
 
     @Override

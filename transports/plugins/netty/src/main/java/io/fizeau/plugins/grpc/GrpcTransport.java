@@ -28,7 +28,7 @@ public final class GrpcTransport extends LoopTransport {
                     1 << 20,
                     1 << 10,
                     1 << 28,
-                    "HTTP/2 flow control window; unless set explicitly, gRPC may enlarge it")
+                    "HTTP/2 flow control window; setting it, even to this value, disables auto-tuning")
             .relieving(Relief.WINDOW);
     private static final Option<CallbackExecutor> EXECUTOR = Option.choice(
                     "executor",

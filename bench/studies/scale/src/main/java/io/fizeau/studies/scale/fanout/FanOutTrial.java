@@ -8,6 +8,7 @@ import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
@@ -32,6 +33,7 @@ public final class FanOutTrial extends Trial {
             "buffers hid the slow subscriber, so its lasting effect is unknown; use longer forks (-- -r 10s), larger messages or smaller buffers");
 
     private final FanOutLoad load;
+    private final int subscribers;
     private final long minWarmUpNs =
             AdaptiveWarmUp.minOpenLoopNs(fixture.transport().effectiveSettings());
     private boolean hasWarmUpStarted;
@@ -39,6 +41,7 @@ public final class FanOutTrial extends Trial {
 
     private FanOutTrial(final BenchmarkFixture fixture, final FanOutParams params, final double maxIterationSeconds) {
         super(fixture);
+        this.subscribers = params.subscribers();
         final FanOutSettings settings = params.settingsFor(fixture.transport());
         this.load = fixture.register(
                 new FanOutLoad(fixture.scheduledClientContext(params.publisher()), settings, maxIterationSeconds));
@@ -90,6 +93,7 @@ public final class FanOutTrial extends Trial {
                 .with(Metrics.RECEIVER, report.anyCopy())
                 .with(List.of(
                         SecondaryMetric.count(FanOutMetrics.MISSING_COPIES.id(), (double) report.missingCopies()),
+                        SecondaryMetric.mean(Counter.SUBSCRIBERS.metric(), subscribers),
                         SecondaryMetric.mean(FanOutMetrics.DELIVERY_RATE, report.deliveredPerSecond())))
                 .with(fixture.saturationMetrics(report.lastCopy(), false))
                 .with(report.slow().map(FanOutTrial::metrics).orElse(List.of()))
