@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
-    private static final int MAX_SHORT_NAME = 20;
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -70,19 +69,14 @@ final class OutcomeTable {
         if (hasOutcomes || columns.isEmpty()) {
             columns.put(GridColumn.left(outcomeHeading()), this::outcome);
         }
-        final Grid titled = grid(title(), Layout.WIDE);
-        if (titled.width() <= Document.NARROW_WIDTH) {
-            return new DocumentTable(titled);
+        if (grid(title(), false).width() <= Document.NARROW_WIDTH) {
+            return new DocumentTable(grid(title(), false));
         }
-        final Grid fitting = Stream.of(Layout.values())
-                .map(layout -> grid("", layout))
-                .filter(grid -> grid.width() <= Document.NARROW_WIDTH)
-                .findFirst()
-                .orElseGet(() -> grid("", Layout.NAME_ABOVE));
-        return new DocumentTable(title(), fitting, List.of());
+        return new DocumentTable(title(), grid("", grid("", false).width() > Document.NARROW_WIDTH), List.of());
     }
 
-    private Grid grid(final String firstHeading, final Layout layout) {
+    /** Returns the table; if {@code isNarrow}, each further metric in which a row differs gets its own line. */
+    private Grid grid(final String firstHeading, final boolean isNarrow) {
         final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.keySet().stream())
                 .toArray(GridColumn[]::new));
         for (final Scenario scenario : scenarios) {
@@ -92,13 +86,9 @@ final class OutcomeTable {
             for (final ScenarioMember member : bestFirst(scenario)) {
                 final List<String> cells = new ArrayList<>(List.of(INDENT + name(member)));
                 columns.values().forEach(cell -> cells.add(cell.apply(member)));
-                if (layout == Layout.NAME_ABOVE && name(member).length() > MAX_SHORT_NAME) {
-                    grid.addHeading(cells.set(0, ""));
-                }
                 final int last = cells.size() - 1;
-                for (final String part : layout != Layout.WIDE
-                        ? List.of(cells.get(last).split(SEPARATOR, -1))
-                        : List.of(cells.get(last))) {
+                for (final String part :
+                        isNarrow ? List.of(cells.get(last).split(SEPARATOR, -1)) : List.of(cells.get(last))) {
                     cells.set(last, part);
                     grid.add(List.copyOf(cells), highlight(member));
                     Collections.fill(cells, "");
@@ -253,8 +243,7 @@ final class OutcomeTable {
                                 .map(Metric::label)
                                 .toList());
         return (hasOneMetric || leadMetrics().size() > 1 ? "" : leadMetrics().get(0) + ' ') + "vs "
-                + (baselines.size() == 1 && baselines.get(0).length() <= MAX_SHORT_NAME ? baselines.get(0) : "baseline")
-                + " ("
+                + (baselines.size() == 1 ? baselines.get(0) : "baseline") + " ("
                 + evaluation.intervalHeading() + ')';
     }
 
@@ -305,15 +294,5 @@ final class OutcomeTable {
         return comparison.verdict() == lead.verdict()
                 && (lead.verdict() == Verdict.BETTER
                         || comparison.logRegression() - lead.logRegression() < Math.log(2));
-    }
-
-    /** The ways to fit a table into the terminal. Each includes the previous one. */
-    private enum Layout {
-        /** One line per row. */
-        WIDE,
-        /** Each further metric in which a row differs has its own line. */
-        LINE_PER_METRIC,
-        /** A long name has its own line. */
-        NAME_ABOVE
     }
 }

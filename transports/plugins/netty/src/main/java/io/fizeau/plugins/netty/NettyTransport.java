@@ -58,7 +58,7 @@ public final class NettyTransport extends LoopTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return super.guarantees(settings).with(Guarantee.DUPLEX, Guarantee.REJECTS_GARBAGE);
+        return super.guarantees(resolve(settings)).with(Guarantee.DUPLEX, Guarantee.REJECTS_GARBAGE);
     }
 
     @Override

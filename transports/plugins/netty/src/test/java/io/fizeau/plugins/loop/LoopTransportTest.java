@@ -88,4 +88,12 @@ class LoopTransportTest {
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(reason);
     }
+
+    @ParameterizedTest
+    @CsvSource({"netty?lowWaterMark=1m&highWaterMark=8k, lowWaterMark", "grpc?executor=application, threading=internal"
+    })
+    void shouldRejectConflictingOptionsWithoutOpeningANode(String spec, String reason) {
+        assertThatThrownBy(() -> Transports.installed().resolve(spec).guarantees())
+                .hasMessageContaining(reason);
+    }
 }
