@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of text cells, with optional headings that span all columns. Control characters are escaped. Not thread-safe
@@ -15,6 +15,7 @@ public final class Grid {
     private final List<GridColumn> columns;
     private final Map<Integer, Highlight> highlights = new HashMap<>();
     private final List<List<String>> rows = new ArrayList<>();
+    private int maxFirstWidth = Integer.MAX_VALUE;
 
     /** Creates an empty grid with the given columns, from left to right. */
     public Grid(final GridColumn... columns) {
@@ -40,6 +41,11 @@ public final class Grid {
         rows.add(List.of(ControlCharacters.escape(text)));
     }
 
+    /** In plain text, gives a first cell with more characters a line of its own, above the rest of its row. */
+    public void limitFirstColumn(final int maxWidth) {
+        maxFirstWidth = maxWidth;
+    }
+
     /** Returns the columns from left to right. */
     public List<GridColumn> columns() {
         return columns;
@@ -57,29 +63,48 @@ public final class Grid {
 
     /** Returns the length of the longest line of {@link #toText()}, without the headings that span all columns. */
     public int width() {
-        final List<String> lines = toText();
-        return IntStream.range(0, lines.size())
-                .filter(i -> i == 0 || rows.get(i - 1).size() > 1)
-                .map(i -> lines.get(i).length())
+        final int[] widths = widths();
+        return Stream.concat(
+                        Stream.of(columns.stream().map(GridColumn::heading).toList()),
+                        rows.stream().filter(cells -> cells.size() > 1).map(this::alignedCells))
+                .mapToInt(cells -> align(cells, widths).length())
                 .max()
                 .orElseThrow();
     }
 
-    List<String> toText(final boolean isColoured) {
+    private boolean hasLongFirstCell(final List<String> cells) {
+        return cells.size() > 1 && cells.get(0).length() > maxFirstWidth;
+    }
+
+    private List<String> alignedCells(final List<String> cells) {
+        return hasLongFirstCell(cells)
+                ? Stream.concat(Stream.of(""), cells.stream().skip(1)).toList()
+                : cells;
+    }
+
+    private int[] widths() {
         final int[] widths = new int[columns.size()];
         for (int i = 0; i < widths.length; i++) {
             widths[i] = columns.get(i).heading().length();
         }
         for (final List<String> cells : rows) {
             for (int i = 0; cells.size() > 1 && i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], cells.get(i).length());
+                widths[i] = Math.max(widths[i], alignedCells(cells).get(i).length());
             }
         }
+        return widths;
+    }
+
+    List<String> toText(final boolean isColoured) {
+        final int[] widths = widths();
         final List<String> text = new ArrayList<>();
         text.add(align(columns.stream().map(GridColumn::heading).toList(), widths));
         for (int i = 0; i < rows.size(); i++) {
             final List<String> cells = rows.get(i);
-            final String line = cells.size() == 1 ? cells.get(0) : align(cells, widths);
+            if (hasLongFirstCell(cells)) {
+                text.add(cells.get(0));
+            }
+            final String line = cells.size() == 1 ? cells.get(0) : align(alignedCells(cells), widths);
             final String lastCell = cells.get(cells.size() - 1);
             text.add(
                     isColoured && line.endsWith(lastCell)

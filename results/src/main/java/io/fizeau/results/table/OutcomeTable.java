@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
+    private static final int MAX_SHORT_NAME = 20;
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -72,7 +73,11 @@ final class OutcomeTable {
         if (grid(title(), false).width() <= Document.NARROW_WIDTH) {
             return new DocumentTable(grid(title(), false));
         }
-        return new DocumentTable(title(), grid("", grid("", false).width() > Document.NARROW_WIDTH), List.of());
+        final Grid grid = grid("", grid("", false).width() > Document.NARROW_WIDTH);
+        if (grid.width() > Document.NARROW_WIDTH) {
+            grid.limitFirstColumn(INDENT.length() + MAX_SHORT_NAME);
+        }
+        return new DocumentTable(title(), grid, List.of());
     }
 
     /** Returns the table; if {@code isNarrow}, each further metric in which a row differs gets its own line. */
@@ -243,7 +248,8 @@ final class OutcomeTable {
                                 .map(Metric::label)
                                 .toList());
         return (hasOneMetric || leadMetrics().size() > 1 ? "" : leadMetrics().get(0) + ' ') + "vs "
-                + (baselines.size() == 1 ? baselines.get(0) : "baseline") + " ("
+                + (baselines.size() == 1 && baselines.get(0).length() <= MAX_SHORT_NAME ? baselines.get(0) : "baseline")
+                + " ("
                 + evaluation.intervalHeading() + ')';
     }
 
