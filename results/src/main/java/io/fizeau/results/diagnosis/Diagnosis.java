@@ -29,7 +29,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                 ? new Diagnosis(
                         Bottleneck.UNKNOWN,
                         "the diagnosis '" + diagnosis.bottleneck.label()
-                                + "' is withdrawn, because its remedy gained nothing")
+                                + "' is withdrawn, because its remedy gained too little")
                 : diagnosis);
     }
 

@@ -131,8 +131,9 @@ final class RateRules {
                 row.get(Counter.UNSENT_BYTES) > 0 || row.get(Counter.FLIGHT_TIME) > QUEUED_RTTS * row.get(RTT);
         final boolean isHeavy = row.drops() >= HEAVY_LOSS * row.get(PACKETS);
         final boolean fitsModel = row.mathisConstant() >= MIN_MATHIS_CONSTANT;
-        final boolean explainsRate =
-                hasBacklog ? isHeavy || fitsModel : fitsModel && Double.isNaN(row.get(Counter.UNSENT_BYTES));
+        // Other protocols show no backlog, so only a declared window can be ruled out.
+        final boolean hasOwnWindow = Double.isNaN(row.get(Counter.UNSENT_BYTES)) && row.get(WINDOW) > 0;
+        final boolean explainsRate = hasBacklog ? isHeavy || fitsModel : hasOwnWindow && fitsModel;
         final boolean mayBeWindow = row.get(WINDOW) > 0 && row.get(BYTES_PER_RTT) >= STALLED_WINDOW * row.get(WINDOW);
         return Diagnosis.when(
                 explainsRate

@@ -24,7 +24,8 @@ class DiagnosisTest {
             # A slow reader also shows as rwnd_limited, whether it computes or blocks.
             SATURATING, RECEIVER, RTT=2e7 WINDOW_LIMITED=0.9 SERVER_BUSY=1
             SATURATING, RECEIVER, RTT=2e7 WINDOW_LIMITED=0.9 UNREAD_BYTES=1e6 BYTES_PER_RTT=1e5
-            SATURATING, LOSS, RTT=2e6 LINK_DROPS=0.01
+            SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.01
+            SATURATING, LOSS, RTT=2e6 LINK_DROPS=0.01 WINDOW=1e6 BYTES_PER_RTT=2e4
             SATURATING, LOSS, RTT=2e6 LINK_DROPS=0.03 UNSENT_BYTES=5e4
             # A pacer or a window above TCP, on a lossy link.
             SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.03 UNSENT_BYTES=0
@@ -32,7 +33,7 @@ class DiagnosisTest {
             # A server that fans out is the sender.
             SATURATING, SENDER, SERVER_BUSY=1 SUBSCRIBERS=4
             # Too few losses for so small a window.
-            SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.00001
+            SATURATING, UNKNOWN, RTT=2e6 LINK_DROPS=0.00001 UNSENT_BYTES=5e4
             SATURATING, CPU_SHORTAGE, SERVER_RUN_QUEUE=0.5 SERVER_BUSY=0.9
             SATURATING, UNKNOWN, SERVER_RUN_QUEUE=0.4 CLIENT_RUN_QUEUE=0.4 JIT=0.8 SERVER_BUSY=0.9
             SATURATING, RECEIVER, CLIENT_BUSY=0.9 SERVER_BUSY=1 MEDIAN_LATENCY=5e7 FLIGHT_TIME=4.9e7

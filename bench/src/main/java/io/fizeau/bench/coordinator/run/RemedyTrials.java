@@ -130,7 +130,7 @@ final class RemedyTrials {
             text = "no longer saturated";
         } else if (validity.isValid()
                 && comparison.filter(found -> found.verdict().isTested()).isPresent()) {
-            outcome = outcome(comparison.get(), next != bottleneck);
+            outcome = outcome(comparison.get(), next != bottleneck && next != Bottleneck.UNKNOWN);
             text = (outcome == TrialOutcome.NO_GAIN ? "no relevant gain, " : "")
                     + comparison.get().outcomeText();
         } else {
