@@ -115,7 +115,9 @@ class HttpTlsIT {
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(server.errors())
                             .isNotEmpty()
-                            .allSatisfy(error -> assertThat(error).hasMessageContaining(" refused 127.0.0.1:")));
+                            .allSatisfy(error -> assertThat(error)
+                                    .hasMessageContaining(" refused 127.0.0.1:")
+                                    .hasMessageNotContaining("\n")));
             assertThat(server.listener().rejectedCount()).isBetween(1L, 2L);
             validClient.roundTrip(32);
         }
