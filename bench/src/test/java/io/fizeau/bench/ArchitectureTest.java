@@ -63,6 +63,7 @@ class ArchitectureTest {
         "io.fizeau.transports.keys..",
         "io.fizeau.transports.loop..",
         "io.fizeau.transports.socket..",
+        "io.fizeau.transports.multicast..",
         "io.fizeau.transports.datagram..",
         "io.fizeau.transports.link..",
         "io.fizeau.transports.tls.engine.."

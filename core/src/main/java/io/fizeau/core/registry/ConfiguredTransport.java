@@ -12,6 +12,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -161,6 +162,11 @@ public final class ConfiguredTransport {
     /** Returns whether the server is not Fizeau's, and only echoes. */
     public boolean isClientOnly() {
         return guarantees().has(Guarantee.CLIENT_ONLY);
+    }
+
+    /** Returns whether the spec selects a group send. */
+    public GroupSupport groupSupport() {
+        return transport.groupSupport(settings);
     }
 
     /**

@@ -5,6 +5,9 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.simple.SimpleTransportAdapter;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.GroupHandler;
+import io.fizeau.core.transport.GroupReceiver;
+import io.fizeau.core.transport.GroupSender;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
@@ -284,6 +287,16 @@ public final class PluginLoader extends URLClassLoader {
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
             return loader.callWithContextClassLoader(() -> node.connect(address, handler));
+        }
+
+        @Override
+        public GroupSender openGroup(final Address listenerAddress) {
+            return loader.callWithContextClassLoader(() -> node.openGroup(listenerAddress));
+        }
+
+        @Override
+        public GroupReceiver joinGroup(final Address listenerAddress, final long groupId, final GroupHandler handler) {
+            return loader.callWithContextClassLoader(() -> node.joinGroup(listenerAddress, groupId, handler));
         }
 
         @Override

@@ -122,6 +122,11 @@ public final class Transports {
                     transportPart.name() + " is client-only, so its server cannot have a layer: remove +"
                             + spec.layers().get(0).name());
         }
+        if (transport.groupSupport(settings).isSupported() && !spec.layers().isEmpty()) {
+            throw TransportException.badRequest(
+                    "a layer works per connection, so it cannot be combined with a group send: remove +"
+                            + spec.layers().get(0).name());
+        }
         final List<ConfiguredLayer> configuredLayers = new ArrayList<>();
         for (final SpecPart layerPart : spec.layers()) {
             final Layer layer = lookUp(layers, "layer", layerPart.name());

@@ -52,6 +52,29 @@ public interface Node extends AutoCloseable {
     Connection connect(Address address, ConnectionHandler handler);
 
     /**
+     * Opens a one-to-many stream. May block for milliseconds, and may be called from a callback.
+     *
+     * @implSpec optional; see {@link Transport#groupSupport}.
+     * @param listenerAddress the address of one of this node's listeners, which selects the network.
+     * @throws TransportException if the transport has no group send, or the network does not allow it.
+     */
+    default GroupSender openGroup(final Address listenerAddress) {
+        throw TransportException.badRequest("this transport has no group send");
+    }
+
+    /**
+     * Starts to join a one-to-many stream. May block for milliseconds, but does not wait for the sender.
+     *
+     * @implSpec optional; see {@link Transport#groupSupport}.
+     * @param listenerAddress the address at which this node would connect to the sender's listener.
+     * @param groupId the result of {@link GroupSender#id()}.
+     * @throws TransportException if the transport has no group send, or the network does not allow it.
+     */
+    default GroupReceiver joinGroup(final Address listenerAddress, final long groupId, final GroupHandler handler) {
+        throw TransportException.badRequest("this transport has no group send");
+    }
+
+    /**
      * Runs one duty cycle for all caller-driven listeners and connections.
      *
      * <p>This method does not block, unless the settings select a blocking wait strategy. For example,

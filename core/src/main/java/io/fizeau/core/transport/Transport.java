@@ -136,6 +136,26 @@ public interface Transport {
     }
 
     /**
+     * Returns whether these settings select a group send, which the suite {@code fanout} then uses. Such a transport must be
+     * caller-driven, and cannot have layers. The default is none.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     */
+    default GroupSupport groupSupport(final Settings settings) {
+        return GroupSupport.NONE;
+    }
+
+    /**
+     * Returns the shared memory that both sides map for one more client node with one connection, or with one
+     * {@link GroupReceiver} if the settings select a group send. The default is 0.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     */
+    default long mappedBytesPerClient(final Settings settings) {
+        return 0;
+    }
+
+    /**
      * Creates an unstarted thread that will open and poll a {@linkplain IoModel#isThreadConfined() thread-confined} node. The load generator and the
      * server run on such threads. Override this method if the library is faster on its own type of thread. The default is a
      * plain thread.

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 final class MemoryConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "memory?port=true";
+        return "memory?port=true&group=true";
     }
 
     @Override

@@ -70,6 +70,7 @@ public abstract class TransportConformance
                 LivenessContract,
                 HandlerContract,
                 MultiConnectionContract,
+                GroupContract,
                 ResourceContract {
     static final long TEST_TIMEOUT_SECONDS = 90;
 

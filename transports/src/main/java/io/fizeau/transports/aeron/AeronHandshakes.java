@@ -152,7 +152,7 @@ final class AeronHandshakes {
         }
         handshake.listener.onAccepted();
         node.add(handshake.connection);
-        handshake.connection.open(newSender(publication, driverClient), handshake.image);
+        handshake.connection.open(driverClient.newSender(publication, config), handshake.image);
         return true;
     }
 
@@ -177,16 +177,8 @@ final class AeronHandshakes {
         if (image == null) {
             return false;
         }
-        connection.open(newSender(handshake.publication, handshake.driverClient), image);
+        connection.open(handshake.driverClient.newSender(handshake.publication, config), image);
         return true;
-    }
-
-    private AeronSender newSender(final ExclusivePublication publication, final DriverClient driverClient) {
-        return new AeronSender(
-                publication,
-                config,
-                config.invokesDriverOnSend() ? driverClient.driverInvoker : null,
-                driverClient.aeron.countersReader());
     }
 
     private @Nullable ClientHandshake findAwaitingAccept(final long token) {

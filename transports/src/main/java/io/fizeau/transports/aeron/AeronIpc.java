@@ -10,6 +10,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,6 +21,11 @@ import java.util.Set;
 public final class AeronIpc extends AeronTransport {
     private static final int MAX_MTU_BYTES = 65_504;
     private static final Option<Integer> MTU = StandardOptions.mtu(MAX_MTU_BYTES, 64, MAX_MTU_BYTES);
+    private static final Option<IpcGroupMode> GROUP = Option.choice(
+            "group",
+            IpcGroupMode.class,
+            IpcGroupMode.NONE,
+            "group send of the suite fanout: one publication that all subscribers share");
 
     // IPC has no receiver window or socket buffers, but the driver configuration needs valid values.
     private static final int PLACEHOLDER_BUFFER_BYTES = 128 << 10;
@@ -35,6 +41,7 @@ public final class AeronIpc extends AeronTransport {
                 DRIVER_IDLE,
                 MTU,
                 TERM_LENGTH,
+                GROUP,
                 ChannelParameters.OPTION,
                 LIVENESS,
                 StandardOptions.CONNECT_TIMEOUT);
@@ -67,6 +74,18 @@ public final class AeronIpc extends AeronTransport {
                 PLACEHOLDER_BUFFER_BYTES,
                 PLACEHOLDER_BUFFER_BYTES,
                 "");
+    }
+
+    @Override
+    Optional<GroupChannels> groupChannels(final Settings settings) {
+        return settings.get(GROUP) == IpcGroupMode.SHARED
+                ? Optional.of(new GroupChannels.SharedIpc())
+                : Optional.empty();
+    }
+
+    private enum IpcGroupMode {
+        NONE,
+        SHARED
     }
 
     /**

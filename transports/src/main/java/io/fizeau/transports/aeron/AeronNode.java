@@ -10,6 +10,9 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.GroupHandler;
+import io.fizeau.core.transport.GroupReceiver;
+import io.fizeau.core.transport.GroupSender;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
@@ -110,6 +113,39 @@ final class AeronNode implements Node {
                 closeGuard.exit();
             }
         }
+    }
+
+    @Override
+    public GroupSender openGroup(final Address listenerAddress) {
+        final AeronTarget target = medium.parseAddress(listenerAddress);
+        final DriverClient driverClient = driverClients.forServer(target);
+        try {
+            return AeronGroupSender.open(groupChannels(), target, driverClient, config);
+        } catch (final RuntimeException e) {
+            throw driverClient.translateError("cannot open a group at " + listenerAddress.text(), e);
+        }
+    }
+
+    @Override
+    public GroupReceiver joinGroup(final Address listenerAddress, final long groupId, final GroupHandler handler) {
+        final AeronTarget target = medium.parseAddress(listenerAddress);
+        final String action = "cannot join the group of " + listenerAddress.text();
+        final DriverClient driverClient = driverClients.forClient(target);
+        if (driverClient == null) {
+            throw new TransportException(RecoveryAction.RETRY, action + ": its media driver is not running");
+        }
+        try {
+            final String channel = groupChannels().subscription(target, AeronGroupSender.port(groupId));
+            return new AeronGroupReceiver(
+                    driverClient.subscribe(channel, AeronGroupSender.streamId(groupId), image -> {}, () -> {}),
+                    handler);
+        } catch (final RuntimeException e) {
+            throw driverClient.translateError(action, e);
+        }
+    }
+
+    private GroupChannels groupChannels() {
+        return config.group().orElseThrow(() -> TransportException.badRequest("a group send needs the option group"));
     }
 
     @Override

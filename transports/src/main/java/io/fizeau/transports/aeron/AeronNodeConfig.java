@@ -3,6 +3,7 @@ package io.fizeau.transports.aeron;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.ThreadingMode;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param threadingMode the node's threading mode.
  * @param sendMode the send mode.
  * @param connectTimeoutNs the handshake timeout.
+ * @param group the channels of a group send, if the settings select one.
  */
 record AeronNodeConfig(
         DriverConfig driver,
         @Nullable Path externalDirectory,
         ThreadingMode threadingMode,
         SendMode sendMode,
-        long connectTimeoutNs) {
+        long connectTimeoutNs,
+        Optional<GroupChannels> group) {
     /**
      * Returns whether the sending thread runs the driver's duty cycle, as on a caller-driven node with an embedded
      * driver in invoker mode.

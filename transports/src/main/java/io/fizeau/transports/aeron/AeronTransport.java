@@ -1,6 +1,7 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.driver.ThreadingMode;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.Option;
@@ -9,6 +10,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.IoModel;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.agrona.UnsafeApi;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +65,25 @@ abstract class AeronTransport extends BaseTransport {
     /** Returns the node configuration for settings from {@link #resolve}. */
     abstract AeronNodeConfig config(Settings settings);
 
+    /** Returns the channels of the selected group send, or throws {@link TransportException} if its options conflict. */
+    abstract Optional<GroupChannels> groupChannels(Settings settings);
+
+    @Override
+    public GroupSupport groupSupport(final Settings settings) {
+        return groupChannels(settings).isPresent() ? GroupSupport.ANY_NETWORK : GroupSupport.NONE;
+    }
+
+    @Override
+    public final long mappedBytesPerClient(final Settings settings) {
+        final long logBytes = LogBufferSpace.logBufferBytes(resolve(settings).get(TERM_LENGTH));
+        final boolean isGroup = groupChannels(settings).isPresent();
+        if (medium.sharesServerDriver()) {
+            return isGroup ? 0 : 2 * logBytes;
+        }
+        // A connection has a publication and an image in each direction. A group's receiver has only an image.
+        return EmbeddedDriver.FIXED_OVERHEAD_BYTES + (isGroup ? 1 : 4) * logBytes;
+    }
+
     /**
      * Resolves the threading mode and idle strategy of an embedded driver. An external driver is configured separately.
      */
@@ -78,7 +100,7 @@ abstract class AeronTransport extends BaseTransport {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static AeronNodeConfig nodeConfig(
+    final AeronNodeConfig nodeConfig(
             final Settings settings,
             final ThreadingMode defaultThreading,
             final int mtuBytes,
@@ -105,7 +127,8 @@ abstract class AeronTransport extends BaseTransport {
                 externalDirectory(settings),
                 threadingModeOf(settings),
                 settings.get(CommonOptions.SENDS),
-                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos());
+                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos(),
+                groupChannels(settings));
     }
 
     @Override
@@ -144,7 +167,7 @@ abstract class AeronTransport extends BaseTransport {
     }
 
     @Override
-    public final Availability availability(final Settings settings) {
+    public Availability availability(final Settings settings) {
         if (!Object.class.getModule().isOpen(OPENED_PACKAGE, UnsafeApi.class.getModule())) {
             return Availability.unavailable(
                     "Agrona needs the JVM option --add-opens java.base/" + OPENED_PACKAGE + "=ALL-UNNAMED");

@@ -6,7 +6,6 @@ import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.NetworkPath;
@@ -14,21 +13,23 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
-import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
+import io.fizeau.transports.multicast.MulticastOptions;
+import io.fizeau.transports.socket.Routes;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.agrona.BitUtil;
 
 /**
- * Aeron over unicast UDP. By default, the embedded media driver runs in dedicated mode if there are enough CPUs, and
+ * Aeron over UDP. Connections use unicast. By default, the embedded media driver runs in dedicated mode if there are enough CPUs, and
  * otherwise in invoker mode.
  */
 public final class AeronUdp extends AeronTransport {
@@ -74,11 +75,26 @@ public final class AeronUdp extends AeronTransport {
             AeronCongestionControl.STATIC,
             "congestion control: a static window, or CUBIC up to that window");
 
+    private static final Option<AeronGroupMode> GROUP = Option.choice(
+            "group",
+            AeronGroupMode.class,
+            AeronGroupMode.NONE,
+            "group send of the suite fanout: dynamic multi-destination-cast, or IP multicast");
+    private static final Option<GroupFlowControl> FLOW_CONTROL = Option.choice(
+            "fc",
+            GroupFlowControl.class,
+            GroupFlowControl.MIN,
+            "with group: the sender follows its slowest or its fastest receiver; max is not reliable");
+    private static final Option<Boolean> RELIABLE = Option.flag(
+            "reliable",
+            true,
+            "with fc=max: Aeron's parameter; false makes a receiver skip a gap instead of sending a NAK");
+
     /** Creates the transport. Called by the service loader. */
     public AeronUdp() {
         super(
                 "aeron-udp",
-                "Aeron over unicast UDP, with an embedded or external media driver",
+                "Aeron over UDP, with an embedded or external media driver",
                 new UdpMedium(),
                 DIR,
                 DRIVER_THREADING,
@@ -90,6 +106,11 @@ public final class AeronUdp extends AeronTransport {
                 RECEIVE_BUFFER,
                 SEND_BUFFER,
                 CONGESTION_CONTROL,
+                GROUP,
+                FLOW_CONTROL,
+                RELIABLE,
+                MulticastOptions.INTERFACE,
+                MulticastOptions.GROUP_ADDRESS,
                 ChannelParameters.OPTION,
                 LIVENESS,
                 StandardOptions.CONNECT_TIMEOUT);
@@ -97,7 +118,55 @@ public final class AeronUdp extends AeronTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return super.guarantees(settings).with(Guarantee.CROSSES_HOSTS);
+        final Guarantees guarantees = super.guarantees(settings).with(Guarantee.CROSSES_HOSTS);
+        return settings.get(FLOW_CONTROL) == GroupFlowControl.MAX
+                ? guarantees.without(Guarantee.RELIABLE, Guarantee.FLOW_CONTROLLED)
+                : guarantees;
+    }
+
+    @Override
+    public Availability availability(final Settings settings) {
+        final Availability driver = super.availability(settings);
+        return driver.isAvailable()
+                ? multicast(settings).map(MulticastOptions::availability).orElse(driver)
+                : driver;
+    }
+
+    @Override
+    public GroupSupport groupSupport(final Settings settings) {
+        return multicast(settings).map(MulticastOptions::support).orElse(super.groupSupport(settings));
+    }
+
+    @Override
+    Optional<GroupChannels> groupChannels(final Settings settings) {
+        final boolean isMax = settings.get(FLOW_CONTROL) == GroupFlowControl.MAX;
+        final boolean sendsNaks = settings.get(RELIABLE);
+        if (!sendsNaks && !isMax) {
+            throw TransportException.badRequest("option reliable=false needs fc=max");
+        }
+        if (isMax && settings.get(GROUP) == AeronGroupMode.NONE) {
+            throw TransportException.badRequest("option fc needs group=mdc or group=multicast");
+        }
+        // The sender gives up a silent receiver as soon as a connection would.
+        final String flowControl = isMax
+                ? "max"
+                : "min,t:"
+                        + DriverConfig.inactivityTimeoutNs(
+                                settings.get(LIVENESS).toNanos()) + "ns";
+        return settings.get(GROUP) == AeronGroupMode.MDC
+                ? Optional.of(new GroupChannels.DynamicMdc(flowControl, sendsNaks))
+                : multicast(settings).map(options -> new GroupChannels.IpMulticast(options, flowControl, sendsNaks));
+    }
+
+    private static Optional<MulticastOptions> multicast(final Settings settings) {
+        final Optional<MulticastOptions> options =
+                MulticastOptions.of(settings, settings.get(GROUP) == AeronGroupMode.MULTICAST);
+        if (options.isPresent() && options.get().group().host().matches(".*[02468]")) {
+            throw TransportException.badRequest(
+                    "option groupAddress=" + options.get().group()
+                            + " is not allowed: Aeron needs an odd address, and also uses the next one");
+        }
+        return options;
     }
 
     @Override
@@ -202,6 +271,18 @@ public final class AeronUdp extends AeronTransport {
                 toOptionValue(settings.get(CONGESTION_CONTROL)));
     }
 
+    private enum AeronGroupMode {
+        NONE,
+        MDC,
+        MULTICAST
+    }
+
+    /** The values of Aeron's URI parameter {@code fc}. */
+    private enum GroupFlowControl {
+        MIN,
+        MAX
+    }
+
     /** The values of Aeron's URI parameter {@code cc}. */
     private enum AeronCongestionControl {
         STATIC,
@@ -245,18 +326,12 @@ public final class AeronUdp extends AeronTransport {
 
         @Override
         public String responseSubscriptionChannel(final AeronTarget target) {
-            final InetSocketAddress remoteAddress =
-                    HostPort.parse(target.endpoint()).resolve();
-            // Connecting a datagram socket sends nothing, but selects the local address that routes to the peer.
-            try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(remoteAddress);
-                return CHANNEL_PREFIX + new HostPort(socket.getLocalAddress().getHostAddress(), 0).text();
-            } catch (final IOException | RuntimeException e) {
-                throw new TransportException(
-                        RecoveryAction.RETRY,
-                        "address " + target.address().text() + ": no route from this host (" + e.getMessage() + ")",
-                        e);
-            }
+            return CHANNEL_PREFIX
+                    + new HostPort(
+                                    Routes.sourceAddress(HostPort.parse(target.endpoint()))
+                                            .getHostAddress(),
+                                    0)
+                            .text();
         }
 
         @Override

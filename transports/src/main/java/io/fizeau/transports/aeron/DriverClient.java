@@ -1,6 +1,7 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
@@ -19,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
@@ -116,20 +119,30 @@ final class DriverClient {
 
     /** Waits until a subscription's socket is bound, and returns host and port. */
     String awaitBound(final Subscription subscription) {
+        awaitBound(subscription.channel(), () -> subscription.resolvedEndpoint() != null, subscription::channelStatus);
+        return subscription.resolvedEndpoint();
+    }
+
+    /** Waits until a channel's socket is bound, or throws {@link TransportException}. */
+    void awaitBound(final String channel, final BooleanSupplier isBound, final LongSupplier channelStatus) {
         final long startNs = System.nanoTime();
-        String endpoint = subscription.resolvedEndpoint();
-        while (endpoint == null) {
-            if (subscription.channelStatus() == ChannelEndpointStatus.ERRORED
+        while (!isBound.getAsBoolean()) {
+            if (channelStatus.getAsLong() == ChannelEndpointStatus.ERRORED
                     || System.nanoTime() - startNs > BIND_TIMEOUT_NS
                     || isClosed()) {
-                throw new TransportException(
-                        RecoveryAction.RETRY, "the media driver did not bind " + subscription.channel());
+                throw new TransportException(RecoveryAction.RETRY, "the media driver did not bind " + channel);
             }
             invokeAgents();
             Thread.onSpinWait();
-            endpoint = subscription.resolvedEndpoint();
         }
-        return endpoint;
+    }
+
+    AeronSender newSender(final ExclusivePublication publication, final AeronNodeConfig nodeConfig) {
+        return new AeronSender(
+                publication,
+                nodeConfig,
+                nodeConfig.invokesDriverOnSend() ? driverInvoker : null,
+                aeron.countersReader());
     }
 
     /** Runs one duty cycle of the driver and the client conductor, for setup code that blocks. */

@@ -75,7 +75,11 @@ record DriverConfig(
      * allow for timer delays.
      */
     long inactivityTimeoutNs() {
-        return livenessTimeoutNs * 7 / 10;
+        return inactivityTimeoutNs(livenessTimeoutNs);
+    }
+
+    static long inactivityTimeoutNs(final long livenessNs) {
+        return livenessNs * 7 / 10;
     }
 
     /** Returns the interval of the driver's timer checks. */

@@ -30,7 +30,7 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
     private static final int COUNTER_VALUES_BYTES = 1024 * 1024;
 
     /** An upper bound on the size of the CnC file and the loss report. */
-    private static final long FIXED_OVERHEAD_BYTES = 13L * 1024 * 1024;
+    static final long FIXED_OVERHEAD_BYTES = 13L * 1024 * 1024;
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

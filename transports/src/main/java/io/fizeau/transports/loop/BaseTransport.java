@@ -14,6 +14,7 @@ import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Base class for transports. By default, both threading modes are supported and addresses are host and port. Immutable
@@ -54,7 +55,9 @@ public abstract class BaseTransport implements Transport {
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return ThreadingSupport.BOTH;
+        return groupSupport(settings).isSupported()
+                ? new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER))
+                : ThreadingSupport.BOTH;
     }
 
     @Override

@@ -64,6 +64,11 @@ public final class ShmTransport extends BaseTransport {
     }
 
     @Override
+    public long mappedBytesPerClient(final Settings settings) {
+        return ShmLayout.connectionBytes(settings.get(MAX_MESSAGE));
+    }
+
+    @Override
     public Address loopbackAddress(final Settings settings) {
         return new LocalPath(ShmFileSystem.newPath().toString());
     }

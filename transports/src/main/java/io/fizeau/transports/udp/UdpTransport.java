@@ -1,5 +1,6 @@
 package io.fizeau.transports.udp;
 
+import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.datagram.node.DatagramTransport;
@@ -11,14 +12,24 @@ import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
+import io.fizeau.transports.multicast.MulticastOptions;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Plain UDP with the handshake and checksum of the ARQ transports, but no reliability. */
 public final class UdpTransport extends DatagramTransport {
+    private static final Option<UdpGroupMode> GROUP = Option.choice(
+            "group", UdpGroupMode.class, UdpGroupMode.NONE, "group send of the suite fanout: IP multicast");
+
     /** Creates the transport. Called by the service loader. */
     public UdpTransport() {
-        super("udp", "unreliable UDP: one datagram per message, which may be lost, duplicated or reordered");
+        super(
+                "udp",
+                "unreliable UDP: one datagram per message, which may be lost, duplicated or reordered",
+                GROUP,
+                MulticastOptions.INTERFACE,
+                MulticastOptions.GROUP_ADDRESS);
     }
 
     @Override
@@ -29,6 +40,16 @@ public final class UdpTransport extends DatagramTransport {
     @Override
     protected boolean isReliable() {
         return false;
+    }
+
+    @Override
+    protected Optional<MulticastOptions> multicast(final Settings settings) {
+        return MulticastOptions.of(settings, settings.get(GROUP) == UdpGroupMode.MULTICAST);
+    }
+
+    private enum UdpGroupMode {
+        NONE,
+        MULTICAST
     }
 
     /**

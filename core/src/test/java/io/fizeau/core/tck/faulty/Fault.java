@@ -93,7 +93,15 @@ public enum Fault {
     /** Leaves a file behind. */
     LEAK_FILE("shouldNotLeakResources"),
     /** Allocates for every message. */
-    ALLOCATE("shouldNotAllocateInSteadyState");
+    ALLOCATE("shouldNotAllocateInSteadyState"),
+    /** Sends a group's messages only to its first receiver. */
+    GROUP_OF_ONE("shouldDeliverEachGroupMessageToEveryReceiver"),
+    /** Discards a group message that a handler refuses. */
+    GROUP_IGNORES_RETRY("shouldRedeliverARefusedGroupMessageToThatReceiverOnly"),
+    /** Drops the copy of a slow group receiver, although it declares flow control. */
+    GROUP_DROPS_WHEN_FULL("shouldWaitForASlowGroupReceiverOnlyIfFlowControlled"),
+    /** Keeps waiting for a group receiver that has left. */
+    GROUP_KEEPS_RECEIVER("shouldLetGroupReceiversJoinLateAndLeave");
 
     private final String test;
 
@@ -111,6 +119,7 @@ public enum Fault {
         return switch (this) {
             case KEEP_SENDER_WAITING, KEEP_POLLER_WAITING, LEAVE_CONNECTIONS_OPEN -> "memory?blocking=true";
             case TOLERATE_GARBAGE, HIDE_TCP -> "memory?port=true";
+            case GROUP_OF_ONE, GROUP_IGNORES_RETRY, GROUP_DROPS_WHEN_FULL, GROUP_KEEPS_RECEIVER -> "memory?group=true";
             default -> "memory";
         };
     }

@@ -10,10 +10,14 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.GroupHandler;
+import io.fizeau.core.transport.GroupReceiver;
+import io.fizeau.core.transport.GroupSender;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,6 +33,7 @@ final class MemoryNode implements Node {
     private static final int POLL_LIMIT = 16;
 
     private final Map<String, MemoryListener> network;
+    private final List<MemoryGroup> groups;
     private final Fault fault;
     private final NodeContext context;
     private final ThreadingMode threadingMode;
@@ -44,12 +49,14 @@ final class MemoryNode implements Node {
 
     MemoryNode(
             final Map<String, MemoryListener> network,
+            final List<MemoryGroup> groups,
             final Fault fault,
             final NodeContext context,
             final ThreadingMode threadingMode,
             final SendMode sendMode,
             final boolean isBlocking) {
         this.network = network;
+        this.groups = groups;
         this.fault = fault;
         this.context = context;
         this.threadingMode = threadingMode;
@@ -89,6 +96,18 @@ final class MemoryNode implements Node {
         }
         connections.add(connection);
         return connection;
+    }
+
+    @Override
+    public GroupSender openGroup(final Address listenerAddress) {
+        final MemoryGroup group = new MemoryGroup(groups.size(), fault, new ArrayList<>());
+        groups.add(group);
+        return group;
+    }
+
+    @Override
+    public GroupReceiver joinGroup(final Address listenerAddress, final long groupId, final GroupHandler handler) {
+        return groups.get((int) groupId).join(handler);
     }
 
     @Override

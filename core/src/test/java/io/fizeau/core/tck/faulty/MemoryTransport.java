@@ -6,6 +6,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.IoModel;
@@ -17,6 +18,7 @@ import io.fizeau.core.transport.WireProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -31,10 +33,12 @@ public final class MemoryTransport implements Transport {
 
     private static final Option<Boolean> PORT =
             Option.flag("port", false, "whether a listener also opens a TCP port that rejects all input");
+    private static final Option<Boolean> GROUP = Option.flag("group", false, "whether it has a group send");
 
     private final Fault fault;
     private final WireProtocol wireProtocol;
     private final Map<String, MemoryListener> listeners = new ConcurrentHashMap<>();
+    private final List<MemoryGroup> groups = new CopyOnWriteArrayList<>();
     private final AtomicInteger addressCounter = new AtomicInteger();
 
     /** Creates a transport with the given fault. */
@@ -60,7 +64,12 @@ public final class MemoryTransport implements Transport {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(WAITS, PORT);
+        return List.of(WAITS, PORT, GROUP);
+    }
+
+    @Override
+    public GroupSupport groupSupport(final Settings settings) {
+        return settings.get(GROUP) ? GroupSupport.ANY_NETWORK : GroupSupport.NONE;
     }
 
     @Override
@@ -97,6 +106,7 @@ public final class MemoryTransport implements Transport {
     public Node open(final Settings settings, final NodeContext context) {
         return new MemoryNode(
                 listeners,
+                groups,
                 fault,
                 context,
                 ThreadingSupport.BOTH.serverMode(settings.get(CommonOptions.THREADING)),

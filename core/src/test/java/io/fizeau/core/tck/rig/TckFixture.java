@@ -9,6 +9,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -154,6 +155,11 @@ public final class TckFixture implements AutoCloseable {
     /** Returns whether each server starts a process, such as a broker. */
     public boolean hasManagedProcess() {
         return registry.resolve(spec).managedProcess().isPresent();
+    }
+
+    /** Returns whether the spec selects a group send. */
+    GroupSupport groupSupport() {
+        return registry.resolve(spec).groupSupport();
     }
 
     /** Skips the test unless the TCK's handler runs in the server. */

@@ -2,13 +2,18 @@ package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.GroupHandler;
+import io.fizeau.core.transport.GroupReceiver;
+import io.fizeau.core.transport.GroupSender;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.datagram.session.DatagramSession;
+import io.fizeau.transports.multicast.MulticastOptions;
 import io.fizeau.transports.nio.SocketFamily;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
@@ -20,6 +25,7 @@ import java.security.SecureRandom;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -39,6 +45,7 @@ final class DatagramNode implements Node, DatagramCounterSource {
     final SecureRandom random = new SecureRandom();
     final DatagramLoop loop;
     private final NodeSockets sockets;
+    private final Optional<MulticastGroups> groups;
 
     private final Object lock = new Object();
     private final Set<DatagramConnection> connections = new LinkedHashSet<>(); // guarded by lock
@@ -49,6 +56,7 @@ final class DatagramNode implements Node, DatagramCounterSource {
     DatagramNode(
             final String transportName,
             final DatagramOptions options,
+            final Optional<MulticastOptions> multicast,
             final ThreadingMode threadingMode,
             final NodeContext context) {
         this.transportName = transportName;
@@ -57,6 +65,7 @@ final class DatagramNode implements Node, DatagramCounterSource {
         this.context = context;
         this.sockets = new NodeSockets(context.errors());
         this.loop = new DatagramLoop(options.session().protocolFactory().supportsFragmentation());
+        this.groups = multicast.map(group -> new MulticastGroups(group, options));
         OPEN_NODES.add(this);
     }
 
@@ -112,6 +121,21 @@ final class DatagramNode implements Node, DatagramCounterSource {
         }
         add(socket);
         return connection;
+    }
+
+    @Override
+    public GroupSender openGroup(final Address listenerAddress) {
+        return groups().open(SocketErrors.requireHostPort(transportName, listenerAddress));
+    }
+
+    @Override
+    public GroupReceiver joinGroup(final Address listenerAddress, final long groupId, final GroupHandler handler) {
+        return groups().join(SocketErrors.requireHostPort(transportName, listenerAddress), groupId, handler);
+    }
+
+    private MulticastGroups groups() {
+        requireOpen();
+        return groups.orElseThrow(() -> TransportException.badRequest("a group send needs udp?group=multicast"));
     }
 
     private DatagramChannel openChannel(final InetSocketAddress address, final boolean shouldBind) throws IOException {
@@ -193,6 +217,7 @@ final class DatagramNode implements Node, DatagramCounterSource {
         }
         openConnections.forEach(DatagramConnection::close);
         sockets.closeAll();
+        groups.ifPresent(MulticastGroups::close);
         OPEN_NODES.remove(this);
     }
 

@@ -4,7 +4,9 @@ import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.IoModel;
@@ -14,7 +16,9 @@ import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
 import io.fizeau.transports.loop.BaseTransport;
+import io.fizeau.transports.multicast.MulticastOptions;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Base class of UDP transports; a subclass supplies the reliability protocol. A single thread serves all connections of
@@ -54,6 +58,21 @@ public abstract class DatagramTransport extends BaseTransport {
     /** Returns whether the sender adapts its rate to the path. The default is false: it sends a whole window. */
     protected boolean hasCongestionControl(final Settings settings) {
         return false;
+    }
+
+    /** Returns the options of a group send, which bypasses the reliability protocol. The default is none. */
+    protected Optional<MulticastOptions> multicast(final Settings settings) {
+        return Optional.empty();
+    }
+
+    @Override
+    public final GroupSupport groupSupport(final Settings settings) {
+        return multicast(settings).map(MulticastOptions::support).orElse(GroupSupport.NONE);
+    }
+
+    @Override
+    public final Availability availability(final Settings settings) {
+        return multicast(settings).map(MulticastOptions::availability).orElse(Availability.available());
     }
 
     @Override
@@ -110,7 +129,8 @@ public abstract class DatagramTransport extends BaseTransport {
     @Override
     public final Node open(final Settings settings, final NodeContext context) {
         final ThreadingMode threadingMode = threadingModeOf(settings);
-        final DatagramNode node = new DatagramNode(name(), readOptions(settings), threadingMode, context);
+        final DatagramNode node =
+                new DatagramNode(name(), readOptions(settings), multicast(settings), threadingMode, context);
         return applyThreadingMode(node, settings, context);
     }
 
