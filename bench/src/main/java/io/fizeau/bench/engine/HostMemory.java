@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The memory that new processes can use, within the limits of the host and of this process's cgroups. Immutable. */
-record HostMemory(HostFiles files) {
+public record HostMemory(HostFiles files) {
     private static final String CGROUP_ROOT = "/sys/fs/cgroup";
     private static final int KIB = 1024;
 
     /** Returns the available bytes, or {@link Long#MAX_VALUE} if the platform does not report them. */
-    long availableBytes() {
+    public long availableBytes() {
         final long hostKib = parseLeadingNumber(files.readField("/proc/meminfo", "MemAvailable"));
         long availableBytes = hostKib < 0 ? Long.MAX_VALUE : hostKib * KIB;
         for (final String line : files.readText("/proc/self/cgroup").lines().toList()) {

@@ -9,19 +9,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A flyweight for the in-band control messages of a benchmark: BEGIN, QUERY, and PROGRESS, the response to
- * both. They use the transport under test, so a remote server needs no separate control channel.
+ * A flyweight for the in-band control messages of a benchmark: see {@link ControlFrameType}.
+ * They use the transport under test, so a remote server needs no separate control channel.
  *
  * <p>A control frame is a {@link BenchmarkFrame} with the reserved run ID {@link #CONTROL_RUN}. Its sequence number identifies the
  * client's request, and the response repeats it. In a BEGIN, the header's timestamp is the minimum time between two
- * credits. In a response, it is the server's clock. The header is followed by:
+ * credits, or the lifetime of a publisher's phase. In a response, it is the server's clock. The header is followed by:
  *
  * <pre>{@code
  *  offset  bytes  field
  *      32      4  target run
  *      36      4  target phase
- *      40      4  request: role (0 echo, 1 sink, 4 publisher, 8 subscriber, 24 lossy), plus 2 to verify every byte
- *      44      4  request: max request length of the phase in bytes
+ *      40      4  request: role (0 echo, 1 sink, 4 publisher, 8 subscriber, 24 lossy, 36 group), plus 2 to verify every byte
+ *      44      4  request: max request length of the phase in bytes; response, 8 bytes from 40: the group's ID
  *      48      8  request: messages per credit; response: messages received
  *      56      8  request: 1 if paused; response: highest sequence number received, plus 1
  *      64      8  request: max response length, or 0 if all messages have one length;
@@ -42,6 +42,7 @@ public final class ControlFrame {
     private static final int TARGET_RUN_OFFSET = 32;
     private static final int TARGET_PHASE_OFFSET = 36;
     private static final int ROLE_OFFSET = 40;
+    private static final int GROUP_ID_OFFSET = 40;
     private static final int MESSAGE_LENGTH_OFFSET = 44;
     private static final int COUNT_OFFSET = 48;
     private static final int NEXT_SEQUENCE_OFFSET = 56;
@@ -127,6 +128,20 @@ public final class ControlFrame {
     public static void writeQuery(
             final MutableDirectBuffer buffer, final long requestId, final int runId, final int phase) {
         writeCommonFields(buffer, ControlFrameType.QUERY, requestId, runId, phase);
+    }
+
+    /** Writes a marker, whose ID is its sequence number. */
+    public static void writeMarker(final MutableDirectBuffer buffer, final long markerId, final int runId) {
+        writeCommonFields(buffer, ControlFrameType.MARKER, markerId, runId, 0);
+    }
+
+    static void putGroupId(final MutableDirectBuffer buffer, final long groupId) {
+        putLong(buffer, GROUP_ID_OFFSET, groupId);
+    }
+
+    /** Returns the ID of the group from a response to a {@link ServerRole#GROUP_PUBLISHER}. */
+    public static long groupId(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + GROUP_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
     /**

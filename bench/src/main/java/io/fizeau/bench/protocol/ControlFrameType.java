@@ -7,7 +7,9 @@ public enum ControlFrameType {
     /** A request for the progress of a phase. */
     QUERY(1),
     /** The progress of a phase. Sent as a response, or unsolicited as a flow control credit. */
-    PROGRESS(2);
+    PROGRESS(2),
+    /** A frame that the server fans out like a message. Its arrival shows that a subscriber's buffers are empty. */
+    MARKER(3);
 
     final int code;
 

@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.GroupSender;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ public final class EchoHandler implements ConnectionHandler {
     private static final int PUBLISHER_BIT = 4;
     private static final int SUBSCRIBER_BIT = 8;
     private static final int LOSSY_BIT = 16;
+    private static final int GROUP_BIT = 32;
 
     /** A sentinel that matches no run, because it is the run ID of control frames. */
     private static final int NOT_SUBSCRIBED = ControlFrame.CONTROL_RUN;
@@ -47,6 +51,7 @@ public final class EchoHandler implements ConnectionHandler {
     private final List<EchoSession> pendingFlushSessions = new ArrayList<>();
     private volatile boolean hasClosedConnection; // set by any thread
     private volatile EchoSession[] subscribers = {}; // copy-on-write, guarded by this
+    private final AtomicInteger publisherCount = new AtomicInteger();
     private final AtomicInteger openCount = new AtomicInteger();
     private final Set<Connection> openConnections = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Connection newestConnection;
@@ -54,6 +59,9 @@ public final class EchoHandler implements ConnectionHandler {
     private final LongAdder bytes = new LongAdder();
     private final LongAdder corrupt = new LongAdder();
     private volatile Consumer<Boolean> pauseListener = isPaused -> {};
+    private volatile Supplier<GroupSender> groupFactory = () -> {
+        throw TransportException.badRequest("this server has no group send");
+    };
     private StallDetector stallDetector = StallDetector.DISABLED; // written by the sole delivery thread
 
     /**
@@ -89,12 +97,18 @@ public final class EchoHandler implements ConnectionHandler {
         pauseListener = listener;
     }
 
+    /** Sets how the delivery thread opens the group of a {@link ServerRole#GROUP_PUBLISHER}. */
+    public void setGroupFactory(final Supplier<GroupSender> factory) {
+        groupFactory = factory;
+    }
+
     /** Returns the bits of a control message that select the role and the payload check of a phase. */
     public static int roleBits(final ServerRole role, final MessageCheck check) {
         final int bits = switch (role) {
             case ECHO -> 0;
             case SINK -> SINK_BIT;
             case PUBLISHER -> PUBLISHER_BIT;
+            case GROUP_PUBLISHER -> PUBLISHER_BIT | GROUP_BIT;
             case SUBSCRIBER -> SUBSCRIBER_BIT;
             case LOSSY_SUBSCRIBER -> SUBSCRIBER_BIT | LOSSY_BIT;
         };
@@ -104,6 +118,11 @@ public final class EchoHandler implements ConnectionHandler {
     /** Returns the counters, summed over all connections. */
     public EchoCounts counts() {
         return new EchoCounts(messages.sum(), bytes.sum(), corrupt.sum());
+    }
+
+    /** Returns whether the messages of a connection are fanned out. */
+    public boolean hasPublisher() {
+        return publisherCount.get() > 0;
     }
 
     /** Returns the number of open connections. */
@@ -162,7 +181,9 @@ public final class EchoHandler implements ConnectionHandler {
         if (connection.attachment() instanceof EchoSession session) {
             session.publishCounts();
             session.setSubscribed(false);
+            session.setPublishing(false);
             session.closeGenerator();
+            CloseHelper.close(session.group);
             openCount.decrementAndGet();
             if (connection == newestConnection) {
                 newestConnection = null;
@@ -232,6 +253,9 @@ public final class EchoHandler implements ConnectionHandler {
         private @Nullable ResponseGenerator generator; // null if all messages of the phase have one length
         private boolean isFlushPending;
         private long lastServedSequence = -1;
+        private @Nullable GroupSender group;
+        private long lifetimeNs; // of a publisher's phase, from its first message; 0 for no limit
+        private long firstMessageNs;
         private EchoSession @Nullable [] fanOutSnapshot; // snapshot of the subscribers of a back-pressured fan-out
         private int fanOutIndex; // the next position in that snapshot
         private volatile int subscribedRunId = NOT_SUBSCRIBED; // written by this session's thread, read by publishers
@@ -258,6 +282,9 @@ public final class EchoHandler implements ConnectionHandler {
             if (hasServiceTime && isEcho && !isContentChecked) {
                 simulateService(buffer, offset);
             }
+            if (!isEcho && hasExpired()) {
+                return Delivery.CONSUMED;
+            }
             if (isEcho
                     ? respond(buffer, offset, length) == SendStatus.BACK_PRESSURED
                     : !fanOut(buffer, offset, length)) {
@@ -281,6 +308,18 @@ public final class EchoHandler implements ConnectionHandler {
                 sendCredit();
             }
             return Delivery.CONSUMED;
+        }
+
+        /** The backlog of a saturated fan-out could take minutes to forward, and its subscribers no longer record it. */
+        private boolean hasExpired() {
+            if (lifetimeNs == 0 || fanOutSnapshot != null) {
+                return false;
+            }
+            final long nowNs = System.nanoTime();
+            if (receivedCount == 0) {
+                firstMessageNs = nowNs;
+            }
+            return nowNs - firstMessageNs > lifetimeNs;
         }
 
         /** Echoes a request, unless it asks for a response of another length. */
@@ -316,6 +355,9 @@ public final class EchoHandler implements ConnectionHandler {
             if (!isPublisher) {
                 return true;
             }
+            if (group != null) {
+                return group.send(buffer, offset, length) != SendStatus.BACK_PRESSURED;
+            }
             final EchoSession[] currentSubscribers = fanOutSnapshot == null ? subscribers : fanOutSnapshot;
             for (; fanOutIndex < currentSubscribers.length; fanOutIndex++) {
                 final EchoSession subscriber = currentSubscribers[fanOutIndex];
@@ -335,6 +377,11 @@ public final class EchoHandler implements ConnectionHandler {
         private synchronized SendStatus sendSynchronized(
                 final DirectBuffer buffer, final int offset, final int length) {
             return send(buffer, offset, length);
+        }
+
+        void setPublishing(final boolean isPublishing) {
+            publisherCount.addAndGet(Boolean.compare(isPublishing, isPublisher));
+            isPublisher = isPublishing;
         }
 
         /** Adds this session to the subscribers, or removes it. */
@@ -377,6 +424,9 @@ public final class EchoHandler implements ConnectionHandler {
                 corruptCount++;
                 return Delivery.CONSUMED;
             }
+            if (type == ControlFrameType.MARKER) {
+                return fanOut(buffer, offset, ControlFrame.FRAME_BYTES) ? Delivery.CONSUMED : Delivery.RETRY;
+            }
             final int requestedRunId = ControlFrame.targetRun(buffer, offset);
             final int requestedPhase = ControlFrame.targetPhase(buffer, offset);
             final boolean isCurrent = messageBytes >= 0 && requestedRunId == runId && requestedPhase == phase;
@@ -404,7 +454,7 @@ public final class EchoHandler implements ConnectionHandler {
             prepareGenerator(buffer, offset);
             final int role = ControlFrame.roleBits(buffer, offset);
             isSink = (role & SINK_BIT) != 0;
-            isPublisher = (role & PUBLISHER_BIT) != 0;
+            setPublishing((role & PUBLISHER_BIT) != 0);
             isLossy = (role & LOSSY_BIT) != 0;
             final boolean isSubscriber = (role & SUBSCRIBER_BIT) != 0;
             isEcho = !isSink && !isPublisher && !isSubscriber;
@@ -412,6 +462,10 @@ public final class EchoHandler implements ConnectionHandler {
             messagesPerCredit = Math.max(1, ControlFrame.creditInterval(buffer, offset));
             messagesUntilCredit = messagesPerCredit;
             creditPeriodNs = ControlFrame.timeNs(buffer, offset);
+            lifetimeNs = isPublisher ? ControlFrame.timeNs(buffer, offset) : 0;
+            if ((role & GROUP_BIT) != 0 && group == null) {
+                group = groupFactory.get();
+            }
             lastServedSequence = -1;
             fanOutSnapshot = null;
             fanOutIndex = 0;
@@ -469,6 +523,7 @@ public final class EchoHandler implements ConnectionHandler {
                     outOfOrderCount);
             lastProgressNs = System.nanoTime();
             ControlFrame.putTimeNs(responseBuffer, lastProgressNs);
+            ControlFrame.putGroupId(responseBuffer, group == null ? 0 : group.id());
             final SendStatus status = subscribedRunId != NOT_SUBSCRIBED
                     ? sendSynchronized(responseBuffer, 0, ControlFrame.FRAME_BYTES)
                     : send(responseBuffer, 0, ControlFrame.FRAME_BYTES);

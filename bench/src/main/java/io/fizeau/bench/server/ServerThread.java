@@ -8,6 +8,7 @@ import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.common.usage.IdleTimer;
+import io.fizeau.bench.common.usage.WorkTimer;
 import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.ServiceTime;
@@ -156,6 +157,7 @@ public final class ServerThread implements BenchmarkServer {
             close();
             throw e;
         }
+        echoHandler.setGroupFactory(() -> node.openGroup(listener.address()));
         if (!usesInternalThreads) {
             poller.execute(this::serve);
         }
@@ -312,6 +314,7 @@ public final class ServerThread implements BenchmarkServer {
         // connections.
         final IdleStrategy sleepStrategy = IdleMode.SLEEP.newStrategy();
         final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
+        final WorkTimer workTimer = WorkTimer.ofCurrentThread();
         final IdleDetector idleDetector = new IdleDetector(System::nanoTime);
         final PollCounter counter = costs.newPollCounter();
         final boolean isSpinning = settings.idleMode() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
@@ -319,13 +322,15 @@ public final class ServerThread implements BenchmarkServer {
             stallDetector = detector;
             echoHandler.setStallDetector(detector);
             while (isRunning) {
-                final Connection soleConnection = isBlocking ? null : echoHandler.onlyConnection();
+                final boolean isFanOut = echoHandler.hasPublisher();
+                final Connection soleConnection = isBlocking || isFanOut ? null : echoHandler.onlyConnection();
                 if (soleConnection != null) {
                     pollSingleConnection(soleConnection, idleStrategy, counter);
                 }
-                final int workCount = node.poll(Math.min(
+                final int limit = Math.min(
                         messagesPerNodePoll,
-                        isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT));
+                        isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT);
+                final int workCount = isFanOut ? workTimer.poll(node, limit) : node.poll(limit);
                 if (!isBlocking) {
                     idleTimer.onPoll(workCount);
                 }

@@ -2,18 +2,13 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
-import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.recovery.LossPattern;
-import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
-import io.fizeau.transports.link.impair.Impairment;
-import io.fizeau.transports.link.impair.LinkDirection;
-import io.fizeau.transports.link.impair.PathImpairment;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +22,6 @@ final class RecoverySuite extends Suite {
     static final Metric ROUND_TRIP = Metric.descriptive("recovery:rtt", "ns");
     static final Metric LOSSES = Metrics.total("recovery:losses");
 
-    private static final int MIN_RATE_PER_SECOND = 10;
     /** What a loss typically takes: a new connection, a steady lead-in, the repair, and a timer. */
     private static final int ROUND_TRIPS_PER_LOSS = 13;
 
@@ -96,36 +90,6 @@ final class RecoverySuite extends Suite {
     @Override
     public void validate(final RowRequest row) {
         super.validate(row);
-        final TrialImpairment link = TrialImpairment.of(row.params(), Impairment.NONE);
-        checkRate(row, link.roundTripNs());
-        final Impairment impairment = link.impairment();
-        for (final LinkDirection direction : LinkDirection.values()) {
-            final PathImpairment path = impairment.direction(direction);
-            if (path.loss().ratio() > 0
-                    || !path.drops().isEmpty()
-                    || !path.blackouts().isEmpty()
-                    || path.corruptPpm() + path.reorderPpm() > 0) {
-                throw TransportException.badRequest("suite recovery plants its own losses, so --impair "
-                        + impairment.text() + " must not lose or reorder packets: keep delay, jitter and rate, or use"
-                        + " --suites losses");
-            }
-        }
-    }
-
-    /** A burst or a reordering must be over before the transport can react, or it would hit a retransmission. */
-    private static void checkRate(final RowRequest row, final long roundTripNs) {
-        final String patternName = row.params().getOrDefault("pattern", "");
-        final LossPattern pattern = LossPattern.parse(patternName);
-        final int packets = pattern.parsePackets(row.params().getOrDefault("packets", LossPattern.AUTO));
-        final double ratePerSecond = OpenLoopParams.of(row.params()).arrivals().ratePerSecond();
-        if (ratePerSecond < MIN_RATE_PER_SECOND) {
-            throw TransportException.badRequest("suite recovery needs --rates " + MIN_RATE_PER_SECOND + " or more");
-        }
-        final int intervals = pattern == LossPattern.REORDER ? packets : packets - 1;
-        if (intervals > 0 && intervals * NS_PER_SECOND / ratePerSecond >= roundTripNs) {
-            throw TransportException.badRequest("the pattern " + patternName + " spans " + intervals
-                    + " send intervals, which must be shorter than the link's RTT: raise --rates or the delay, or select"
-                    + " -p pattern=gap,tail");
-        }
+        LossPattern.check(row.params());
     }
 }

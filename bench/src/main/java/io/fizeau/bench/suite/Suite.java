@@ -51,6 +51,11 @@ public class Suite {
         return false;
     }
 
+    /** Returns whether the suite uses a transport's group send. Other suites reject a spec that selects one. */
+    public boolean usesGroupSend() {
+        return false;
+    }
+
     /** Returns the processes that a fork starts. */
     public Topology topology() {
         return Topology.CLIENT_SERVER;

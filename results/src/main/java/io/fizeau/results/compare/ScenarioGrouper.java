@@ -181,6 +181,13 @@ final class ScenarioGrouper {
                     .forEach(name -> labels.put(
                             name,
                             suite.scenarioLabels().getOrDefault(name + '=' + key.param(name), describe(key, name))));
+            // An empty label hides a default value, unless it is what distinguishes this scenario.
+            labels.replaceAll((name, label) -> label.isEmpty()
+                            && groups.keySet().stream()
+                                    .anyMatch(other -> !other.param(name).equals(key.param(name)))
+                    ? describe(key, name)
+                    : label);
+            labels.values().removeIf(String::isEmpty);
             return new Scenario(suite, key, labels, key.benchmark().isEmpty() ? "" : comparedParameter(suite), members);
         });
     }

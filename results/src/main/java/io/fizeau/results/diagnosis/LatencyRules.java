@@ -96,7 +96,9 @@ final class LatencyRules {
     }
 
     private static Optional<Diagnosis> linkDelay(final Evidence row) {
-        return Diagnosis.when(dominates(row, row.get(RTT)), Bottleneck.LINK_DELAY, roundTripsText(row));
+        // The copies of a fan-out cross the link in one direction.
+        final double delayNs = row.get(RTT) / (row.isFanOut() && row.get(Counter.RELAY_BUSY) >= 0 ? 2 : 1);
+        return Diagnosis.when(dominates(row, delayNs), Bottleneck.LINK_DELAY, roundTripsText(row));
     }
 
     private static Optional<Diagnosis> oneSide(final Evidence row) {

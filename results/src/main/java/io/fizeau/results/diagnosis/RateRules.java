@@ -86,7 +86,7 @@ final class RateRules {
         return Diagnosis.when(
                 row.get(BLOCKING_QUEUE) > Saturation.MAX_STANDING_QUEUE && row.get(CLIENT_BUSY) < CommonRules.SATURATED,
                 Bottleneck.RECEIVER,
-                "the server waits for the slow subscriber");
+                "the server waits for one subscriber");
     }
 
     /** A slow reader closes the receive window too, and one that blocks uses no CPU. But its socket is full. */
@@ -105,7 +105,7 @@ final class RateRules {
         }
         final boolean hasLosses = row.drops() * row.messagesPerRtt() >= RARE_LOSSES;
         final double used = row.get(BYTES_PER_RTT) / row.get(WINDOW);
-        if (row.get(CONNECTIONS) == 1
+        if ((row.get(CONNECTIONS) == 1 || row.isFanOut())
                 && row.get(CLIENT_BUSY) < CommonRules.SATURATED
                 && used >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW)
                 && used <= MAX_USED_WINDOW) {

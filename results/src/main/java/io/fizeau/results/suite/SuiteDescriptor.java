@@ -209,7 +209,7 @@ public record SuiteDescriptor(
             return this;
         }
 
-        /** Sets the words for one value of a parameter in a heading. */
+        /** Sets the words for one value of a parameter in a heading; none to omit a value that all scenarios have. */
         public DescriptorBuilder scenarioLabel(final String parameter, final String value, final String text) {
             scenarioLabels.put(parameter + '=' + value, text);
             return this;

@@ -80,6 +80,47 @@ final class OutcomeTable {
         return new DocumentTable(title(), grid, List.of());
     }
 
+    /** Returns the suite's further tables that have a value. Their rows have the order of the main table. */
+    List<DocumentTable> furtherTables() {
+        final Map<String, List<SuiteColumn>> columnsByTitle = suite.columns().stream()
+                .filter(column ->
+                        !column.table().isEmpty() && members.stream().anyMatch(member -> hasValue(member, column)))
+                .collect(Collectors.groupingBy(SuiteColumn::table, LinkedHashMap::new, Collectors.toList()));
+        return columnsByTitle.entrySet().stream()
+                .map(table -> furtherTable(table.getKey(), table.getValue()))
+                .toList();
+    }
+
+    private DocumentTable furtherTable(final String title, final List<SuiteColumn> tableColumns) {
+        final Grid grid = new Grid(Stream.concat(
+                        Stream.of(GridColumn.left(title)),
+                        tableColumns.stream().map(column -> GridColumn.right(column.heading())))
+                .toArray(GridColumn[]::new));
+        for (final Scenario scenario : scenarios) {
+            final List<ScenarioMember> rows = bestFirst(scenario).stream()
+                    .filter(member -> tableColumns.stream().anyMatch(column -> hasValue(member, column)))
+                    .toList();
+            if (scenarios.size() > 1 && !rows.isEmpty()) {
+                grid.addHeading(distinctLabel(scenario));
+            }
+            for (final ScenarioMember member : rows) {
+                grid.add(Stream.concat(
+                                Stream.of(INDENT + name(member)),
+                                tableColumns.stream().map(column -> SuiteTable.text(evaluation, member, column)))
+                        .toList());
+            }
+        }
+        if (grid.width() > Document.NARROW_WIDTH) {
+            grid.limitFirstColumn(INDENT.length() + MAX_SHORT_NAME);
+        }
+        return new DocumentTable(grid);
+    }
+
+    private boolean hasValue(final ScenarioMember member, final SuiteColumn column) {
+        return column.metrics().stream()
+                .anyMatch(metric -> evaluation.value(member, metric).isPresent());
+    }
+
     /** Returns the table; if {@code isNarrow}, each further metric in which a row differs gets its own line. */
     private Grid grid(final String firstHeading, final boolean isNarrow) {
         final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.keySet().stream())
@@ -178,10 +219,13 @@ final class OutcomeTable {
     private Map<String, String> sharedQualifiers() {
         final Map<String, String> qualifiers = new LinkedHashMap<>();
         final List<String> names = Stream.concat(suite.qualifiers().stream(), LinkParameter.TCP_SETTINGS.stream())
+                .filter(name -> !suite.effectParameters().contains(name))
                 .filter(name -> members.stream()
                         .anyMatch(member -> member.key().params().containsKey(name)))
                 .toList();
-        for (final String name : suite.effectParameters().isEmpty() ? names : List.<String>of()) {
+        final boolean showsEffect =
+                members.stream().anyMatch(member -> suite.hasEffect(member.key().params()));
+        for (final String name : showsEffect ? List.<String>of() : names) {
             final List<String> values = members.stream()
                     .filter(member -> !member.name().equals(comparedValue(member)))
                     .map(member -> member.key().param(name))

@@ -78,6 +78,7 @@ final class RunDocument {
             final OutcomeTable table = new OutcomeTable(evaluation, scenarios);
             LabeledText.of("", table.reversals()).forEach(headerLines::add);
             tables.add(table.table());
+            tables.addAll(table.furtherTables());
         }
         sizeClasses().ifPresent(tables::add);
         final ProfileTables profileTables = new ProfileTables(evaluation, false);
@@ -113,9 +114,10 @@ final class RunDocument {
         headerLines.addAll(JvmSummary.of(run));
         headerLines.addAll(header.lines());
         final List<DocumentTable> tables = new ArrayList<>();
-        scenariosBySuite()
-                .forEach(scenarios ->
-                        tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes))));
+        for (final List<Scenario> scenarios : scenariosBySuite()) {
+            tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes)));
+            tables.addAll(new OutcomeTable(evaluation, scenarios).furtherTables());
+        }
         sizeClasses().ifPresent(tables::add);
         tables.addAll(DiagnosisText.costTables(evaluation));
         testedComparisons().ifPresent(tables::add);

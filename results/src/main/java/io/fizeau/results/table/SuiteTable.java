@@ -135,7 +135,7 @@ final class SuiteTable {
         for (final SuiteColumn column : suite.columns()) {
             final boolean isKeyColumn = column.metrics().size() == 1
                     && keyMetricIds.contains(column.metrics().get(0).id());
-            if (isFull || isKeyColumn || column.abridged()) {
+            if (isKeyColumn || (column.table().isEmpty() && (isFull || column.abridged()))) {
                 declaredColumns.add(column);
             }
         }

@@ -6,13 +6,20 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,9 +89,7 @@ final class SweepDocument {
             table.add(
                     curve.scenario() + ", at the max rate of " + NumberFormats.rate(curve.maxSustainedPerSecond())
                             + "/s",
-                    run.rows().stream()
-                            .filter(row -> curve.contains(row)
-                                    && row.key().number(SweepCurve.RATE) == curve.maxSustainedPerSecond())
+                    rowsAtMaxRate(curve)
                             .map(row -> new SizeClassTable.NamedRow(
                                     curve.name(), row, curve.setupValidity().isValid()))
                             .toList());
@@ -127,6 +132,9 @@ final class SweepDocument {
     private List<LabeledText> results(final SweepCurve curve) {
         final List<LabeledText> lines = new ArrayList<>(List.of(new LabeledText("max rate", maxRateText(curve))));
         curve.diagnosis(run).ifPresent(diagnosis -> lines.add(new LabeledText("why", diagnosis.text())));
+        rowsAtMaxRate(curve)
+                .flatMap(SweepDocument::furtherColumns)
+                .forEach(text -> lines.add(new LabeledText("at max", text)));
         if (curve.brackets().size() > 1) {
             lines.add(new LabeledText(
                     "parts",
@@ -138,6 +146,28 @@ final class SweepDocument {
                             + '.'));
         }
         return lines;
+    }
+
+    private Stream<Row> rowsAtMaxRate(final SweepCurve curve) {
+        return run.rows().stream()
+                .filter(row ->
+                        curve.contains(row) && row.key().number(SweepCurve.RATE) == curve.maxSustainedPerSecond());
+    }
+
+    /** Returns a line for each of the suite's further tables in which the row has a value. */
+    private static Stream<String> furtherColumns(final Row row) {
+        final Map<String, String> cellsByTable = new LinkedHashMap<>();
+        for (final SuiteColumn column :
+                row.suite().map(SuiteDescriptor::columns).orElse(List.of())) {
+            final MetricValue value = RowMetrics.value(row, column.metrics().get(0));
+            if (!column.table().isEmpty() && value.isPresent()) {
+                cellsByTable.merge(
+                        column.table(),
+                        column.heading() + ' ' + value.text(),
+                        (first, second) -> first + ", " + second);
+            }
+        }
+        return cellsByTable.entrySet().stream().map(table -> table.getKey() + ": " + table.getValue());
     }
 
     private static String describePart(final SweepBracket bracket) {

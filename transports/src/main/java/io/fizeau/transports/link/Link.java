@@ -16,6 +16,9 @@ import java.util.List;
  * link does not support the request or has failed.
  */
 public interface Link extends AutoCloseable {
+    /** The most receivers of {@link #fanOut}. Each needs a network device. */
+    int MAX_RECEIVERS = 128;
+
     /**
      * Starts a new impairment schedule and resets the packet indices and counters. Packets still held by the previous
      * schedule are dropped, so both sides should be idle.
@@ -50,18 +53,39 @@ public interface Link extends AutoCloseable {
      */
     Blackout blackout(Duration duration);
 
-    /** Plants a loss among the packets to the server, in addition to the schedule. Its clock is {@link System#nanoTime()}. */
+    /** Plants a loss among the {@link #observedPackets}, in addition to the schedule. Its clock is {@link System#nanoTime()}. */
     default void plant(final PlantedLoss loss) {
         throw TransportException.badRequest("this link cannot plant a loss: use --link tun");
     }
 
     /**
-     * Returns the packets to the server that have entered the link, in order. They show whether it applied a planted loss.
+     * Returns the packets that have entered the link towards the server, or towards the observed receiver of a fan-out, in order.
+     * They show whether it applied a planted loss.
      *
      * @param startNs the time of the earliest packet, by {@link System#nanoTime()}.
      */
-    default List<LinkPacket> packetsToServer(final long startNs) {
+    default List<LinkPacket> observedPackets(final long startNs) {
         throw TransportException.badRequest("this link does not see single packets: use --link tun");
+    }
+
+    /**
+     * Returns when a {@link #fanOut} dropped {@link #observedPackets} with data, in order. Of a long flow, it has only the latest.
+     *
+     * @param startNs the earliest time, by {@link System#nanoTime()}.
+     */
+    default List<Long> lossTimesNs(final long startNs) {
+        throw TransportException.badRequest("this link does not see single packets: use --link tun");
+    }
+
+    /**
+     * Connects the server to several receivers through a switch that replicates multicast, until the next {@link #apply}. The
+     * counters {@code toClient} and {@code toServer} then cover all impaired paths.
+     *
+     * @param receiverCount from 1 to {@link #MAX_RECEIVERS}.
+     * @return for each receiver, the IP address at which it reaches the server. The route to it selects the receiver's interface.
+     */
+    default List<String> fanOut(final int receiverCount, final ImpairedHop hop) {
+        throw TransportException.badRequest("this link cannot connect several receivers: use --link tun");
     }
 
     /**

@@ -62,11 +62,23 @@ public record LinkClient(Path socketPath) {
         call(LinkControlServer.PLANT + ' ' + loss.text());
     }
 
-    /** Calls {@link Link#packetsToServer}. */
-    public List<LinkPacket> packetsToServer(final long startNs) {
+    /** Calls {@link Link#observedPackets}. */
+    public List<LinkPacket> observedPackets(final long startNs) {
         return call(LinkControlServer.PACKETS + ' ' + startNs).stream()
                 .map(LinkPacket::parse)
                 .toList();
+    }
+
+    /** Calls {@link Link#lossTimesNs}. */
+    public List<Long> lossTimesNs(final long startNs) {
+        return call(LinkControlServer.LOSSES + ' ' + startNs).stream()
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    /** Calls {@link Link#fanOut}. */
+    public List<String> fanOut(final int receiverCount, final ImpairedHop hop) {
+        return call(LinkControlServer.FAN_OUT + ' ' + receiverCount + ' ' + hop);
     }
 
     /** Returns the client for this process's link, or empty if it uses none. */

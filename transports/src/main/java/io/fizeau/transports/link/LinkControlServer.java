@@ -37,6 +37,8 @@ public final class LinkControlServer implements AutoCloseable {
     static final String BLACKOUT = "blackout";
     static final String PLANT = "plant";
     static final String PACKETS = "packets";
+    static final String LOSSES = "losses";
+    static final String FAN_OUT = "fanout";
     static final String CUBIC = "cubic";
     static final String PARTITION = "partition";
     static final String REPORT = "report";
@@ -165,7 +167,13 @@ public final class LinkControlServer implements AutoCloseable {
                 case BLACKOUT -> addTimes(lines, link.blackout(Duration.ofMillis(Long.parseLong(fields[1]))));
                 case PLANT -> link.plant(PlantedLoss.parse(fields[1]));
                 case PACKETS ->
-                    link.packetsToServer(Long.parseLong(fields[1])).forEach(packet -> lines.add(packet.text()));
+                    link.observedPackets(Long.parseLong(fields[1])).forEach(packet -> lines.add(packet.text()));
+                case LOSSES ->
+                    link.lossTimesNs(Long.parseLong(fields[1])).forEach(timeNs -> lines.add(timeNs.toString()));
+                case FAN_OUT -> {
+                    final String[] words = fields[1].split(" ", -1);
+                    lines.addAll(link.fanOut(Integer.parseInt(words[0]), ImpairedHop.valueOf(words[1])));
+                }
                 case CUBIC -> {
                     final CubicRoute route = link.cubicRoute();
                     lines.addAll(List.of(route.bindHost(), route.connectHost()));

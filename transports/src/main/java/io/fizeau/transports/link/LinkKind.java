@@ -45,7 +45,7 @@ public interface LinkKind {
         return false;
     }
 
-    /** Returns whether the relay sees whole IP packets, which {@link Link#capture} and {@link Link#cubicRoute} need. The default is false. */
+    /** Returns whether the relay sees whole IP packets, which {@link Link#capture}, {@link Link#fanOut} and {@link Link#cubicRoute} need. The default is false. */
     default boolean forwardsIpPackets() {
         return false;
     }

@@ -10,6 +10,9 @@ import io.fizeau.transports.link.impair.PacketDisposition;
  * @param lengthBytes its length, with the headers that the link sees.
  */
 public record LinkPacket(long timeNs, LinkDirection direction, int lengthBytes, PacketDisposition disposition) {
+    /** The shortest IP packet that carries a message of a reliable transport. Acknowledgements and heartbeats are shorter. */
+    public static final int MIN_DATA_BYTES = 80;
+
     static LinkPacket parse(final String text) {
         final String[] fields = text.split(" ", -1);
         return new LinkPacket(

@@ -17,5 +17,7 @@ public enum UsageCounter {
     /** The time in which the message thread was runnable without a CPU. */
     RUN_QUEUE_NS,
     /** The time of the message thread in the empty polls of the harness. */
-    IDLE_NS
+    IDLE_NS,
+    /** The CPU time of the message thread in polls that did work; 0 unless it uses a {@link WorkTimer}. */
+    WORK_NS
 }

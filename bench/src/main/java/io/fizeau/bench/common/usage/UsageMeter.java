@@ -12,6 +12,7 @@ public final class UsageMeter implements AutoCloseable {
     private boolean isRunning;
     private @Nullable Thread messageThread;
     private @Nullable IdleTimer idleTimer;
+    private @Nullable WorkTimer workTimer;
     private Optional<SchedStatFile> schedStat = Optional.empty();
 
     /** Creates a paused meter. */
@@ -23,6 +24,7 @@ public final class UsageMeter implements AutoCloseable {
             close();
             messageThread = Thread.currentThread();
             idleTimer = IdleTimer.ofCurrentThread();
+            workTimer = WorkTimer.ofCurrentThread();
             schedStat = SchedStatFile.ofCurrentThread();
         }
         switchTo(shouldRun);
@@ -51,6 +53,7 @@ public final class UsageMeter implements AutoCloseable {
         totals[index(UsageCounter.KERNEL_NS)] += sign * process.kernelNs();
         totals[index(UsageCounter.WAKE_UPS)] += sign * process.wakeUps();
         totals[index(UsageCounter.PREEMPTIONS)] += sign * process.preemptions();
+        totals[index(UsageCounter.WORK_NS)] += workTimer == null ? 0 : sign * workTimer.workNs();
         if (idleTimer != null && schedStat.isPresent()) {
             schedStat.get().update();
             totals[index(UsageCounter.THREAD_CPU_NS)] += sign * schedStat.get().cpuNs();

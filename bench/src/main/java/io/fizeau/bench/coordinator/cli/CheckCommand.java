@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.run.Relaunch;
 import io.fizeau.bench.coordinator.runner.TckCache;
 import io.fizeau.bench.coordinator.runner.TckResults;
 import io.fizeau.bench.engine.GracefulShutdown;
@@ -44,6 +45,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final Path home;
+    private final List<String> commandLine;
     private final Path cacheDirectory;
 
     @Parameters(paramLabel = "SPEC", description = "the transport, such as tcp-nio or aeron-udp?mtu=8192")
@@ -75,6 +77,7 @@ final class CheckCommand implements Callable<Integer> {
     CheckCommand(final LaunchSettings settings) {
         this.terminal = settings.terminal();
         this.home = settings.home();
+        this.commandLine = settings.commandLine();
         this.cacheDirectory = settings.cacheDirectory().resolve("tck");
     }
 
@@ -88,6 +91,9 @@ final class CheckCommand implements Callable<Integer> {
         }
         if (repetitions < 1) {
             throw TransportException.badRequest("--repeat " + repetitions + " must be at least 1");
+        }
+        if (Relaunch.needsNamespace(transport)) {
+            return Relaunch.inNamespace(commandLine);
         }
         KeyProvisioner.prepare(registry, transport, terminal.out());
         transport.checkProcess();

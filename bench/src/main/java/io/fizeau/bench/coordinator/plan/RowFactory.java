@@ -20,6 +20,7 @@ import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.WireProtocol;
@@ -235,6 +236,15 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                     "a consensus protocol needs --suites "
                             + String.join(" or ", Suites.labels(suite -> suite.topology() == Topology.CLUSTER))
                             + ", not " + benchmark.suiteName());
+        }
+        if (transport.groupSupport().isSupported() && !benchmark.suite().usesGroupSend()) {
+            return skip(
+                    transport,
+                    "a group send applies only to --suites " + String.join(", ", Suites.labels(Suite::usesGroupSend)));
+        }
+        if (transport.groupSupport() == GroupSupport.PRIVATE_NETWORK
+                && (request.usesHosts() || request.server().isExternal())) {
+            return skip(transport, "multicast on a real network needs the options interface and groupAddress");
         }
         if (!request.isRemote() && !transport.availability().isAvailable()) {
             return skip(transport, transport.availability().reason());

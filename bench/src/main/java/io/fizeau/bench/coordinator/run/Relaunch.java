@@ -7,7 +7,9 @@ import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.engine.ProcessReaper;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.File;
@@ -21,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs this command again in a child JVM on the same terminal, and returns its exit status. The child ends with this process. */
-final class Relaunch {
+public final class Relaunch {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(45);
 
     /** The main class by name, to avoid a dependency cycle with {@code cli}. */
@@ -29,17 +31,28 @@ final class Relaunch {
 
     private Relaunch() {}
 
-    /** Returns whether a plan's link emulator needs a network namespace that this process is not in. */
+    /** Returns whether a plan's link emulator or its multicast needs a network namespace that this process is not in. */
     static boolean needsNamespace(final Plan plan) {
-        return plan.rows().link().filter(LinkKind::needsNamespace).isPresent() && !NetworkNamespace.isInside();
+        return (plan.rows().link().filter(LinkKind::needsNamespace).isPresent() && !NetworkNamespace.isInside())
+                || plan.rows().transports().stream().anyMatch(Relaunch::needsNamespace);
+    }
+
+    /** Returns whether a transport's multicast needs a network namespace that this process is not in. */
+    public static boolean needsNamespace(final ConfiguredTransport transport) {
+        return transport.groupSupport() == GroupSupport.PRIVATE_NETWORK && !NetworkNamespace.isInside();
     }
 
     /** Runs the command in a new network namespace, with the emulator of its plan. */
     static int inNamespace(final Experiment requested, final Plan plan, final List<String> commandLine) {
         final List<String> arguments = new ArrayList<>(commandLine);
-        if (requested.isDefault(LINK)) {
+        if (requested.isDefault(LINK) && plan.rows().link().isPresent()) {
             arguments.addAll(1, List.of(LINK.option(), plan.experiment().get(LINK)));
         }
+        return inNamespace(arguments);
+    }
+
+    /** Runs a command line in a new network namespace. */
+    public static int inNamespace(final List<String> arguments) {
         final Process child =
                 NetworkNamespace.start(builder(BenchProperties.read().classPath(), arguments));
         return await(child, () -> NetworkNamespace.terminate(child, EXIT_TIMEOUT));

@@ -9,6 +9,7 @@ import java.util.List;
  * @param metrics all counters as metrics.
  * @param retransmissions the TCP segments or Aeron frames that client and server retransmitted.
  * @param spuriousRetransmissions the spurious retransmissions, as reported by the receiver (D-SACK for TCP).
+ * @param naks the NAKs that the client sent.
  * @param wireBytes the bytes transmitted by the network device in both directions.
  * @param packets the packets that carried them.
  * @param socketDrops the datagrams that found a receive buffer full.
@@ -19,6 +20,7 @@ public record ProtocolCounts(
         List<SecondaryMetric> metrics,
         double retransmissions,
         double spuriousRetransmissions,
+        double naks,
         double wireBytes,
         double packets,
         double socketDrops,

@@ -137,6 +137,7 @@ public final class TransportCounters implements AutoCloseable {
                 tcp.isAvailable()
                         ? tcp.get(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS)
                         : client.get("spurious") + server.get("spurious"),
+                client.get("naksSent"),
                 wireBytes,
                 onWire(namespace.sentPackets()),
                 protocol().usesDatagrams() && !Double.isNaN(wireBytes)

@@ -48,6 +48,11 @@ public record ClientContext(
         return new ClientContext(newNode, address, threadingMode, settings, runId, peerMonitor);
     }
 
+    /** Returns a copy with another address of the same server, without stall detection. */
+    public ClientContext withAddress(final Address newAddress) {
+        return new ClientContext(node, newAddress, threadingMode, settings, runId, peerMonitor);
+    }
+
     /**
      * Polls the node periodically during a long loop over many connections, so that it is not starved.
      *

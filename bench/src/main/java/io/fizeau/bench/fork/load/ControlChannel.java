@@ -82,7 +82,7 @@ public final class ControlChannel {
 
     // Confined to the load generator's thread.
     private long progressAtLastIdle;
-    private long creditPeriodNs;
+    private long beginTimeNs;
     private boolean areServerCountersPaused;
     private int pollsUntilCheck;
     private long lastNodePollNs = System.nanoTime();
@@ -150,7 +150,12 @@ public final class ControlChannel {
 
     /** Sets the minimum time between two credits in later phases. */
     void setCreditPeriod(final long periodNs) {
-        creditPeriodNs = periodNs;
+        beginTimeNs = periodNs;
+    }
+
+    /** Sets the time after its first message from which the server discards the messages of a publisher's later phases; 0 for never. */
+    public void setPhaseLifetime(final long lifetimeNs) {
+        beginTimeNs = lifetimeNs;
     }
 
     /**
@@ -183,7 +188,7 @@ public final class ControlChannel {
                 EchoHandler.roleBits(role, check),
                 settings.maxRequestBytes(),
                 messagesPerCredit);
-        ControlFrame.putTimeNs(requestBuffer, creditPeriodNs);
+        ControlFrame.putTimeNs(requestBuffer, beginTimeNs);
         ControlFrame.addWorkload(requestBuffer, settings.workload());
         exchange();
         // Counters restart at 0 in a new phase, so a repeated value must not count as a lack of progress.

@@ -24,7 +24,7 @@ public abstract class LoadConnection implements ConnectionHandler {
 
     private final ClientContext context;
     private final boolean hasSizeTags;
-    private volatile @Nullable ControlChannel controlChannel; // written once, by the load generator's thread
+    private volatile @Nullable ControlChannel controlChannel; // written by the load generator's thread
 
     /** Creates an unconnected instance. */
     protected LoadConnection(final ClientContext context) {
@@ -65,20 +65,30 @@ public abstract class LoadConnection implements ConnectionHandler {
     @Override
     public final Delivery onMessage(
             final Connection sourceConnection, final DirectBuffer buffer, final int offset, final int length) {
+        return dispatch(buffer, offset, length);
+    }
+
+    /** Passes a message to the method for its type. */
+    protected final Delivery dispatch(final DirectBuffer buffer, final int offset, final int length) {
         if ((hasSizeTags ? hasTaggedLength(buffer, offset, length) : length == messageBytes)
                 && BenchmarkFrame.runId(buffer, offset) == runId
                 && BenchmarkFrame.messageBytes(buffer, offset) == length) {
             return onResponse(buffer, offset, length);
         }
         if (ControlFrame.isControl(buffer, offset, length)) {
-            final ControlChannel channel = controlChannel;
-            if (channel != null) {
-                channel.onControl(buffer, offset);
-            }
+            onControl(buffer, offset);
         } else {
             onCorrupt();
         }
         return Delivery.CONSUMED;
+    }
+
+    /** Handles a control frame. An override must call this method. */
+    protected void onControl(final DirectBuffer buffer, final int offset) {
+        final ControlChannel channel = controlChannel;
+        if (channel != null) {
+            channel.onControl(buffer, offset);
+        }
     }
 
     private static boolean hasTaggedLength(final DirectBuffer buffer, final int offset, final int length) {

@@ -29,7 +29,7 @@ import org.openjdk.jmh.annotations.CompilerControl;
  * <p>Confined to the thread that polls the node. Depending on the settings, responses are delivered on that thread, on
  * the transport's internal threads, or on receiver threads.
  */
-public final class OpenLoop implements AutoCloseable {
+public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private static final int POLL_LIMIT = 64;
     private static final int IDLES_PER_CHECK = 4096;
 
@@ -112,6 +112,7 @@ public final class OpenLoop implements AutoCloseable {
      *
      * @throws TransportException if the connection times out.
      */
+    @Override
     public void reconnect() {
         close();
         receivers.clear();
@@ -136,6 +137,7 @@ public final class OpenLoop implements AutoCloseable {
      *
      * @throws TransportException if there are multiple connections, whose responses may arrive on different threads.
      */
+    @Override
     public void logDeliveriesInto(final DeliveryLog log) {
         if (connections.size() != 1) {
             throw TransportException.badRequest(
@@ -150,6 +152,7 @@ public final class OpenLoop implements AutoCloseable {
      * @param check how client and server validate each message.
      * @throws TransportException if the server does not respond.
      */
+    @Override
     public void begin(final MessageCheck check) {
         phase++;
         unsentCount = 0;
@@ -176,6 +179,7 @@ public final class OpenLoop implements AutoCloseable {
      * @throws TransportException if the connection closes or the server has exited.
      */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
+    @Override
     public long sendNext() {
         return sender.sendNext();
     }
@@ -206,6 +210,7 @@ public final class OpenLoop implements AutoCloseable {
      * @return the sequence number.
      * @throws TransportException on a timeout, a closed connection or an exited server.
      */
+    @Override
     public long sendWindowed(final int window) {
         while (sender.accepted() - responseCount() >= window) {
             sink.idle(Long.MAX_VALUE);
@@ -238,6 +243,7 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /** Returns the intended send time of the next {@link #sendNext()}. Starts or resumes the schedule. */
+    @Override
     public long nextIntendedNs() {
         return sender.nextIntendedNs();
     }
@@ -247,6 +253,7 @@ public final class OpenLoop implements AutoCloseable {
      *
      * @return false if a response is still missing at the deadline.
      */
+    @Override
     public boolean drain() {
         sender.pause();
         return awaitResponses(System.nanoTime() + loopSettings.deadlineNs());
@@ -294,6 +301,7 @@ public final class OpenLoop implements AutoCloseable {
      *
      * @throws TransportException if the server does not respond.
      */
+    @Override
     public void finish() {
         final long endNs = System.nanoTime();
         elapsedNs = Math.max(1, endNs - startNs);
@@ -380,6 +388,7 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /** Returns the mean offered rate in messages per second. */
+    @Override
     public double ratePerSecond() {
         return loopSettings.arrivals().ratePerSecond();
     }

@@ -1,9 +1,15 @@
 package io.fizeau.bench.fork.recovery;
 
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PathImpairment;
+import java.util.Map;
 
-/** What a planted loss does to the packets towards the server. */
+/** What a planted loss does to the packets of one direction. */
 public enum LossPattern {
     /** Drops one data packet of a steady stream, so later packets reveal the loss. */
     GAP(1),
@@ -18,6 +24,8 @@ public enum LossPattern {
     public static final String AUTO = "auto";
 
     private static final int MAX_PACKETS = 64;
+    private static final int MIN_RATE_PER_SECOND = 10;
+    private static final double NS_PER_SECOND = 1e9;
 
     private final int defaultPackets;
 
@@ -42,5 +50,39 @@ public enum LossPattern {
         }
         return Option.integer("packets", defaultPackets, 1, MAX_PACKETS, "the number of packets")
                 .parse(text);
+    }
+
+    /** Throws {@link TransportException} unless the pattern of a row can be planted at its rate and on its link. */
+    public static void check(final Map<String, String> params) {
+        final TrialImpairment link = TrialImpairment.of(params, Impairment.NONE);
+        checkRate(params, link.roundTripNs());
+        final Impairment impairment = link.impairment();
+        for (final LinkDirection direction : LinkDirection.values()) {
+            final PathImpairment path = impairment.direction(direction);
+            if (path.loss().ratio() > 0
+                    || !path.drops().isEmpty()
+                    || !path.blackouts().isEmpty()
+                    || path.corruptPpm() + path.reorderPpm() > 0) {
+                throw TransportException.badRequest("a pattern plants its own losses, so --impair " + impairment.text()
+                        + " must not lose or reorder packets: keep only delay, jitter and rate");
+            }
+        }
+    }
+
+    /** A burst or a reordering must be over before the transport can react, or it would hit a retransmission. */
+    private static void checkRate(final Map<String, String> params, final long roundTripNs) {
+        final String patternName = params.getOrDefault("pattern", "");
+        final LossPattern pattern = parse(patternName);
+        final int packets = pattern.parsePackets(params.getOrDefault("packets", AUTO));
+        final double ratePerSecond = OpenLoopParams.of(params).arrivals().ratePerSecond();
+        if (ratePerSecond < MIN_RATE_PER_SECOND) {
+            throw TransportException.badRequest("a planted loss needs --rates " + MIN_RATE_PER_SECOND + " or more");
+        }
+        final int intervals = pattern == REORDER ? packets : packets - 1;
+        if (intervals > 0 && intervals * NS_PER_SECOND / ratePerSecond >= roundTripNs) {
+            throw TransportException.badRequest("the pattern " + patternName + " spans " + intervals
+                    + " send intervals, which must be shorter than the link's RTT: raise --rates or the delay, or select"
+                    + " -p pattern=gap,tail");
+        }
     }
 }

@@ -2,7 +2,7 @@ package io.fizeau.bench.fork.recovery;
 
 import io.fizeau.bench.fork.load.DeliveryLog;
 import io.fizeau.bench.fork.load.MessageTimes;
-import io.fizeau.bench.fork.load.OpenLoop;
+import io.fizeau.bench.fork.load.ScheduledLoad;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -44,7 +44,7 @@ public final class LossPlanter {
     /** How long before the loss the link is asked for it, so that the request does not delay the message that is hit. */
     private static final long NOTICE_NS = TimeUnit.MILLISECONDS.toNanos(15);
 
-    private final OpenLoop loop;
+    private final ScheduledLoad loop;
     private final LinkClient link;
     private final LossPattern pattern;
     private final int packets;
@@ -65,7 +65,7 @@ public final class LossPlanter {
      * @throws TransportException if a message has no response, or bypasses the link.
      */
     public LossPlanter(
-            final OpenLoop loop,
+            final ScheduledLoad loop,
             final LinkClient link,
             final LossPattern pattern,
             final int packets,
@@ -128,7 +128,7 @@ public final class LossPlanter {
                 failure.setStackTrace(e.getStackTrace());
                 throw failure;
             }
-            final List<LinkPacket> observed = link.packetsToServer(firstNs);
+            final List<LinkPacket> observed = link.observedPackets(firstNs);
             loop.finish();
             final List<MessageTimes> messages = deliveries.messages(0).stream()
                     .filter(message -> message.intendedNs() >= firstNs)
@@ -223,7 +223,7 @@ public final class LossPlanter {
     }
 
     private List<LinkPacket> packetsOf(final MessageTimes message) {
-        final List<LinkPacket> observed = link.packetsToServer(message.intendedNs()).stream()
+        final List<LinkPacket> observed = link.observedPackets(message.intendedNs()).stream()
                 .filter(packet -> packet.timeNs() < message.arrivalNs())
                 .toList();
         if (observed.isEmpty()) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.validity.Finding;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +35,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param text the plan and the result.
  * @param table the output of {@code show --format json}.
  */
-record CommandResult(Path folder, String text, JsonNode table) {
+record CommandResult(Path folder, String text, JsonNode table, Map<String, String> rowParams) {
     /** The findings that say that this host cannot emulate a link. */
     private static final Set<String> REFUSALS = Set.of("LINK_DELAY_INACCURATE", "LINK_EMULATOR_LIMITED");
 
@@ -54,8 +56,31 @@ record CommandResult(Path folder, String text, JsonNode table) {
             return new CommandResult(
                     folder,
                     text,
-                    new ObjectMapper().readTree(execute(home, "show", folder.toString(), "--format=json")));
+                    new ObjectMapper().readTree(execute(home, "show", folder.toString(), "--format=json")),
+                    Map.of());
         }
+    }
+
+    /** Selects the first row with a parameter value, instead of the first of all. */
+    CommandResult where(String param, String value) {
+        return new CommandResult(folder, text, table, Map.of(param, value));
+    }
+
+    private Row row(Run run) {
+        return run.rows().stream()
+                .filter(row -> row.key().params().entrySet().containsAll(rowParams.entrySet()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text));
+    }
+
+    /** Returns a secondary result of JMH in the first row. */
+    double secondary(String label) throws IOException {
+        return read("jmh.json")
+                .path(0)
+                .path("secondaryMetrics")
+                .path(label)
+                .path("score")
+                .asDouble(Double.NaN);
     }
 
     private static String execute(Path home, String... arguments) throws IOException, InterruptedException {
@@ -74,6 +99,11 @@ record CommandResult(Path folder, String text, JsonNode table) {
         return table.path("records")
                 .valueStream()
                 .filter(record -> record.path("metric").asText().equals(metric))
+                .filter(record -> rowParams.entrySet().stream()
+                        .allMatch(param -> record.path("params")
+                                .path(param.getKey())
+                                .asText()
+                                .equals(param.getValue())))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(text))
                 .path("value")
@@ -82,7 +112,7 @@ record CommandResult(Path folder, String text, JsonNode table) {
 
     /** Returns the diagnosis of the only row. */
     Diagnosis diagnosis() {
-        return Diagnosis.of(RunReader.read(folder).rows().get(0)).orElseThrow();
+        return Diagnosis.of(row(RunReader.read(folder))).orElseThrow();
     }
 
     /** Returns the text of a finding of the only row. */
@@ -95,7 +125,7 @@ record CommandResult(Path folder, String text, JsonNode table) {
 
     private Stream<Finding> findings() {
         Run run = RunReader.read(folder);
-        return Validity.of(run, run.rows().get(0)).findings().stream()
+        return Validity.of(run, row(run)).findings().stream()
                 .filter(finding -> !finding.kind().equals(FindingKind.TCK_NOT_RUN));
     }
 

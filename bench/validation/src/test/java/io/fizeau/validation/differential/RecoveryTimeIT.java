@@ -2,15 +2,9 @@ package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
@@ -43,7 +37,7 @@ class RecoveryTimeIT extends DifferentialCases {
                 "run --suites recovery --transports %s --sizes %s --rates %s --impair %s --pcap -- -p pattern=%s",
                 transport, messageBytes, rate, link, pattern);
         double measuredMs = result.value("recovery:time") / 1e6;
-        List<Double> timesMs = retransmissionTimesMs(result.folder());
+        List<Double> timesMs = CapturedPacket.retransmissionTimesMs(CapturedPacket.read(result.folder()));
         // The first losses belong to the warm-up.
         List<Double> sortedMs = timesMs.stream()
                 .skip(Math.max(0, timesMs.size() - (long) result.value("recovery:losses")))
@@ -54,45 +48,5 @@ class RecoveryTimeIT extends DifferentialCases {
         double toleranceMs = Math.max(0.5, 0.03 * medianMs);
         assertBetween(measuredMs, medianMs - toleranceMs, medianMs + toleranceMs);
         result.assertEstimate();
-    }
-
-    private static List<Double> retransmissionTimesMs(Path folder) throws Exception {
-        Map<String, Double> lossTimesMs = new HashMap<>();
-        List<Double> timesMs = new ArrayList<>();
-        for (String line : dataPackets(folder)) {
-            String[] fields = line.split("\t", -1);
-            double timeMs = 1e3 * Double.parseDouble(fields[0]);
-            // Bytes 8 to 23 of Aeron's data header are the term offset and the IDs of session, stream and term.
-            String position = fields[4].isEmpty() ? fields[2] + ':' + fields[3] : fields[4].substring(16, 48);
-            if (fields[1].equals("dropped: planted")) {
-                lossTimesMs.put(position, timeMs);
-            } else if (lossTimesMs.containsKey(position)) {
-                timesMs.add(timeMs - lossTimesMs.remove(position));
-            }
-        }
-        return timesMs;
-    }
-
-    private static List<String> dataPackets(Path folder) throws Exception {
-        try (Stream<Path> captures = Files.list(folder.resolve("pcap"))) {
-            List<String> command = new ArrayList<>(List.of(
-                    "tshark",
-                    "-r",
-                    captures.findFirst().orElseThrow().toString(),
-                    "-Y",
-                    "tcp.len > 0 || udp.length >= 72",
-                    "-Tfields"));
-            for (String field :
-                    List.of("frame.time_relative", "frame.comment", "tcp.srcport", "tcp.seq_raw", "udp.payload")) {
-                command.addAll(List.of("-e", field));
-            }
-            Process tshark = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            List<String> lines =
-                    tshark.inputReader(StandardCharsets.UTF_8).lines().toList();
-            assertThat(tshark.waitFor()).as("the exit status of tshark").isZero();
-            return lines;
-        }
     }
 }

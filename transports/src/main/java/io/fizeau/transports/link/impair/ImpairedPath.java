@@ -68,6 +68,12 @@ public final class ImpairedPath {
      * @return what happens to the packet.
      */
     public PacketDisposition offer(final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
+        return offer(nowNs, buffer, offset, length, true);
+    }
+
+    /** Offers a packet, which a planted loss neither hits nor counts unless {@code isObserved}. */
+    public PacketDisposition offer(
+            final long nowNs, final DirectBuffer buffer, final int offset, final int length, final boolean isObserved) {
         if (offeredCount == 0) {
             firstPacketNs = nowNs;
             lastOfferNs = nowNs;
@@ -76,7 +82,7 @@ public final class ImpairedPath {
             lastOfferNs = nowNs;
         }
         final long index = offeredCount;
-        final PlantedAction action = plantedLoss.onPacket(lastOfferNs, length);
+        final PlantedAction action = isObserved ? plantedLoss.onPacket(lastOfferNs, length) : PlantedAction.PASS;
         PacketDisposition disposition = decide(index, length, action == PlantedAction.DROP);
         offeredCount++;
         if (disposition == PacketDisposition.QUEUED) {

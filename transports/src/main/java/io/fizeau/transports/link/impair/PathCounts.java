@@ -54,6 +54,27 @@ public record PathCounts(
         return passed - duplicated;
     }
 
+    /** Returns the counters of two paths together. */
+    public PathCounts plus(final PathCounts other) {
+        return new PathCounts(
+                seen + other.seen,
+                passed + other.passed,
+                lostByLoss + other.lostByLoss,
+                lostByDropList + other.lostByDropList,
+                lostByBlackout + other.lostByBlackout,
+                lostByQueue + other.lostByQueue,
+                lostByOverflow + other.lostByOverflow,
+                duplicated + other.duplicated,
+                corrupted + other.corrupted,
+                reordered + other.reordered,
+                reorderTimeouts + other.reorderTimeouts,
+                delayed + other.delayed,
+                held + other.held,
+                intendedDelayNs + other.intendedDelayNs,
+                delayErrorNs + other.delayErrorNs,
+                Math.max(maxDelayErrorNs, other.maxDelayErrorNs));
+    }
+
     /** Returns a new map of the counters by component name, in declaration order. */
     public Map<String, Long> toMap() {
         final Map<String, Long> map = new LinkedHashMap<>();

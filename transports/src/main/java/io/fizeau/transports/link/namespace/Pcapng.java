@@ -1,7 +1,6 @@
 package io.fizeau.transports.link.namespace;
 
 import io.fizeau.transports.link.LinkPacket;
-import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.relay.PacketLog;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -9,11 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.agrona.BitUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Encodes the packets of a TUN link in the pcapng format (draft-ietf-opsawg-pcapng), big-endian and with microsecond
- * timestamps. Both directions have the addresses that the client sees, so that they form one conversation. Stateless.
+ * timestamps. Stateless.
  */
 final class Pcapng {
     private static final int SECTION_HEADER_BLOCK = 0x0A0D0D0A;
@@ -42,9 +40,6 @@ final class Pcapng {
 
         final long epochOffsetNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
         log.forEach((packet, bytes) -> {
-            if (packet.direction() == LinkDirection.TO_SERVER) {
-                AddressReflector.undoReflect(new UnsafeBuffer(bytes));
-            }
             begin(block, ENHANCED_PACKET_BLOCK).putInt(0).putLong((packet.timeNs() + epochOffsetNs) / NS_PER_US);
             putPadded(block.putInt(bytes.length).putInt(packet.lengthBytes()), bytes);
             end(block, comment(packet), out);

@@ -5,15 +5,16 @@ import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.impair.PacketSink;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 
 /**
  * A TUN device. Reads return the IP packets that the kernel routes to it, and writes inject packets as if received. The
- * device is removed on close or process exit. Not thread-safe; read, write and await do not allocate.
+ * device is removed on close or process exit. Not thread-safe; read and write do not allocate.
  */
 final class TunDevice {
     /** Returned by {@link #read} if no packet is available. */
@@ -34,19 +35,16 @@ final class TunDevice {
     private static final int PR_SET_TIMERSLACK = 29;
     private static final int SCHED_OTHER = 0;
     private static final int SCHED_FIFO = 1;
-    private static final short POLLIN = 1;
-    private static final long NS_PER_SECOND = 1_000_000_000L;
 
-    private final int fd;
-    /** A pollfd at 0 and a timespec at 8; allocated directly, because the address is passed to the kernel. */
-    private final UnsafeBuffer pollArguments = new UnsafeBuffer(ByteBuffer.allocateDirect(24));
+    final String name;
+    final int fd;
 
     private boolean isClosed;
+    private long writeFailureCount;
 
-    private TunDevice(final int fd) {
+    private TunDevice(final String name, final int fd) {
+        this.name = name;
         this.fd = fd;
-        pollArguments.putInt(0, fd);
-        pollArguments.putShort(4, POLLIN);
     }
 
     /** Creates a device, initially down. */
@@ -66,7 +64,7 @@ final class TunDevice {
             ByteBuffer.wrap(request).order(ByteOrder.nativeOrder()).putShort(IFNAMSIZ, (short) (IFF_TUN | IFF_NO_PI));
             TunCalls.ioctl(fd, new NativeLong(TUNSETIFF), request);
             assert Arrays.equals(bytes, Arrays.copyOf(request, bytes.length));
-            return new TunDevice(fd);
+            return new TunDevice(name, fd);
         } catch (final LastErrorException e) {
             TunCalls.close(fd);
             throw failure("cannot create TUN device " + name + " (error " + e.getErrorCode() + ")", e);
@@ -97,17 +95,21 @@ final class TunDevice {
         return (int) count;
     }
 
-    /** Writes a packet. Returns false if the kernel did not accept it. */
-    boolean write(final long address, final int length) {
-        return TunCalls.write(fd, address, length) == length;
+    /** Writes a packet from an off-heap buffer, as a {@link PacketSink} that refuses none. It counts those that the kernel rejects. */
+    boolean write(final DirectBuffer buffer, final int offset, final int length) {
+        if (TunCalls.write(fd, buffer.addressOffset() + offset, length) != length) {
+            writeFailureCount++;
+        }
+        return true;
     }
 
-    /** Waits until a packet is readable or the timeout expires. */
-    void await(final long timeoutNs) {
-        pollArguments.putLong(8, timeoutNs / NS_PER_SECOND);
-        pollArguments.putLong(16, timeoutNs % NS_PER_SECOND);
-        pollArguments.putShort(6, (short) 0);
-        if (TunCalls.ppoll(pollArguments.addressOffset(), 1, pollArguments.addressOffset() + 8, 0) < 0) {
+    long writeFailureCount() {
+        return writeFailureCount;
+    }
+
+    /** Calls ppoll(2) with the addresses of an array of pollfd and of a timespec. */
+    static void poll(final long descriptors, final int count, final long timeout) {
+        if (TunCalls.ppoll(descriptors, count, timeout, 0) < 0) {
             checkRetryable("wait for");
         }
     }

@@ -8,6 +8,8 @@ import io.fizeau.transports.link.relay.LinkPaths;
 import io.fizeau.transports.link.relay.PacketForwarder;
 import io.fizeau.transports.link.relay.PacketLog;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Confined to the relay thread.
  */
 final class TunForwarder implements PacketForwarder, PacketSink {
-    private static final int PACKET_BYTES = 2048;
+    static final int PACKET_BYTES = 2048;
+
+    /**
+     * The IP and UDP headers are never corrupted. For TCP this covers the first 8 header bytes, and the TCP checksum detects
+     * corruption of the remaining ones.
+     */
+    static final int PROTECTED_BYTES = 28;
+
+    /** Ethernet header length, so that a rate means the same as for a tbf qdisc. */
+    static final int FRAMING_BYTES = 14;
     /** The maximum number of packets read between two checks for packets to release. */
     private static final int BATCH_SIZE = 16;
     /** Spin time after the last packet and before the next release; roughly the cost of a sleep and wake-up. */
@@ -32,14 +43,25 @@ final class TunForwarder implements PacketForwarder, PacketSink {
     private final TunDevice device;
     private final UnsafeBuffer packet = new UnsafeBuffer(ByteBuffer.allocateDirect(PACKET_BYTES));
     private final PacketLog log = new PacketLog();
+    private TunSelector selector;
+    private @Nullable FanOutSwitch fanOut;
     private boolean isSleeping;
     private long readCount;
     private long foreignCount;
-    private long writeFailureCount;
+
     private long lastWorkNs = System.nanoTime();
 
     TunForwarder(final TunDevice device) {
         this.device = device;
+        this.selector = new TunSelector(List.of(device));
+    }
+
+    /** Replaces the paths between one client and the server with a switch, or restores them. */
+    void setFanOut(final @Nullable FanOutSwitch newFanOut) {
+        final List<TunDevice> devices = new ArrayList<>(newFanOut == null ? List.of() : newFanOut.receiverDevices());
+        devices.add(device);
+        selector = new TunSelector(devices);
+        fanOut = newFanOut;
     }
 
     @Override
@@ -49,6 +71,9 @@ final class TunForwarder implements PacketForwarder, PacketSink {
 
     @Override
     public int forward(final LinkPaths paths) {
+        if (fanOut != null) {
+            return forwardThrough(fanOut);
+        }
         int workCount = release(paths, System.nanoTime());
         for (int i = 0; i < BATCH_SIZE; i++) {
             final int length = device.read(packet.addressOffset(), PACKET_BYTES);
@@ -67,6 +92,10 @@ final class TunForwarder implements PacketForwarder, PacketSink {
             final long nowNs = System.nanoTime();
             final PacketDisposition disposition = path.offer(nowNs, packet, 0, length);
             if (direction != null) {
+                if (direction == LinkDirection.TO_SERVER) {
+                    AddressReflector.undoReflect(
+                            packet); // with the client's view, both directions form one conversation
+                }
                 log.record(nowNs, direction, disposition, packet, length);
             }
             if (path.nextReleaseNs() - nowNs <= 0) {
@@ -76,12 +105,32 @@ final class TunForwarder implements PacketForwarder, PacketSink {
         return workCount;
     }
 
+    private int forwardThrough(final FanOutSwitch target) {
+        final List<TunDevice> receivers = target.receiverDevices();
+        final long initialReadCount = readCount;
+        selector.await(0);
+        for (int port = 0; port <= receivers.size(); port++) {
+            final boolean isServer = port == receivers.size();
+            for (int i = 0; i < BATCH_SIZE && selector.isReadable(port); i++) {
+                final int length = (isServer ? device : receivers.get(port)).read(packet.addressOffset(), PACKET_BYTES);
+                if (length == TunDevice.NO_PACKET) {
+                    break;
+                }
+                readCount++;
+                final long nowNs = System.nanoTime();
+                if (!(isServer
+                        ? target.onServerPacket(packet, length, nowNs)
+                        : target.onReceiverPacket(port, packet, length, nowNs))) {
+                    foreignCount++;
+                }
+            }
+        }
+        return (int) (readCount - initialReadCount) + target.release(System.nanoTime());
+    }
+
     @Override
     public boolean onPacket(final DirectBuffer buffer, final int offset, final int length) {
-        if (!device.write(buffer.addressOffset() + offset, length)) {
-            writeFailureCount++;
-        }
-        return true;
+        return device.write(buffer, offset, length);
     }
 
     @Override
@@ -91,7 +140,7 @@ final class TunForwarder implements PacketForwarder, PacketSink {
             lastWorkNs = nowNs;
             return;
         }
-        final long releaseNs = paths.nextReleaseNs(nowNs);
+        final long releaseNs = fanOut == null ? paths.nextReleaseNs(nowNs) : fanOut.nextReleaseNs(nowNs);
         final long timeToReleaseNs = releaseNs == Long.MAX_VALUE ? MAX_WAIT_NS : releaseNs - nowNs;
         final long minDelayNs = Math.min(
                 paths.impairment().toServer().delayNs(),
@@ -102,11 +151,11 @@ final class TunForwarder implements PacketForwarder, PacketSink {
             TunDevice.setRealTimePriority(isSleeping); // a spinning real-time thread would starve client and server
         }
         if (isSleeping) {
-            device.await(Math.min(MAX_WAIT_NS, Math.max(minSleepNs, timeToReleaseNs)));
+            selector.await(Math.min(MAX_WAIT_NS, Math.max(minSleepNs, timeToReleaseNs)));
         } else if (timeToReleaseNs < SPIN_NS || nowNs - lastWorkNs < SPIN_NS) {
             Thread.onSpinWait();
         } else {
-            device.await(Math.min(MAX_WAIT_NS, timeToReleaseNs - SPIN_NS / 2));
+            selector.await(Math.min(MAX_WAIT_NS, timeToReleaseNs - SPIN_NS / 2));
         }
     }
 
@@ -128,11 +177,6 @@ final class TunForwarder implements PacketForwarder, PacketSink {
     /** Returns the number of packets read that belong to no path of the link. */
     long foreignCount() {
         return foreignCount;
-    }
-
-    /** Returns the number of packets that could not be written back to the device. */
-    long writeFailureCount() {
-        return writeFailureCount;
     }
 
     private int release(final LinkPaths paths, final long nowNs) {

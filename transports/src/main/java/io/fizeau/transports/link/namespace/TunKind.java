@@ -7,6 +7,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.CubicRoute;
+import io.fizeau.transports.link.ImpairedHop;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkPacket;
@@ -17,6 +18,7 @@ import io.fizeau.transports.link.NodePath;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PathCounts;
 import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.relay.LinkPaths;
@@ -24,6 +26,8 @@ import io.fizeau.transports.link.relay.RelayThread;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -108,14 +112,6 @@ public final class TunKind implements LinkKind {
     private static final class TunLink implements Link {
         static final String DEVICE = "fizeau0";
 
-        /**
-         * The IP and UDP headers are never corrupted. For TCP this covers the first 8 header bytes, and the TCP
-         * checksum detects corruption of the remaining ones.
-         */
-        private static final int PROTECTED_BYTES = 28;
-        /** Ethernet header length, so that a rate means the same as for a tbf qdisc. */
-        private static final int FRAMING_BYTES = 14;
-
         private static final String TX_QUEUE_LENGTH = "10000";
 
         private final TunForwarder forwarder;
@@ -127,7 +123,14 @@ public final class TunKind implements LinkKind {
         /** The commands that have added further addresses and routes. Guarded by this. */
         private final Set<String> appliedCommands = new HashSet<>();
 
-        private TunLink(final TunForwarder forwarder, final RelayThread relay, final TcpRoutes routes) {
+        /** The server's device, and then those of a fan-out's receivers. Guarded by this, as is the next field. */
+        private final List<TunDevice> devices = new ArrayList<>();
+
+        private Optional<FanOutSwitch> fanOut = Optional.empty();
+
+        private TunLink(
+                final TunDevice device, final TunForwarder forwarder, final RelayThread relay, final TcpRoutes routes) {
+            this.devices.add(device);
             this.forwarder = forwarder;
             this.relay = relay;
             this.routes = routes;
@@ -139,21 +142,26 @@ public final class TunKind implements LinkKind {
                 final TcpRoutes routes = setUp();
                 final TunForwarder forwarder = new TunForwarder(device);
                 return LinkWarmUp.run(new TunLink(
-                        forwarder, new RelayThread("fizeau-tun", forwarder, paths(Impairment.NONE)), routes));
+                        device, forwarder, new RelayThread("fizeau-tun", forwarder, paths(Impairment.NONE)), routes));
             } catch (final RuntimeException | Error e) {
                 device.close();
                 throw e;
             }
         }
 
-        private static TcpRoutes setUp() {
+        private static void bringUp(final String device) {
             // Otherwise the kernel sends IPv6 discovery packets.
-            ProcNet.setSysctl("ipv6/conf/" + DEVICE + "/disable_ipv6", "1");
-            SystemCommand.runChecked("ip link set " + DEVICE + " mtu 1500 txqueuelen " + TX_QUEUE_LENGTH + " up");
+            ProcNet.setSysctl("ipv6/conf/" + device + "/disable_ipv6", "1");
+            // A qdisc in front of the device queue would queue packets twice and hide the backlog.
+            SystemCommand.run("tc qdisc replace dev " + device + " root noqueue");
+            SystemCommand.runChecked("ip link set " + device + " mtu 1500 txqueuelen " + TX_QUEUE_LENGTH + " up");
+        }
+
+        private static TcpRoutes setUp() {
+            bringUp(DEVICE);
             SystemCommand.runChecked("ip address add " + AddressReflector.CLIENT_ADDRESS + "/32 dev " + DEVICE);
             SystemCommand.runChecked("ip address add " + AddressReflector.SERVER_ADDRESS + "/32 dev " + DEVICE);
-            // A qdisc in front of the device queue would queue packets twice and hide the backlog.
-            SystemCommand.run("tc qdisc replace dev " + DEVICE + " root noqueue");
+
             return new TcpRoutes(List.of(
                     AddressReflector.SERVER_ALIAS + " dev " + DEVICE + " src " + AddressReflector.CLIENT_ADDRESS,
                     AddressReflector.CLIENT_ALIAS + " dev " + DEVICE + " src " + AddressReflector.SERVER_ADDRESS));
@@ -163,7 +171,9 @@ public final class TunKind implements LinkKind {
         public synchronized void apply(final Impairment impairment) {
             bufferLimits.fit(impairment);
             final LinkPaths paths = paths(impairment);
+            fanOut = Optional.empty();
             baseline = relay.call(() -> {
+                forwarder.setFanOut(null);
                 relay.setPaths(paths);
                 return readCounters();
             });
@@ -197,12 +207,12 @@ public final class TunKind implements LinkKind {
                 return new LinkReport(
                         "tun",
                         paths.impairment().text(),
-                        paths.toServer().counts(),
-                        paths.toClient().counts(),
+                        counts(LinkDirection.TO_SERVER),
+                        counts(LinkDirection.TO_CLIENT),
                         unaccountedDrops + sum(interNodeCounts, PathCounts::lostByOverflow),
                         routes.text(),
                         error,
-                        relay.withLoad(Map.of(
+                        details(Map.of(
                                 "betweenNodes.seen",
                                 Long.toString(sum(interNodeCounts, PathCounts::seen)),
                                 "betweenNodes.lost",
@@ -214,19 +224,69 @@ public final class TunKind implements LinkKind {
             });
         }
 
+        private PathCounts counts(final LinkDirection direction) {
+            return fanOut.map(target -> target.counts(direction))
+                    .orElseGet(() -> relay.paths().path(direction).counts());
+        }
+
+        private Map<String, String> details(final Map<String, String> deviceCounts) {
+            final Map<String, String> details = new HashMap<>(relay.withLoad(deviceCounts));
+            fanOut.ifPresent(target ->
+                    target.details(System.nanoTime()).forEach((name, count) -> details.put(name, count.toString())));
+            return details;
+        }
+
+        @Override
+        public synchronized List<String> fanOut(final int receiverCount, final ImpairedHop hop) {
+            TransportException.requireInRange("subscribers", receiverCount, 1, MAX_RECEIVERS);
+            routes.add(FanOutSwitch.RECEIVER_ALIASES + " dev " + DEVICE + " src " + AddressReflector.SERVER_ADDRESS);
+            for (int receiver = devices.size() - 1; receiver < receiverCount; receiver++) {
+                final String name = "fizeau" + devices.size();
+                devices.add(TunDevice.open(name));
+                bringUp(name);
+                SystemCommand.runChecked("ip address add " + FanOutSwitch.receiverAddress(receiver) + " peer "
+                        + FanOutSwitch.serverAlias(receiver) + " dev " + name);
+            }
+            final FanOutSwitch target = new FanOutSwitch(
+                    devices.get(0),
+                    devices.subList(1, 1 + receiverCount),
+                    relay.call(() -> relay.paths().impairment()),
+                    hop,
+                    forwarder.log());
+            fanOut = relay.call(() -> {
+                forwarder.setFanOut(target);
+                return Optional.of(target);
+            });
+            return IntStream.range(0, receiverCount)
+                    .mapToObj(FanOutSwitch::serverAlias)
+                    .toList();
+        }
+
         @Override
         public Blackout blackout(final Duration duration) {
             return relay.blackout(duration);
         }
 
         @Override
-        public void plant(final PlantedLoss loss) {
-            relay.plant(loss);
+        public synchronized void plant(final PlantedLoss loss) {
+            relay.call(() -> {
+                fanOut.ifPresentOrElse(
+                        target -> target.plant(loss),
+                        () -> relay.paths().toServer().plant(loss));
+                return loss;
+            });
         }
 
         @Override
-        public List<LinkPacket> packetsToServer(final long startNs) {
-            return relay.packetsToServer(startNs);
+        public synchronized List<LinkPacket> observedPackets(final long startNs) {
+            return fanOut.isEmpty()
+                    ? relay.observedPackets(startNs)
+                    : relay.call(() -> fanOut.orElseThrow().observed().since(LinkDirection.TO_CLIENT, startNs));
+        }
+
+        @Override
+        public synchronized List<Long> lossTimesNs(final long startNs) {
+            return relay.call(() -> fanOut.orElseThrow().observed().lossTimesNs(startNs));
         }
 
         @Override
@@ -254,7 +314,8 @@ public final class TunKind implements LinkKind {
                                 + DEVICE + " src " + AddressReflector.nodeAddress(senderId, senderId)));
             }
             return relay.call(() -> {
-                relay.setPaths(relay.paths().withNodes(nodeCount, PROTECTED_BYTES, FRAMING_BYTES));
+                relay.setPaths(
+                        relay.paths().withNodes(nodeCount, TunForwarder.PROTECTED_BYTES, TunForwarder.FRAMING_BYTES));
                 return ids.stream()
                         .map(senderId -> ids.stream()
                                 .map(receiverId -> AddressReflector.nodeAddress(senderId, receiverId))
@@ -299,8 +360,9 @@ public final class TunKind implements LinkKind {
 
         /** Stops the relay and removes the device with its addresses and routes. */
         @Override
-        public void close() {
+        public synchronized void close() {
             relay.close();
+            devices.forEach(TunDevice::close);
         }
 
         private static long sum(final List<PathCounts> counts, final ToLongFunction<PathCounts> counter) {
@@ -311,15 +373,17 @@ public final class TunKind implements LinkKind {
             // A TUN device counts a packet as sent when it is read, and as dropped when its queue is full. Queued
             // packets are in neither count.
             return new TunCounters(
-                    ProcNet.txPackets(DEVICE),
+                    devices.stream()
+                            .mapToLong(device -> ProcNet.txPackets(device.name))
+                            .sum(),
                     forwarder.readCount(),
-                    forwarder.writeFailureCount(),
+                    devices.stream().mapToLong(TunDevice::writeFailureCount).sum(),
                     forwarder.foreignCount(),
                     ProcNet.snmpCounter("Udp", "RcvbufErrors"));
         }
 
         private static LinkPaths paths(final Impairment impairment) {
-            return LinkPaths.of(impairment, PROTECTED_BYTES, FRAMING_BYTES);
+            return LinkPaths.of(impairment, TunForwarder.PROTECTED_BYTES, TunForwarder.FRAMING_BYTES);
         }
 
         /**

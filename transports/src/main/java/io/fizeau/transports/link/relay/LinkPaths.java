@@ -29,6 +29,7 @@ public record LinkPaths(
 
     private static final int PACKET_BYTES = 2048;
     private static final int MIN_CAPACITY_PACKETS = 8192;
+    private static final int MIN_SHARE_PACKETS = 1024;
     private static final int MAX_CAPACITY_PACKETS = 1 << 15;
     private static final long EXPECTED_MAX_PACKETS_PER_SECOND = 100_000;
     private static final long NS_PER_SECOND = 1_000_000_000L;
@@ -49,8 +50,8 @@ public record LinkPaths(
     public static LinkPaths of(final Impairment impairment, final int protectedBytes, final int framingBytes) {
         return new LinkPaths(
                 impairment,
-                path(impairment, LinkDirection.TO_SERVER, protectedBytes, framingBytes),
-                path(impairment, LinkDirection.TO_CLIENT, protectedBytes, framingBytes),
+                path(impairment, LinkDirection.TO_SERVER, 1, protectedBytes, framingBytes),
+                path(impairment, LinkDirection.TO_CLIENT, 1, protectedBytes, framingBytes),
                 0,
                 List.of());
     }
@@ -99,23 +100,29 @@ public record LinkPaths(
         return earliestNs;
     }
 
-    private static long earliest(final long nowNs, final long firstNs, final long secondNs) {
+    /** Returns the earlier of two release times, each of which may be {@link Long#MAX_VALUE} for none. */
+    public static long earliest(final long nowNs, final long firstNs, final long secondNs) {
         if (firstNs == Long.MAX_VALUE || secondNs == Long.MAX_VALUE) {
             return Math.min(firstNs, secondNs);
         }
         return firstNs - nowNs < secondNs - nowNs ? firstNs : secondNs;
     }
 
-    private static ImpairedPath path(
+    /** Creates one of {@code pathCount} paths that share the relay's packet rate. */
+    public static ImpairedPath path(
             final Impairment impairment,
             final LinkDirection direction,
+            final int pathCount,
             final int protectedBytes,
             final int framingBytes) {
         final PathImpairment pathImpairment = impairment.direction(direction);
         final long maxDelayNs = pathImpairment.delayNs() + pathImpairment.jitterNs() + pathImpairment.reorderHoldNs();
         final long queuedPackets = pathImpairment.queueBytes() / SMALL_PACKET_BYTES;
-        final long capacity =
-                MIN_CAPACITY_PACKETS + maxDelayNs * EXPECTED_MAX_PACKETS_PER_SECOND / NS_PER_SECOND + queuedPackets;
+        final long capacity = Math.max(
+                        MIN_SHARE_PACKETS,
+                        (MIN_CAPACITY_PACKETS + maxDelayNs * EXPECTED_MAX_PACKETS_PER_SECOND / NS_PER_SECOND)
+                                / pathCount)
+                + queuedPackets;
         return impairment.newPath(
                 direction,
                 new PathLimits(

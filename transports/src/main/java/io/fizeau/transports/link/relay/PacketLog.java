@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 
 /** A ring buffer with the latest packets between client and server, and their first bytes. Confined to the relay thread. */
@@ -76,6 +77,17 @@ public final class PacketLog {
             }
         }
         return packets;
+    }
+
+    /** Returns the times at which the packets with data that the log still has were dropped, from a time on. */
+    public List<Long> lossTimesNs(final long startNs) {
+        return LongStream.range(overwrittenCount(), count)
+                .mapToInt(PacketLog::slot)
+                .filter(slot -> dispositions[slot].isDropped()
+                        && lengths[slot] >= LinkPacket.MIN_DATA_BYTES
+                        && timesNs[slot] - startNs >= 0)
+                .mapToObj(slot -> timesNs[slot])
+                .toList();
     }
 
     /** Passes each packet, oldest first, with a copy of its first bytes. */

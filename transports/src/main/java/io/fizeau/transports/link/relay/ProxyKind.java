@@ -146,8 +146,8 @@ public final class ProxyKind implements LinkKind {
         }
 
         @Override
-        public List<LinkPacket> packetsToServer(final long startNs) {
-            return relay.packetsToServer(startNs);
+        public List<LinkPacket> observedPackets(final long startNs) {
+            return relay.observedPackets(startNs);
         }
 
         @Override

@@ -131,8 +131,8 @@ public final class RelayThread implements AutoCloseable {
         });
     }
 
-    /** Implements {@link io.fizeau.transports.link.Link#packetsToServer}. */
-    public List<LinkPacket> packetsToServer(final long startNs) {
+    /** Implements {@link io.fizeau.transports.link.Link#observedPackets}. */
+    public List<LinkPacket> observedPackets(final long startNs) {
         return call(() -> forwarder.log().since(LinkDirection.TO_SERVER, startNs));
     }
 

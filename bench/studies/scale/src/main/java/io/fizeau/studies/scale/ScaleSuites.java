@@ -5,16 +5,12 @@ import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.transport.Guarantee;
-import io.fizeau.results.suite.DefaultBaseline;
-import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
-import io.fizeau.studies.scale.fanout.FanOutMetrics;
-import io.fizeau.studies.scale.fanout.FanOutParams;
+import io.fizeau.studies.scale.fanout.FanOutSuite;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,32 +62,11 @@ public final class ScaleSuites implements SuiteProvider {
                     SuiteColumn.of("server memory", SERVER_HEAP, SERVER_OFF_HEAP))
             .build();
 
-    private static final SuiteDescriptor FAN_OUT = SuiteDescriptor.builder(
-                    "fanout", "FanOutBenchmark.published", "Fan-out")
-            .messageLatency()
-            .diagnosed()
-            .loop(LoadModel.OPEN)
-            .compares(SuiteDescriptor.TRANSPORT, "slowSubscriber")
-            .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)
-            .scenario("subscribers", "slowSubscriber")
-            .primary(Metrics.P50, Metrics.P99, FanOutMetrics.DELIVERY_RATE)
-            .table(
-                    "Fan-out: latency from the intended send time to the last subscriber, excluding the slow one; any:"
-                            + " to a given subscriber; delivered: messages that reached all of them; missing: messages/copies"
-                            + " that did not, counted as the deadline; slow: the slow subscriber's rate, and its"
-                            + " backlog/lost copies per fork.",
-                    SuiteColumn.of("delivered", FanOutMetrics.DELIVERY_RATE),
-                    SuiteColumn.of("any p50", Metrics.percentile(Metrics.RECEIVER + ":p50")),
-                    SuiteColumn.of("missing", Metrics.MISSING, FanOutMetrics.MISSING_COPIES),
-                    SuiteColumn.of("slow", FanOutMetrics.SLOW_RATE),
-                    SuiteColumn.of("backlog/lost", FanOutMetrics.SLOW_BACKLOG, FanOutMetrics.SLOW_LOST))
-            .build();
-
     @Override
     public Map<String, String> summaries() {
         return Map.of(
                 "connections", "time to connect, and throughput and memory with many connections",
-                "fanout", "latency from a publisher to the last of many subscribers");
+                "fanout", "one sender and many subscribers, by unicast or multicast");
     }
 
     @Override
@@ -103,23 +78,7 @@ public final class ScaleSuites implements SuiteProvider {
                 new FanOutSuite());
     }
 
-    private static class ScaleSuite extends Suite {
-
-        ScaleSuite(final SuiteDescriptor descriptor) {
-            super(descriptor);
-        }
-
-        @Override
-        public void validate(final RowRequest row) {
-            if (!row.isRemote()) {
-                MultiConnectionParams.check(row.params());
-            }
-            super.validate(row);
-        }
-    }
-
-    private static final class ConnectionSuite extends ScaleSuite {
-
+    private static final class ConnectionSuite extends Suite {
         ConnectionSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
         }
@@ -128,22 +87,12 @@ public final class ScaleSuites implements SuiteProvider {
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
             return requireReliable(transport);
         }
-    }
-
-    private static final class FanOutSuite extends ScaleSuite {
-
-        FanOutSuite() {
-            super(FAN_OUT);
-        }
-
-        @Override
-        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-            return transport.guarantees().has(Guarantee.DUPLEX) ? Optional.empty() : Optional.of("a duplex transport");
-        }
 
         @Override
         public void validate(final RowRequest row) {
-            FanOutParams.check(row.params(), row.registry());
+            if (!row.isRemote()) {
+                MultiConnectionParams.check(row.params());
+            }
             super.validate(row);
         }
     }

@@ -3,4 +3,4 @@ perSuite:
   connections: {rounds: 4}
   ConnectionBenchmark.echoed:
     jmh: -p connections=1,100,1000 # 10,000 connections take too long to open
-  fanout: {jmh: -r 5s} # a slow subscriber must first fill its buffers
+  fanout: {rounds: 4, jmh: -r 3s}

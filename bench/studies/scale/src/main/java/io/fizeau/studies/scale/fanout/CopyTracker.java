@@ -20,6 +20,7 @@ final class CopyTracker {
     private final long deadlineNs;
     private final ResponseTracker lastCopies;
     private final PendingCopies pendingCopies;
+    private final BackloggedRate backloggedRate;
     private final LatencyRecorder copyLatencies = LatencyRecorder.withEpisodes();
     private final long[] nextSequences; // per subscriber
 
@@ -27,13 +28,15 @@ final class CopyTracker {
     private long duplicateCount;
     private long reorderedCount;
     private long staleCount;
+    private long corruptCount;
 
-    /** Creates a tracker that does not allocate in phases of up to {@code maxMessages}. */
-    CopyTracker(final PacedSender sender, final FanOutSettings settings, final long maxMessages) {
+    /** Creates a tracker that does not allocate in phases of up to {@code maxPhaseNs}. */
+    CopyTracker(final PacedSender sender, final FanOutSettings settings, final long maxPhaseNs) {
         this.sender = sender;
         this.deadlineNs = settings.deadlineNs();
         this.lastCopies = new ResponseTracker(sender, 1, 1);
-        lastCopies.reserve(maxMessages);
+        lastCopies.reserve((long) Math.ceil(settings.arrivals().ratePerSecond() * maxPhaseNs / NS_PER_SECOND));
+        this.backloggedRate = new BackloggedRate(maxPhaseNs);
         // Twice the messages of one deadline; older copies are late anyway.
         this.pendingCopies = new PendingCopies(
                 settings.subscribers(), (long) (2 * settings.arrivals().ratePerSecond() * deadlineNs / NS_PER_SECOND));
@@ -44,20 +47,19 @@ final class CopyTracker {
     synchronized void reset() {
         lastCopies.open();
         pendingCopies.clear();
+        backloggedRate.reset();
         copyLatencies.reset();
         Arrays.fill(nextSequences, 0);
         copyCount = 0;
         duplicateCount = 0;
         reorderedCount = 0;
         staleCount = 0;
+        corruptCount = 0;
     }
 
     /** Records a copy of the open phase. Hot path. */
     synchronized void onCopy(final int subscriber, final long sequence, final long intendedNs, final long nowNs) {
-        if (sequence < 0) {
-            lastCopies.onCorrupt();
-            return;
-        }
+
         if (!pendingCopies.add(sequence, subscriber, nowNs)) {
             duplicateCount++;
             return;
@@ -71,6 +73,7 @@ final class CopyTracker {
         copyLatencies.recordConcurrent(intendedNs, nowNs);
         if (pendingCopies.isComplete(sequence)) {
             lastCopies.onResponse(sequence, intendedNs, pendingCopies.lastArrivalNs(sequence));
+            backloggedRate.record(intendedNs, nowNs);
         }
     }
 
@@ -80,12 +83,22 @@ final class CopyTracker {
     }
 
     synchronized void onCorrupt() {
+        corruptCount++;
         lastCopies.onCorrupt();
     }
 
     /** Returns the number of messages that every measured subscriber has received. Does not lock. */
     long completeCount() {
         return lastCopies.responseCount();
+    }
+
+    synchronized long corruptCount() {
+        return corruptCount;
+    }
+
+    /** Returns the {@link BackloggedRate} of the complete messages. */
+    synchronized double backloggedPerSecond(final long startNs, final long nowNs) {
+        return backloggedRate.perSecond(startNs, nowNs);
     }
 
     /** Returns the number of copies that have arrived since the start of the phase, including stale ones. */

@@ -1,9 +1,11 @@
 package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.bench.suite.TrialBenchmark;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.SendMode;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -15,7 +17,7 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Measures how long a published message takes to reach the last of many subscribers, and how one slow subscriber
+ * Measures how long a published message takes to reach the last of many subscribers, and how one slow or lossy subscriber
  * affects the others.
  *
  * <p>The publisher follows a schedule, and latency counts from the intended send time. The score is the achieved send
@@ -26,7 +28,7 @@ import org.openjdk.jmh.runner.IterationType;
 @State(Scope.Thread)
 public class FanOutBenchmark extends TrialBenchmark<FanOutTrial> {
     /** The transport's spec string. */
-    @Param({"tcp-nio", "aeron-udp", "aeron-ipc"})
+    @Param({"tcp-nio", "aeron-udp", "aeron-udp?group=mdc", "aeron-udp?group=multicast"})
     public String transport;
 
     /** The length of each message in bytes, header included. Short messages take long to fill a buffer. */
@@ -41,7 +43,7 @@ public class FanOutBenchmark extends TrialBenchmark<FanOutTrial> {
     @Param("constant")
     public String arrivals;
 
-    /** The number of subscribers, excluding the slow one. Each has its own connection. */
+    /** The number of healthy subscribers. Each has its own socket. */
     @Param("8")
     public int subscribers;
 
@@ -51,6 +53,22 @@ public class FanOutBenchmark extends TrialBenchmark<FanOutTrial> {
      */
     @Param("none")
     public String slowSubscriber;
+
+    /** The path that --impair and pattern apply to: shared (the server's), each (every subscriber's), or one (an additional subscriber's). */
+    @Param("shared")
+    public String impaired;
+
+    /** The loss to plant after each measured iteration: none, gap, burst, tail or reorder, as in the suite recovery. */
+    @Param("none")
+    public String pattern;
+
+    /** The number of packets that a burst or a tail loses, or that overtake a reordered one. */
+    @Param(LossPattern.AUTO)
+    public String packets;
+
+    /** Whether the subscribers of aeron-udp share one media driver, as on one host. Otherwise each has its own. */
+    @Param("false")
+    public boolean sharedDriver;
 
     /** The latency above which a message is late, and the maximum time that an iteration waits for outstanding copies. */
     @Param("1s")
@@ -63,16 +81,15 @@ public class FanOutBenchmark extends TrialBenchmark<FanOutTrial> {
     /**
      * Opens client and server, and verifies the full payload of a few messages.
      *
-     * @param params provides the iteration time.
+     * @param params provides the parameters and the iteration time.
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
+        final FanOutParams fanOut = FanOutParams.of(
+                params.getParamsKeys().stream().collect(Collectors.toMap(name -> name, params::getParam)));
         trial = FanOutTrial.open(
-                settings(FanOutParams.specFor(transport, Transports.installed()), SendMode.EACH, messageBytes),
-                new FanOutParams(
-                        OpenLoopParams.parse(rate, arrivals, 1, "auto", deadline, seed),
-                        subscribers,
-                        SlowSubscription.parse(slowSubscriber)),
+                settings(fanOut.specFor(transport, Transports.installed()), SendMode.EACH, messageBytes),
+                fanOut,
                 OpenLoopParams.maxIterationSeconds(params));
     }
 

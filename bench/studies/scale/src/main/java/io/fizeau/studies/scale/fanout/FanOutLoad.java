@@ -2,23 +2,27 @@ package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
-import io.fizeau.bench.fork.load.OpenLoopCounts;
+import io.fizeau.bench.fork.load.DeliveryLog;
 import io.fizeau.bench.fork.load.PacedSender;
 import io.fizeau.bench.fork.load.PacedSink;
 import io.fizeau.bench.fork.load.PhaseReport;
+import io.fizeau.bench.fork.load.ScheduledLoad;
+import io.fizeau.bench.fork.load.ServerProgress;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.results.metric.Saturation;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
- * An open-loop fan-out. A publisher sends on a schedule, and the server sends a copy of each message to every
+ * An open-loop fan-out. A publisher sends on a schedule, and the server sends each message to every
  * subscriber. Publisher and subscribers share this process and its clock. Latency counts from the intended send time,
  * so it is free of coordinated omission.
  *
@@ -46,36 +50,36 @@ public final class FanOutLoad implements AutoCloseable {
     private final FanOutPhase phase = new FanOutPhase();
     private final PacedSender sender;
     private final CopyTracker tracker;
-    private final Optional<SlowSubscriber> slow;
+    private final FanOutSettings settings;
     private final FanOutConnections connections;
 
     private long startNs;
     private long durationNs; // finish() writes this and the following fields
-    private long deliveredCount;
+    private double backloggedPerSecond;
     private long unsentCount;
 
     /**
      * Connects the publisher and the subscribers.
      *
-     * @param context its node must be polled by this thread without blocking, or have internal threads.
      * @param maxPhaseSeconds the planned duration of the longest phase. A phase that overruns it closes by itself.
      */
-    public FanOutLoad(final ClientContext context, final FanOutSettings settings, final double maxPhaseSeconds) {
-        this.context = context;
+    public FanOutLoad(final FanOutNetwork network, final FanOutSettings settings, final double maxPhaseSeconds) {
+        this.context = network.publisher();
+        this.settings = settings;
         this.deadlineNs = settings.deadlineNs();
         this.maxPhaseNs =
                 (long) (maxPhaseSeconds * NS_PER_SECOND) + settings.arrivals().maxIntervalNs() + MAX_OVERRUN_NS;
         final double ratePerSecond = settings.arrivals().ratePerSecond();
-        final long maxMessages = (long) Math.ceil(ratePerSecond * maxPhaseSeconds);
+
         this.sender = new PacedSender(
                 settings.arrivals().newSchedule(),
                 ratePerSecond,
                 deadlineNs,
                 System::nanoTime,
                 new PublisherSink(context.settings().messageBytes()));
-        this.tracker = new CopyTracker(sender, settings, maxMessages);
-        this.slow = settings.slow().map(subscription -> new SlowSubscriber(context, phase, tracker, subscription));
-        this.connections = new FanOutConnections(context, settings, phase, tracker, slow);
+        this.tracker = new CopyTracker(sender, settings, maxPhaseNs);
+
+        this.connections = new FanOutConnections(network, settings, phase, tracker);
     }
 
     /**
@@ -84,12 +88,25 @@ public final class FanOutLoad implements AutoCloseable {
      * @param check how client and server validate each message.
      */
     public void begin(final MessageCheck check) {
+        begin(check, true, lifetimeNs());
+    }
+
+    private void begin(final MessageCheck check, final boolean isThrottled, final long lifetimeNs) {
         tracker.reset();
-        slow.ifPresent(SlowSubscriber::reset);
-        phase.openNext(check);
+        connections.subscribers().forEach(Subscriber::reset);
+        phase.openNext(check, isThrottled);
         sender.begin(phase.id());
-        connections.publisher().begin(ServerRole.PUBLISHER, check, context.runId(), phase.id(), 0);
+        connections.beginPublishing(check, phase.id(), lifetimeNs);
         startNs = System.nanoTime();
+    }
+
+    /** Starts a phase for {@link #publishEarly()}, in which no subscriber is slow. */
+    public void beginWarmUp() {
+        begin(MessageCheck.SEQUENCE, false, lifetimeNs());
+    }
+
+    private long lifetimeNs() {
+        return maxPhaseNs + Math.max(MIN_WAIT_NS, deadlineNs);
     }
 
     /** Waits for the next intended send time, publishes a message, and returns its sequence number. */
@@ -97,7 +114,7 @@ public final class FanOutLoad implements AutoCloseable {
     public long publish() {
         if (sender.accepted() == 0) {
             startNs = System.nanoTime();
-            phase.closeBy(startNs + maxPhaseNs + Math.max(MIN_WAIT_NS, deadlineNs));
+            phase.closeBy(startNs + lifetimeNs());
         }
         return sender.sendNext();
     }
@@ -107,6 +124,10 @@ public final class FanOutLoad implements AutoCloseable {
      * up {@link #publish()} at a high rate. It moves the schedule, so the phase's latencies must be discarded.
      */
     public long publishEarly() {
+        if (!phase.isThrottled() && System.nanoTime() - startNs > maxPhaseNs) {
+            discard();
+            beginWarmUp();
+        }
         awaitComplete(sender.accepted(), sender.nextIntendedNs());
         sender.advanceSchedule(System.nanoTime() + EARLY_SEND_DELAY_NS);
         return publish();
@@ -117,7 +138,7 @@ public final class FanOutLoad implements AutoCloseable {
      * pressure would deoptimize client and server during the measurement.
      */
     public void warmUpBackPressure() {
-        if (slow.isPresent()) {
+        if (settings.slow().isPresent()) {
             begin(MessageCheck.SEQUENCE);
             phase.closeBy(startNs + BACK_PRESSURE_WARM_UP_NS);
             while (phase.isOpenAt(System.nanoTime())) {
@@ -134,9 +155,10 @@ public final class FanOutLoad implements AutoCloseable {
     public void finish() {
         final long nowNs = System.nanoTime();
         final long endNs = startNs + Math.min(nowNs - startNs, maxPhaseNs);
-        deliveredCount = tracker.completeCount();
-        slow.ifPresent(SlowSubscriber::onLoadEnd);
+
         durationNs = Math.max(1, Math.min(nowNs - startNs, phase.closeNs() - startNs));
+        backloggedPerSecond = tracker.backloggedPerSecond(startNs, startNs + durationNs);
+        connections.bad().ifPresent(bad -> bad.onLoadEnd(startNs, startNs + durationNs));
         phase.closeBy(nowNs + deadlineNs);
         unsentCount = sender.finish(endNs, phase.closeNs());
         awaitComplete(sender.accepted(), phase.closeNs());
@@ -151,57 +173,98 @@ public final class FanOutLoad implements AutoCloseable {
 
     /** Returns the results of the phase. Call it once after {@link #finish()}. Makes one control round trip. */
     public FanOutReport report() {
-        final long serverCorruptCount =
-                connections.publisher().requestProgress().corrupt();
-        final PhaseReport lastCopy = tracker.reportLastCopies(unsentCount, serverCorruptCount, durationNs);
+        final ServerProgress server = connections.publisher().requestProgress();
+        final PhaseReport lastCopy = tracker.reportLastCopies(unsentCount, server.corrupt(), durationNs);
         final long scheduledCount = lastCopy.counts().scheduled();
+        final boolean hasBacklog = lastCopy.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE;
         return new FanOutReport(
                 lastCopy,
                 tracker.withCopyCounts(lastCopy.counts()),
                 tracker.drainCopyLatencies(scheduledCount),
                 tracker.missingCopyCount(scheduledCount),
-                deliveredCount * NS_PER_SECOND / durationNs,
-                slow.map(subscriber -> subscriber.report(sender, durationNs)));
+                server.received(),
+                hasBacklog ? backloggedPerSecond : tracker.completeCount() * NS_PER_SECOND / durationNs,
+                connections.bad().map(bad -> bad.report(sender, server.received(), durationNs)),
+                deliveryFault(server.received(), server.corrupt()));
+    }
+
+    /** Checks a drained phase. Without ordering, a marker can overtake copies, so their absence proves nothing. */
+    private Optional<String> deliveryFault(final long messageCount, final long serverCorruptCount) {
+        final long corruptCount = serverCorruptCount + tracker.corruptCount();
+        if (corruptCount > 0) {
+            return Optional.of(
+                    "the transport corrupts messages: " + corruptCount + " arrived with a wrong length or content");
+        }
+        final Guarantees guarantees = context.settings().guarantees();
+        final long faultyCount = connections.subscribers().stream()
+                .filter(subscriber -> !subscriber.isConsistent(messageCount))
+                .count();
+        return guarantees.has(Guarantee.RELIABLE) && guarantees.has(Guarantee.ORDERED) && faultyCount > 0
+                ? Optional.of("the transport guarantees delivery, but " + faultyCount
+                        + " subscribers did not get each of " + messageCount + " messages once and in order")
+                : Optional.empty();
     }
 
     /**
-     * Runs a phase in which the server and the measured subscribers verify the full payload, with one message in
+     * Runs a phase in which the server and the subscribers verify the full payload, with one message in
      * flight.
      *
      * @throws TransportException if a copy is corrupt, or a reliable transport loses one.
      */
     public void verify(final int messageCount) {
-        begin(MessageCheck.CONTENT);
+        begin(MessageCheck.CONTENT, false, 0);
         for (int i = 0; i < messageCount; i++) {
             sender.sendNow();
             connections.drain();
         }
-        unsentCount = 0;
-        durationNs = Math.max(1, System.nanoTime() - startNs);
-        final boolean isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
-        if (isReliable) {
-            awaitComplete(messageCount, System.nanoTime() + Math.max(MIN_WAIT_NS, deadlineNs));
-        }
-        discard();
-        final OpenLoopCounts counts = report().counts();
-        if (counts.corrupt() > 0) {
-            throw connections
-                    .publisher()
-                    .deliveryFailure("the transport corrupts messages: " + counts.corrupt()
-                            + " arrived with a wrong length or content");
-        }
-        if (counts.lost() > 0 && isReliable) {
-            throw connections
-                    .publisher()
-                    .deliveryFailure("the transport guarantees delivery, but " + counts.lost() + " of " + messageCount
-                            + " messages did not reach every subscriber");
-        }
+        finishVerification();
     }
 
-    private void awaitComplete(final long messageCount, final long waitDeadlineNs) {
-        while (tracker.completeCount() < messageCount && System.nanoTime() - waitDeadlineNs < 0) {
+    private void finishVerification() {
+        discard();
+        deliveryFault(
+                        sender.accepted(),
+                        connections.publisher().requestProgress().corrupt())
+                .ifPresent(fault -> {
+                    throw connections.publisher().deliveryFailure(fault);
+                });
+    }
+
+    /** Sends messages that the server only consumes, and blocks until it has. */
+    void sendToServerOnly(final int messageCount) {
+        phase.openNext(MessageCheck.SEQUENCE, false);
+        sender.begin(phase.id());
+        connections
+                .publisher()
+                .begin(ServerRole.SINK, MessageCheck.SEQUENCE, context.runId(), phase.id(), Long.MAX_VALUE);
+        for (int i = 0; i < messageCount; i++) {
+            sender.sendNow();
+        }
+        connections.publisher().requestProgress();
+    }
+
+    /** Polls all nodes between two phases, and returns the work count. */
+    int keepAlive() {
+        return connections.pollAll();
+    }
+
+    /** Returns the stream to the subscriber that the link observes. All others get the messages too, and verify every byte. */
+    ScheduledLoad observedStream() {
+        return new ObservedStream(
+                connections.subscribers().get(settings.hop().observedReceiver(settings.receiverCount())));
+    }
+
+    /** Returns whether the healthy subscribers got the messages in time, and so did the bad one unless it is throttled. */
+    private boolean awaitComplete(final long messageCount, final long waitDeadlineNs) {
+        final Optional<BadSubscriber> bad = connections.bad();
+        while (tracker.completeCount() < messageCount
+                || (bad.isPresent() && !phase.isThrottled() && bad.get().receivedCount() < messageCount)) {
+            if (System.nanoTime() - waitDeadlineNs >= 0) {
+                return false;
+            }
             connections.pollOrIdle();
         }
+        return true;
     }
 
     /** Closes the connections; the node stays open. */
@@ -251,6 +314,64 @@ public final class FanOutLoad implements AutoCloseable {
         @Override
         public void idle(final long waitDeadlineNs) {
             connections.pollOrIdle();
+        }
+    }
+
+    private final class ObservedStream implements ScheduledLoad {
+        private final Subscriber subscriber;
+
+        ObservedStream(final Subscriber subscriber) {
+            this.subscriber = subscriber;
+        }
+
+        @Override
+        public double ratePerSecond() {
+            return settings.arrivals().ratePerSecond();
+        }
+
+        /** A group keeps its state in the sender, which a new receiver would not reset. */
+        @Override
+        public void reconnect() {
+            if (!settings.isGroup()) {
+                connections.subscribe(subscriber);
+            }
+        }
+
+        @Override
+        public void logDeliveriesInto(final DeliveryLog log) {
+            subscriber.logDeliveriesInto(log);
+        }
+
+        @Override
+        public void begin(final MessageCheck check) {
+            FanOutLoad.this.begin(MessageCheck.CONTENT, false, 0);
+        }
+
+        @Override
+        public long nextIntendedNs() {
+            return sender.nextIntendedNs();
+        }
+
+        @Override
+        public long sendNext() {
+            return sender.sendNext();
+        }
+
+        @Override
+        public long sendWindowed(final int window) {
+            awaitComplete(sender.accepted() - window + 1, System.nanoTime() + deadlineNs);
+            return sender.sendNow();
+        }
+
+        @Override
+        public boolean drain() {
+            sender.pause();
+            return awaitComplete(sender.accepted(), System.nanoTime() + deadlineNs);
+        }
+
+        @Override
+        public void finish() {
+            finishVerification();
         }
     }
 }

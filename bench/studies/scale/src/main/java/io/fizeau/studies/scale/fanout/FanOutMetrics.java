@@ -1,28 +1,36 @@
 package io.fizeau.studies.scale.fanout;
 
+import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 
-/** The metrics that a fan-out reports in addition to those of an open loop. */
-public final class FanOutMetrics {
+/** The metrics that a fan-out reports in addition to those of an open loop. Those of a {@link BadSubscriberReport} start with BAD. */
+final class FanOutMetrics {
+    /** The copies that did not reach a healthy subscriber. */
+    static final Metric MISSING_COPIES = Metrics.total("fanout:missingCopies");
 
-    /** The copies that did not reach their subscriber, excluding those for the slow one. */
-    public static final Metric MISSING_COPIES = Metrics.total("fanout:missingCopies");
+    static final Metric DELIVERY_RATE = Metric.higherIsBetter("fanout:delivered", "delivery rate", "1/s");
 
-    /** The rate at which messages reached all subscribers, except the slow one, while the publisher was sending. */
-    public static final Metric DELIVERY_RATE = Metric.higherIsBetter("fanout:delivered", "delivery rate", "1/s");
+    /** 1 if the publishing thread polls several subscribers. */
+    static final Metric SHARED_THREAD = Metrics.total("fanout:sharedThread");
 
-    /** The rate at which the slow subscriber consumed. Only a fork with a slow subscriber reports it. */
-    public static final Metric SLOW_RATE = Metric.descriptive("slow:rate", "1/s");
+    static final Metric SENDER_CPU =
+            Metric.lowerIsBetter("sender:cpu.norm", "sender CPU time", "ns/op").withKind(MetricKind.COST);
+    static final Metric SENDER_BYTES =
+            Metric.lowerIsBetter("sender:bytes.norm", "sender bytes", "B/op").withKind(MetricKind.COST);
 
-    /** The copies that were still buffered for the slow subscriber at the end of an iteration. */
-    public static final Metric SLOW_BACKLOG = Metric.descriptive("slow:backlog", "#");
+    static final Metric RECOVERY_TIME = Metric.lowerIsBetter("recovery:time", "recovery time", "ns");
+    static final Metric LOSSES = Metrics.total("recovery:losses");
+    static final Metric NAKS_PER_LOSS = Metric.descriptive("recovery:naks", "ratio");
+    static final Metric RETRANSMISSIONS_PER_LOSS = Metric.descriptive("recovery:retransmissions", "ratio");
 
-    /** The copies for the slow subscriber that the server or the transport dropped. */
-    public static final Metric SLOW_LOST = Metric.descriptive("slow:lost", "#");
-
-    /** The standing queue of a slow subscriber whose copies may be dropped. */
-    public static final Metric SLOW_LOSSY_QUEUE = Metrics.fraction("slow:lossyQueue");
+    static final Metric BAD_RATE = Metric.descriptive("bad:rate", "1/s");
+    static final Metric BAD_BACKLOG = Metrics.total("bad:backlog");
+    static final Metric BAD_LOST = Metrics.total("bad:lost");
+    static final Metric BAD_GAPS = Metrics.total("bad:gaps");
+    static final Metric BAD_DISCONNECTS = Metrics.total("bad:disconnects");
+    static final Metric BAD_SILENCE = Metric.descriptive("bad:maxSilence", "ns").withAggregation(Aggregation.MAX);
 
     private FanOutMetrics() {}
 }

@@ -4,7 +4,7 @@ import io.fizeau.bench.protocol.MessageCheck;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The current phase of a fan-out. While it is open, copies are recorded and the slow subscriber is slow. It closes at a
+ * The current phase of a fan-out. While it is open, copies are recorded and a slow subscriber may be throttled. It closes at a
  * time instead of on a call, because the slow subscriber may block the publisher in a send. Written by the publishing
  * thread, and read by the delivering threads.
  */
@@ -13,10 +13,12 @@ final class FanOutPhase {
 
     private volatile int id;
     private volatile boolean isContentChecked;
+    private volatile boolean isThrottled;
     private volatile long closeNs = System.nanoTime();
 
     /** Opens the next phase, without a time limit. */
-    void openNext(final MessageCheck check) {
+    void openNext(final MessageCheck check, final boolean shouldThrottle) {
+        isThrottled = shouldThrottle;
         isContentChecked = check == MessageCheck.CONTENT;
         id = id() + 1;
         closeNs = System.nanoTime() + UNLIMITED_NS;
@@ -43,5 +45,10 @@ final class FanOutPhase {
 
     boolean isContentChecked() {
         return isContentChecked;
+    }
+
+    /** Returns whether a slow subscriber keeps to its rate. */
+    boolean isThrottled() {
+        return isThrottled;
     }
 }

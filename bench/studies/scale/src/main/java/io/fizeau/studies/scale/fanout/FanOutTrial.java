@@ -7,14 +7,22 @@ import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.core.address.Address;
+import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
+import io.fizeau.transports.link.ImpairedHop;
 import java.util.List;
+import java.util.Optional;
+import org.openjdk.jmh.results.AggregationPolicy;
 
 /** A trial with one publisher and many subscribers. Confined to the benchmark thread. */
 public final class FanOutTrial extends Trial {
@@ -23,29 +31,66 @@ public final class FanOutTrial extends Trial {
     private static final ForkFinding HELD_BACK = new ForkFinding(
             "HELD_BACK",
             ForkImpact.WARNING,
-            "saturated with a slow subscriber",
+            "held back by one subscriber",
             "saturated: the other subscribers fell behind too. Their latency grows with the fork's duration, so values and ratios are lower bounds");
 
     private static final ForkFinding SLOW_SUBSCRIBER_HIDDEN = new ForkFinding(
             "SLOW_SUBSCRIBER_HIDDEN",
             ForkImpact.WARNING,
             "slow subscriber hidden",
-            "buffers hid the slow subscriber, so its lasting effect is unknown; use longer forks (-- -r 10s), larger messages or smaller buffers");
+            "buffers hid the backlog of the bad subscriber, so its lasting effect is unknown; use longer forks (-- -r 10s), larger messages or smaller buffers");
 
     private final FanOutLoad load;
-    private final int subscribers;
+    private final FanOutParams params;
+    private final int messageBytes;
+    private final boolean sharesThread;
+    private final SenderMeter senderMeter;
+    private final Optional<LossMeter> lossMeter;
     private final long minWarmUpNs =
             AdaptiveWarmUp.minOpenLoopNs(fixture.transport().effectiveSettings());
     private boolean hasWarmUpStarted;
     private boolean isMeasuring;
 
-    private FanOutTrial(final BenchmarkFixture fixture, final FanOutParams params, final double maxIterationSeconds) {
+    private FanOutTrial(
+            final BenchmarkFixture fixture,
+            final FanOutParams params,
+            final int messageBytes,
+            final double maxIterationSeconds) {
         super(fixture);
-        this.subscribers = params.subscribers();
+        this.params = params;
+        this.messageBytes = messageBytes;
+        if (fixture.link().isEmpty() && (params.pattern().isPresent() || params.hop() != ImpairedHop.SHARED)) {
+            throw TransportException.badRequest(
+                    "pattern and impaired need an emulated link: use ./fizeau run --impair ...");
+        }
         final FanOutSettings settings = params.settingsFor(fixture.transport());
-        this.load = fixture.register(
-                new FanOutLoad(fixture.scheduledClientContext(params.publisher()), settings, maxIterationSeconds));
+        final FanOutNetwork network = network(settings);
+        this.sharesThread = !network.publisher().usesInternalThreads() && settings.receiverCount() > 1;
+        this.load = new FanOutLoad(network, settings, maxIterationSeconds);
+        fixture.register(load);
+        fixture.setIdlePoll(load::keepAlive);
+        if (params.hop() == ImpairedHop.ONE) {
+            fixture.excludeLinkFromDiagnosis();
+        }
+        this.senderMeter = new SenderMeter(fixture, load, messageBytes);
+        this.lossMeter = fixture.link().map(link -> new LossMeter(fixture, link, load.observedStream()));
         verify();
+    }
+
+    /** The publisher connects to the server's own address, so its hop bypasses an emulated link. */
+    private FanOutNetwork network(final FanOutSettings settings) {
+        final Address server = fixture.server().address();
+        final List<String> hosts = fixture.link()
+                .map(link -> link.fanOut(settings.receiverCount(), settings.hop()))
+                .orElse(List.of());
+        final ConfiguredTransport subscriberTransport =
+                Transports.installed().resolve(FanOutParams.withoutDriverThreads(fixture.transport()));
+        return new FanOutNetwork(
+                fixture.scheduledClientContext(params.publisher()).withAddress(server),
+                index -> hosts.isEmpty() ? server : new HostPort(hosts.get(index), ((HostPort) server).port()),
+                params.hasDriverPerSubscriber(fixture.transport())
+                        ? Optional.of(() -> fixture.openNode(subscriberTransport))
+                        : Optional.empty());
     }
 
     /**
@@ -55,17 +100,18 @@ public final class FanOutTrial extends Trial {
      * @return the trial, which the caller must close.
      * @throws TransportException if setup fails; nothing is left running.
      */
-    public static FanOutTrial open(
-            final TrialSettings settings, final FanOutParams params, final double maxIterationSeconds) {
+    static FanOutTrial open(final TrialSettings settings, final FanOutParams params, final double maxIterationSeconds) {
         MultiConnectionParams.checkConnectionCount(
                 MultiConnectionParams.SUBSCRIBERS, params.subscribers(), settings.server());
-        return open(settings, fixture -> new FanOutTrial(fixture, params, maxIterationSeconds));
+        return open(
+                settings, fixture -> new FanOutTrial(fixture, params, settings.messageBytes(), maxIterationSeconds));
     }
 
     @Override
     public void beginIteration() {
         fixture.warmUp(this::beginWarmUpWindow, () -> load.publishEarly() + 1, load::discard, minWarmUpNs);
         load.begin(MessageCheck.SEQUENCE);
+        lossMeter.ifPresent(LossMeter::beginIteration);
         fixture.beginIteration();
     }
 
@@ -74,7 +120,7 @@ public final class FanOutTrial extends Trial {
             hasWarmUpStarted = true;
             load.warmUpBackPressure();
         }
-        load.begin(MessageCheck.SEQUENCE);
+        load.beginWarmUp();
     }
 
     /** Publishes one message at its intended send time, and returns its sequence number. */
@@ -87,23 +133,56 @@ public final class FanOutTrial extends Trial {
         load.finish();
         fixture.stopMeter();
         final FanOutReport report = load.report();
-        IterationMetrics.ofOpenLoop(
+        fixture.recountServerMessages();
+        report.deliveryFault().map(ForkFinding::deliveryFault).ifPresent(fixture.report()::add);
+        final IterationMetrics metrics = IterationMetrics.ofOpenLoop(
                         report.lastCopy(), fixture.costMetrics(report.counts().accepted(), Double.NaN))
                 .withCounts(report.counts())
                 .with(Metrics.RECEIVER, report.anyCopy())
                 .with(List.of(
                         SecondaryMetric.count(FanOutMetrics.MISSING_COPIES.id(), (double) report.missingCopies()),
-                        SecondaryMetric.mean(Counter.SUBSCRIBERS.metric(), subscribers),
+                        SecondaryMetric.count(FanOutMetrics.SHARED_THREAD.id(), sharesThread ? 1 : 0),
+                        SecondaryMetric.mean(Counter.SUBSCRIBERS.metric(), params.subscribers()),
                         SecondaryMetric.mean(FanOutMetrics.DELIVERY_RATE, report.deliveredPerSecond())))
+                .with(senderMeter.metrics(report))
                 .with(fixture.saturationMetrics(report.lastCopy(), false))
-                .with(report.slow().map(FanOutTrial::metrics).orElse(List.of()))
-                .publish();
+                .with(report.bad().map(this::metrics).orElse(List.of()));
         if (isMeasuring) {
-            report.slow()
-                    .ifPresent(
-                            slow -> checkSlowSubscriber(slow, report.lastCopy().standingQueueFraction()));
+            report.bad()
+                    .ifPresent(bad -> checkBadSubscriber(bad, report.lastCopy().standingQueueFraction()));
         }
         fixture.endIteration();
+        metrics.with(lossMeter
+                        .filter(meter -> isMeasuring)
+                        .map(meter -> lossMetrics(meter, report))
+                        .orElse(List.of()))
+                .publish();
+    }
+
+    private List<SecondaryMetric> lossMetrics(final LossMeter meter, final FanOutReport report) {
+        if (params.pattern().isPresent()) {
+            return meter.plant(
+                    params.pattern().get(),
+                    params.packets(),
+                    messageBytes,
+                    params.publisher().deadlineNs());
+        }
+        final boolean keepsUp = report.bad()
+                .filter(bad -> params.hop() == ImpairedHop.ONE)
+                .map(bad -> bad.lost() == 0 && !hasBacklog(bad.standingQueueFraction()))
+                .orElse(report.missingCopies() == 0
+                        && !hasBacklog(report.lastCopy().standingQueueFraction()));
+        return meter.ofIteration(keepsUp && fixture.transport().guarantees().has(Guarantee.ORDERED));
+    }
+
+    private static boolean hasBacklog(final double standingQueueFraction) {
+        return standingQueueFraction > Saturation.MAX_STANDING_QUEUE;
+    }
+
+    /** Returns whether the others must wait for the bad subscriber. A media driver waits for its own subscribers under any flow control. */
+    private boolean canHoldBack() {
+        return params.slow().filter(SlowSubscription::isDropping).isEmpty()
+                && (fixture.transport().guarantees().has(Guarantee.RELIABLE) || params.sharesDriver());
     }
 
     /** Sets whether the following iterations are measured. A warm-up iteration reports no findings. */
@@ -111,29 +190,28 @@ public final class FanOutTrial extends Trial {
         isMeasuring = isMeasured;
     }
 
-    private void checkSlowSubscriber(final SlowSubscriberReport slow, final double othersQueueFraction) {
-        final boolean areOthersBehind = othersQueueFraction > Saturation.MAX_STANDING_QUEUE;
-        if (areOthersBehind && slow.isLossless()) {
+    private void checkBadSubscriber(final BadSubscriberReport bad, final double othersQueueFraction) {
+        if (hasBacklog(othersQueueFraction) && canHoldBack()) {
             fixture.report().add(HELD_BACK);
-        } else if (!areOthersBehind
-                && slow.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE
-                && slow.lost() == 0) {
+        } else if (!hasBacklog(othersQueueFraction) && hasBacklog(bad.standingQueueFraction()) && bad.lost() == 0) {
             fixture.report().add(SLOW_SUBSCRIBER_HIDDEN);
         }
     }
 
-    private static List<SecondaryMetric> metrics(final SlowSubscriberReport slow) {
+    private List<SecondaryMetric> metrics(final BadSubscriberReport bad) {
         return List.of(
-                SecondaryMetric.mean(FanOutMetrics.SLOW_RATE, slow.ratePerSecond()),
-                SecondaryMetric.count(FanOutMetrics.SLOW_BACKLOG.id(), (double) slow.backlog()),
-                SecondaryMetric.count(FanOutMetrics.SLOW_LOST.id(), (double) slow.lost()),
-                SecondaryMetric.mean(
-                        slow.isLossless() ? Metrics.BLOCKING_QUEUE : FanOutMetrics.SLOW_LOSSY_QUEUE,
-                        slow.standingQueueFraction()));
+                SecondaryMetric.mean(FanOutMetrics.BAD_RATE, bad.ratePerSecond()),
+                SecondaryMetric.count(FanOutMetrics.BAD_BACKLOG.id(), (double) bad.backlog()),
+                SecondaryMetric.count(FanOutMetrics.BAD_LOST.id(), (double) bad.lost()),
+                SecondaryMetric.count(FanOutMetrics.BAD_GAPS.id(), (double) bad.gaps()),
+                SecondaryMetric.count(FanOutMetrics.BAD_DISCONNECTS.id(), (double) bad.disconnects()),
+                new SecondaryMetric(
+                        FanOutMetrics.BAD_SILENCE.id(), (double) bad.maxSilenceNs(), "ns", AggregationPolicy.MAX),
+                SecondaryMetric.mean(Metrics.BLOCKING_QUEUE, canHoldBack() ? bad.standingQueueFraction() : Double.NaN));
     }
 
     @Override
     protected void verify() {
-        load.verify(VERIFIED_MESSAGES);
+        load.verify(fixture.verifiedMessages(VERIFIED_MESSAGES));
     }
 }

@@ -1,42 +1,158 @@
 package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.fork.load.ClientContext;
+import io.fizeau.bench.fork.load.DeliveryLog;
+import io.fizeau.bench.fork.load.DeliveryThread;
 import io.fizeau.bench.fork.load.LoadConnection;
+import io.fizeau.bench.protocol.ControlFrame;
+import io.fizeau.bench.protocol.ControlFrameType;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.GroupReceiver;
+import java.util.OptionalLong;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
-/** A subscriber that consumes each copy at once, and whose latency is measured. Runs on the delivering thread. */
-final class Subscriber extends LoadConnection {
-    private final FanOutPhase phase;
-    private final CopyTracker tracker;
-    private final int index;
+/**
+ * A receiver of a fan-out, on its own connection or in the server's group. It checks the sequence of all copies of a phase, also of
+ * those that arrive too late to be measured. Copies arrive on the delivering thread; all else runs on the publishing thread.
+ */
+abstract class Subscriber extends LoadConnection {
+    private static final int POLL_LIMIT = 64;
+
+    final FanOutPhase phase;
+    final CopyTracker tracker;
+    private final ClientContext context;
     private final MessageContent content = new MessageContent();
+    private @Nullable GroupReceiver group;
+    private volatile long markerId; // written by the delivering thread
 
-    Subscriber(final ClientContext context, final FanOutPhase phase, final CopyTracker tracker, final int index) {
+    private @Nullable DeliveryLog deliveries; // this and the following fields are guarded by this
+    private long receivedCount;
+    private long nextSequence;
+    private long gapCount;
+    private long outOfOrderCount;
+
+    Subscriber(final ClientContext context, final FanOutPhase phase, final CopyTracker tracker) {
         super(context);
+        this.context = context;
         this.phase = phase;
         this.tracker = tracker;
-        this.index = index;
+    }
+
+    /** Handles an intact copy of the open phase. Hot path. */
+    abstract Delivery onCopy(long sequence, long intendedNs, long nowNs);
+
+    /** Returns whether the server may drop its copies. */
+    boolean isDroppable() {
+        return false;
+    }
+
+    /** Leaves its earlier subscription, if any. Then it starts to join the group, or else connects and blocks until it has subscribed. */
+    final void subscribe(final OptionalLong groupId) {
+        unsubscribe();
+        if (groupId.isPresent()) {
+            group = context.node().joinGroup(context.address(), groupId.getAsLong(), this::dispatch);
+        } else {
+            connect(DeliveryThread.LOOP);
+            controlChannel()
+                    .begin(
+                            isDroppable() ? ServerRole.LOSSY_SUBSCRIBER : ServerRole.SUBSCRIBER,
+                            MessageCheck.SEQUENCE,
+                            runId,
+                            0,
+                            0);
+        }
+    }
+
+    final void unsubscribe() {
+        CloseHelper.close(group);
+        close();
+    }
+
+    final boolean isSubscribed() {
+        return group == null ? connection().state() == ConnectionState.OPEN : group.isJoined();
+    }
+
+    final int pollGroup() {
+        return group == null ? 0 : group.poll(POLL_LIMIT);
+    }
+
+    /** Starts a phase. */
+    synchronized void reset() {
+        receivedCount = 0;
+        nextSequence = 0;
+        gapCount = 0;
+        outOfOrderCount = 0;
+    }
+
+    final synchronized void logDeliveriesInto(final DeliveryLog log) {
+        deliveries = log;
     }
 
     @Override
-    protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
+    protected final synchronized Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
         final long nowNs = System.nanoTime();
-        if (BenchmarkFrame.phaseId(buffer, offset) != phase.id() || !phase.isOpenAt(nowNs)) {
+        final long sequence = BenchmarkFrame.sequence(buffer, offset);
+        final long intendedNs = BenchmarkFrame.intendedNs(buffer, offset);
+        if (BenchmarkFrame.phaseId(buffer, offset) != phase.id()) {
             tracker.onStale();
-        } else if (phase.isContentChecked() && !content.isIntact(buffer, offset, length)) {
-            tracker.onCorrupt();
-        } else {
-            tracker.onCopy(
-                    index, BenchmarkFrame.sequence(buffer, offset), BenchmarkFrame.intendedNs(buffer, offset), nowNs);
+            return Delivery.CONSUMED;
+        }
+        if (sequence < 0 || (phase.isContentChecked() && !content.isIntact(buffer, offset, length))) {
+            onCorrupt();
+            return Delivery.CONSUMED;
+        }
+        if (!phase.isOpenAt(nowNs)) {
+            tracker.onStale();
+        } else if (onCopy(sequence, intendedNs, nowNs) == Delivery.RETRY) {
+            return Delivery.RETRY;
+        }
+        gapCount += sequence > nextSequence ? 1 : 0;
+        outOfOrderCount += sequence < nextSequence ? 1 : 0;
+        nextSequence = Math.max(nextSequence, sequence + 1);
+        receivedCount++;
+        if (deliveries != null) {
+            deliveries.record(intendedNs, nowNs);
         }
         return Delivery.CONSUMED;
     }
 
     @Override
-    protected void onCorrupt() {
+    protected final void onControl(final DirectBuffer buffer, final int offset) {
+        if (ControlFrame.type(buffer, offset) == ControlFrameType.MARKER) {
+            markerId = BenchmarkFrame.sequence(buffer, offset);
+        }
+        super.onControl(buffer, offset);
+    }
+
+    @Override
+    protected final void onCorrupt() {
         tracker.onCorrupt();
+    }
+
+    /** Returns the ID of the latest marker that has arrived. */
+    final long markerId() {
+        return markerId;
+    }
+
+    /** Returns the number of copies in this phase. */
+    final synchronized long receivedCount() {
+        return receivedCount;
+    }
+
+    /** Returns the runs of missing copies among the first {@code messageCount}. */
+    final synchronized long gapCount(final long messageCount) {
+        return gapCount + (nextSequence < messageCount ? 1 : 0);
+    }
+
+    /** Returns whether it has each of the first {@code messageCount} messages once and in order. */
+    synchronized boolean isConsistent(final long messageCount) {
+        return outOfOrderCount == 0 && (isDroppable() || gapCount(messageCount) == 0);
     }
 }

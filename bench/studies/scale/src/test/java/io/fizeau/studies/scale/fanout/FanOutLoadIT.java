@@ -9,6 +9,7 @@ import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
+import io.fizeau.transports.link.ImpairedHop;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class FanOutLoadIT {
                 FanOutLoad load = load(fixture, threadingMode, "1:drop")) {
             FanOutReport report = runPhase(load);
             long scheduled = report.counts().scheduled();
-            SlowSubscriberReport slow = report.slow().orElseThrow();
+            BadSubscriberReport slow = report.bad().orElseThrow();
 
             assertThat(report.counts().onTime()).isEqualTo(scheduled);
             assertThat(report.anyCopy().count()).isEqualTo(scheduled * SUBSCRIBERS);
@@ -73,6 +74,7 @@ class FanOutLoadIT {
             FanOutReport report = runPhase(load);
 
             assertThat(report.counts().lost()).isPositive();
+            assertThat(report.deliveryFault()).get().asString().contains("once and in order");
             assertThat(report.missingCopies())
                     .isBetween(report.counts().lost(), report.counts().lost() * SUBSCRIBERS);
             assertThat(report.lastCopy().responseTime().count())
@@ -94,7 +96,9 @@ class FanOutLoadIT {
                 Arrivals.parse("constant", 5_000, 0),
                 TimeUnit.SECONDS.toNanos(2),
                 SUBSCRIBERS,
-                SlowSubscription.parse(slowSubscriber));
-        return new FanOutLoad(fixture.clientContext(threadingMode), settings, 10);
+                SlowSubscription.parse(slowSubscriber),
+                ImpairedHop.SHARED,
+                false);
+        return new FanOutLoad(new FanOutNetwork(fixture.clientContext(threadingMode)), settings, 10);
     }
 }

@@ -40,7 +40,7 @@ class FanOutRunIT {
         JsonNode waiting = find("500", "p50");
         assertThat(waiting.path("value").asDouble()).isCloseTo(500e6, withinPercentage(25));
         assertThat(value("500", "fanout:delivered")).isCloseTo(500, withinPercentage(25));
-        assertThat(value("500", "slow:lost")).isZero();
+        assertThat(value("500", "bad:lost")).isZero();
         assertThat(waiting.path("valid").asBoolean()).isTrue();
         assertThat(waiting.path("lower_bound").asBoolean()).isTrue();
         assertThat(waiting.path("findings").toString()).contains("HELD_BACK");
@@ -54,8 +54,8 @@ class FanOutRunIT {
         assertThat(value("500:drop", "fanout:delivered")).isCloseTo(1_000, withinPercentage(20));
         assertThat(value("500:drop", "missing")).isZero();
         assertThat(value("500:drop", "p50")).isLessThan(waiting.path("value").asDouble() / 10);
-        assertThat(value("500:drop", "slow:rate")).isCloseTo(500, withinPercentage(25));
-        assertThat(value("500:drop", "slow:lost")).isCloseTo(500, withinPercentage(30));
+        assertThat(value("500:drop", "bad:rate")).isCloseTo(500, withinPercentage(25));
+        assertThat(value("500:drop", "bad:lost")).isCloseTo(500, withinPercentage(30));
     }
 
     @Test
@@ -76,7 +76,7 @@ class FanOutRunIT {
 
         assertThat(find("500", "p50").path("findings").toString()).contains("SLOW_SUBSCRIBER_HIDDEN");
         assertThat(find("500", "p50").path("lower_bound").asBoolean()).isTrue();
-        assertThat(value("500", "slow:backlog")).isCloseTo(500, withinPercentage(30));
+        assertThat(value("500", "bad:backlog")).isCloseTo(500, withinPercentage(30));
         assertThat(find("none", "p50").path("lower_bound").asBoolean()).isFalse();
     }
 

@@ -1,0 +1,201 @@
+package io.fizeau.studies.scale.fanout;
+
+import io.fizeau.bench.engine.HostMemory;
+import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.load.ArrivalPattern;
+import io.fizeau.bench.fork.recovery.LossPattern;
+import io.fizeau.bench.suite.IterationTimes;
+import io.fizeau.bench.suite.RowRequest;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.DefaultBaseline;
+import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.suite.SuiteTotal;
+import io.fizeau.studies.scale.connections.MultiConnectionParams;
+import io.fizeau.transports.aeron.DriverDirectories;
+import io.fizeau.transports.link.ImpairedHop;
+import io.fizeau.transports.link.Link;
+import io.fizeau.transports.link.LinkKind;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** The suite of {@link FanOutBenchmark}. */
+public final class FanOutSuite extends Suite {
+    private static final String SENDER = "Sender, per message";
+    private static final String RECOVERY = "Per lost packet";
+    private static final String BAD = "Bad subscriber";
+
+    /** Each driver takes about 2 MB of the fork's heap and direct memory. */
+    private static final int MAX_DRIVERS = 128;
+
+    /** What Linux buffers for a TCP connection whose peer reads slowly. */
+    private static final double BUFFERED_BYTES = 6 << 20;
+
+    private static final double HELD_BACK_SECONDS = 5;
+    private static final double MAX_FILL_SECONDS = 25;
+    private static final int ROUND_TRIPS_PER_LOSS = 10;
+    private static final Duration TIME_PER_LOSS = Duration.ofMillis(300);
+
+    /** Creates the suite. */
+    public FanOutSuite() {
+        super(SuiteDescriptor.builder("fanout", "FanOutBenchmark.published", "Fan-out")
+                .messageLatency()
+                .diagnosed()
+                .loop(LoadModel.OPEN)
+                .compares(SuiteDescriptor.TRANSPORT, SlowSubscription.PARAMETER)
+                .baseline(DefaultBaseline.WITHOUT_QUALIFIERS)
+                .scenario(
+                        FanOutParams.IMPAIRED.name(),
+                        MultiConnectionParams.SUBSCRIBERS,
+                        SlowSubscription.PARAMETER,
+                        FanOutParams.PATTERN,
+                        FanOutParams.SHARED_DRIVER.name())
+                .scenarioLabel(FanOutParams.IMPAIRED.name(), "shared", "")
+                .scenarioLabel(FanOutParams.PATTERN, SuiteDescriptor.NONE, "")
+                .scenarioLabel(FanOutParams.SHARED_DRIVER.name(), "false", "")
+                .primary(Metrics.P50, Metrics.P99, FanOutMetrics.DELIVERY_RATE)
+                .table(
+                        "Fan-out: latency from the intended send time to the last healthy subscriber; any: to a given one; delivered: messages that reached all of them;"
+                                + " missing: messages/copies that did not, counted as the deadline. Sender: CPU time without empty polls, and TCP or UDP payload."
+                                + " Counts are sums over the forks.",
+                        SuiteColumn.of("delivered", FanOutMetrics.DELIVERY_RATE),
+                        SuiteColumn.of("any p50", Metrics.percentile(Metrics.RECEIVER + ":p50")),
+                        SuiteColumn.of("missing", Metrics.MISSING, FanOutMetrics.MISSING_COPIES),
+                        SuiteColumn.of("CPU time", FanOutMetrics.SENDER_CPU).inTable(SENDER),
+                        SuiteColumn.of("bytes", FanOutMetrics.SENDER_BYTES).inTable(SENDER),
+                        SuiteColumn.of(FanOutMetrics.RECOVERY_TIME).inTable(RECOVERY),
+                        SuiteColumn.of("NAKs", FanOutMetrics.NAKS_PER_LOSS).inTable(RECOVERY),
+                        SuiteColumn.of("retransmissions", FanOutMetrics.RETRANSMISSIONS_PER_LOSS)
+                                .inTable(RECOVERY),
+                        SuiteColumn.of("losses", FanOutMetrics.LOSSES).inTable(RECOVERY),
+                        SuiteColumn.of("consumed", FanOutMetrics.BAD_RATE).inTable(BAD),
+                        SuiteColumn.of("backlog", FanOutMetrics.BAD_BACKLOG).inTable(BAD),
+                        SuiteColumn.of("lost", FanOutMetrics.BAD_LOST).inTable(BAD),
+                        SuiteColumn.of("gaps", FanOutMetrics.BAD_GAPS).inTable(BAD),
+                        SuiteColumn.of("disconnects", FanOutMetrics.BAD_DISCONNECTS)
+                                .inTable(BAD),
+                        SuiteColumn.of("max silence", FanOutMetrics.BAD_SILENCE).inTable(BAD))
+                .total(new SuiteTotal(
+                        "setup",
+                        FanOutMetrics.SHARED_THREAD,
+                        "One thread polls all subscribers, so the latency includes their receives in sequence."))
+                .build());
+    }
+
+    @Override
+    public boolean usesGroupSend() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsLink(final LinkKind link) {
+        return link.forwardsIpPackets();
+    }
+
+    @Override
+    public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+        return transport.guarantees().has(Guarantee.DUPLEX) ? Optional.empty() : Optional.of("a duplex transport");
+    }
+
+    /** A slow subscriber has no effect until its buffers are full. */
+    @Override
+    public IterationTimes linkTimes(final Map<String, String> params) {
+        final IterationTimes times = super.linkTimes(params);
+        final FanOutParams fanOut = FanOutParams.of(params);
+        final double excessPerSecond = fanOut.slow()
+                .map(slow -> fanOut.publisher().arrivals().ratePerSecond() - slow.ratePerSecond())
+                .orElse(0.0);
+        if (excessPerSecond <= 0) {
+            return times;
+        }
+        final double fillSeconds =
+                BUFFERED_BYTES / excessPerSecond / OpenLoopParams.parseLong(params, "messageBytes", 1);
+        return new IterationTimes(
+                times.warmUp(),
+                times.measurement()
+                        .plusSeconds(Math.round(Math.min(MAX_FILL_SECONDS, fillSeconds) + HELD_BACK_SECONDS)));
+    }
+
+    @Override
+    public Duration minIterationTime(final Map<String, String> params) {
+        return FanOutParams.of(params).pattern().isEmpty()
+                ? Duration.ZERO
+                : LinkModel.of(params)
+                        .roundTrip()
+                        .multipliedBy(ROUND_TRIPS_PER_LOSS)
+                        .plus(TIME_PER_LOSS)
+                        .multipliedBy(LossMeter.PLANTED_LOSSES);
+    }
+
+    @Override
+    public void validate(final RowRequest row) {
+        final FanOutParams params = FanOutParams.of(row.params());
+        final ConfiguredTransport transport = row.registry()
+                .resolve(params.specFor(row.params().getOrDefault(SuiteDescriptor.TRANSPORT, ""), row.registry()));
+        final FanOutSettings settings = params.settingsFor(transport);
+        if (!row.isRemote()) {
+            checkMemory(settings, transport);
+            MultiConnectionParams.check(row.params());
+        }
+        rejectIf(
+                params.hasDriverPerSubscriber(transport) && params.subscribers() > MAX_DRIVERS,
+                "subscribers=" + params.subscribers() + " of "
+                        + transport.transport().name()
+                        + " do not fit into the memory of one JVM, because each has its own media driver: use at most "
+                        + MAX_DRIVERS + ", or -p sharedDriver=true");
+        checkLink(row.params(), params, settings);
+        super.validate(row);
+    }
+
+    private static void checkMemory(final FanOutSettings settings, final ConfiguredTransport transport) {
+        final long clientBytes = transport.transport().mappedBytesPerClient(transport.settings());
+        final long availableBytes = Math.min(
+                new HostMemory(HostFiles.ofThisHost()).availableBytes(),
+                DriverDirectories.parent().toFile().getUsableSpace());
+        // The publisher and the server's end of a group each take about as much as two subscribers.
+        final long others = settings.receiverCount() - settings.subscribers() + 4L;
+        final long maxSubscribers =
+                clientBytes == 0 ? Long.MAX_VALUE : Math.max(0, availableBytes / clientBytes - others);
+        rejectIf(
+                settings.subscribers() > maxSubscribers,
+                "subscribers=" + settings.subscribers() + " of "
+                        + transport.transport().name() + " do not fit into memory: each maps " + (clientBytes >> 20)
+                        + " MiB, and " + (availableBytes >> 20) + " MiB are available in " + DriverDirectories.parent()
+                        + "; use at most " + maxSubscribers);
+    }
+
+    private static void checkLink(
+            final Map<String, String> row, final FanOutParams params, final FanOutSettings settings) {
+        final boolean hasLink = TrialImpairment.hasImpairmentParameter(row);
+        rejectIf(
+                !hasLink
+                        && (params.hop() != ImpairedHop.SHARED
+                                || params.pattern().isPresent()),
+                "-p impaired and -p pattern need an emulated link: add --impair, such as --impair delay=5ms");
+        rejectIf(
+                hasLink && settings.receiverCount() > Link.MAX_RECEIVERS,
+                "subscribers=" + params.subscribers() + " is too many: the emulated link connects " + Link.MAX_RECEIVERS
+                        + ", including a bad one");
+        if (params.pattern().isPresent()) {
+            rejectIf(
+                    params.slow().isPresent() || params.publisher().arrivals().pattern() != ArrivalPattern.CONSTANT,
+                    "a planted loss needs a steady stream, so -p pattern cannot be combined with slowSubscriber or arrivals");
+            LossPattern.check(row);
+        }
+    }
+
+    private static void rejectIf(final boolean isInvalid, final String message) {
+        if (isInvalid) {
+            throw TransportException.badRequest(message);
+        }
+    }
+}
