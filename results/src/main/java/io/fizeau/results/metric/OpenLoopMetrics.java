@@ -4,6 +4,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.suite.Metrics;
 import java.util.Optional;
 
 /**
@@ -25,6 +26,9 @@ public final class OpenLoopMetrics {
      * while the backlog of the first is draining.
      */
     private static final int MAX_TRAILING_STALLS = 2;
+
+    /** The largest fraction of the messages that an unrecorded stall is taken to explain. */
+    private static final double MAX_TRAILING_BACKLOG = 0.05;
 
     private static final double NS_PER_SECOND = 1e9;
 
@@ -80,7 +84,14 @@ public final class OpenLoopMetrics {
      */
     static boolean isRateSustained(final ForkResult fork) {
         final double minAcceptedFraction = Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
+        // Without a stall log, the queue decides: a rate that falls this short leaves one, and a stall at the end does
+        // not.
+        final boolean endsInStall = Double.isNaN(StallMetrics.maxStallNs(fork))
+                && acceptedFraction(fork) == 1
+                && ForkMetrics.secondary(fork, Metrics.STANDING_QUEUE.id()) < (1 - MIN_ACCEPTED_FRACTION) / 2
+                && minAcceptedFraction >= 1 - MAX_TRAILING_BACKLOG;
         return !(minAcceptedFraction < MIN_ACCEPTED_FRACTION)
+                || endsInStall
                 || isBacklogCausedByStalls(fork, (1 - minAcceptedFraction) * count(fork, "scheduled"));
     }
 
