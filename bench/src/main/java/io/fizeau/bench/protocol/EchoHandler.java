@@ -141,8 +141,9 @@ public final class EchoHandler implements ConnectionHandler {
                 : null;
     }
 
-    /** Flushes the responses that the callbacks sent. The polling thread calls this method whenever it goes idle. */
-    public void flush() {
+    /** Flushes the responses that the callbacks sent, and returns on how many connections. The polling thread calls this method whenever it goes idle. */
+    public int flush() {
+        final int pendingCount = pendingFlushSessions.size();
         for (int i = pendingFlushSessions.size() - 1; i >= 0; i--) {
             final EchoSession session = pendingFlushSessions.get(i);
             if (session.connection.flush() != SendStatus.BACK_PRESSURED) {
@@ -150,6 +151,7 @@ public final class EchoHandler implements ConnectionHandler {
                 pendingFlushSessions.remove(i);
             }
         }
+        return pendingCount - pendingFlushSessions.size();
     }
 
     /**

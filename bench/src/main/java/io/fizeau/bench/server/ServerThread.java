@@ -40,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -315,6 +316,7 @@ public final class ServerThread implements BenchmarkServer {
         final IdleStrategy sleepStrategy = IdleMode.SLEEP.newStrategy();
         final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
         final WorkTimer workTimer = WorkTimer.ofCurrentThread();
+        final IntSupplier fanOutPoll = this::pollOrFlush;
         final IdleDetector idleDetector = new IdleDetector(System::nanoTime);
         final PollCounter counter = costs.newPollCounter();
         final boolean isSpinning = settings.idleMode() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
@@ -330,7 +332,7 @@ public final class ServerThread implements BenchmarkServer {
                 final int limit = Math.min(
                         messagesPerNodePoll,
                         isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT);
-                final int workCount = isFanOut ? workTimer.poll(node, limit) : node.poll(limit);
+                final int workCount = isFanOut ? workTimer.poll(fanOutPoll) : node.poll(limit);
                 if (!isBlocking) {
                     idleTimer.onPoll(workCount);
                 }
@@ -356,6 +358,12 @@ public final class ServerThread implements BenchmarkServer {
             onError(e);
             fail(e);
         }
+    }
+
+    /** A transport that batches does its work in the flush. */
+    private int pollOrFlush() {
+        final int workCount = node.poll(POLL_LIMIT);
+        return workCount > 0 ? workCount : echoHandler.flush();
     }
 
     /**

@@ -65,8 +65,9 @@ final class TransportsTest {
     @Test
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory?wiats=true"))
-                .hasMessage("unknown option 'wiats' for memory; valid options: blocking, port, threading, sends, "
-                        + "batchBytes, pathBytes, pathQueue, idle");
+                .hasMessage(
+                        "unknown option 'wiats' for memory; valid options: blocking, port, group, threading, sends, "
+                                + "batchBytes, pathBytes, pathQueue, idle");
         assertThatThrownBy(() -> transports.resolve("memory+padding?x=1"))
                 .hasMessage("unknown option 'x' for padding, which has no options");
     }

@@ -80,6 +80,8 @@ public enum Counter {
     FLIGHT_TIME(Metrics.percentile("flight:p50")),
     /** The CPUs that the JIT compilers used. */
     JIT(Metrics.fraction(WarmUpMetrics.JIT)),
+    /** The messages of a fan-out that were late while a subscriber for which the server waits was even further behind. */
+    BLOCKED(Metrics.fraction("fanout:blocked")),
     /** See {@link Metrics#BLOCKING_QUEUE}. */
     BLOCKING_QUEUE(Metrics.BLOCKING_QUEUE);
 

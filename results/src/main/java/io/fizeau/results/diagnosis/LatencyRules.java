@@ -32,6 +32,7 @@ final class LatencyRules {
             CommonRules::cpuShortage,
             CommonRules::generator,
             LatencyRules::oneSide,
+            LatencyRules::badSubscriber,
             LatencyRules::window,
             LatencyRules::wakeUps,
             LatencyRules::systemCalls,
@@ -113,6 +114,13 @@ final class LatencyRules {
                 row, isServer, isMainPart && busy >= ASYMMETRY * row.get(isServer ? CLIENT_BUSY : SERVER_BUSY));
     }
 
+    private static Optional<Diagnosis> badSubscriber(final Evidence row) {
+        return Diagnosis.when(
+                row.get(Counter.BLOCKED) >= 0.5 && row.sum(RTT, TRANSMISSION_TIME) == 0 && !dominates(row, workNs(row)),
+                Bottleneck.RECEIVER,
+                "head-of-line blocking: " + row.text(Counter.BLOCKED) + " of the messages wait behind one subscriber");
+    }
+
     /** A message that exceeds a window needs further round trips, in which link and hosts are idle. */
     private static Optional<Diagnosis> window(final Evidence row) {
         final double waitNs = row.get(MEDIAN_LATENCY) - row.sum(TRANSMISSION_TIME) - workNs(row);
@@ -167,7 +175,9 @@ final class LatencyRules {
         return Diagnosis.when(
                 row.load() == Load.SUSTAINED
                         && row.get(MEDIAN_LATENCY)
-                                <= Math.min(MAX_UNEXPLAINED_NS, workNs(row) + SLACK_NS * (1 + row.sum(WAKE_UPS)))
+                                <= Math.min(
+                                        MAX_UNEXPLAINED_NS + (row.isFanOut() ? workNs(row) : 0),
+                                        workNs(row) + SLACK_NS * (1 + row.sum(WAKE_UPS)))
                         && row.sum(BLOCKING_QUEUE) <= Saturation.MAX_STANDING_QUEUE,
                 Bottleneck.OFFERED_RATE,
                 "the schedule is met and no queue grows; " + CommonRules.busyText(row));

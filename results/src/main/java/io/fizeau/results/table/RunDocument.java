@@ -264,8 +264,15 @@ final class RunDocument {
         return examples.values().stream()
                 .sorted(Comparator.comparing(finding -> finding.kind().category()))
                 .map(finding -> rowNames(member -> evaluation.validity(member).has(finding.kind())) + ": "
-                        + finding.text() + '.')
+                        + finding.text() + (hasOtherValues(finding) ? " (first row)." : "."))
                 .toList();
+    }
+
+    private boolean hasOtherValues(final Finding example) {
+        return members()
+                .flatMap(member -> evaluation.validity(member).findings().stream())
+                .anyMatch(other ->
+                        other.kind().equals(example.kind()) && !other.text().equals(example.text()));
     }
 
     private String rowNames(final Predicate<ScenarioMember> isIncluded) {

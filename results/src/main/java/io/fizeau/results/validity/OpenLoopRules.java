@@ -70,11 +70,8 @@ final class OpenLoopRules {
                 .allMatch(Saturation::isHeldBack);
         return Stream.of(
                         // Over an impaired link, loss recovery can take longer than the deadline.
-                        counter(
-                                row,
-                                "lost",
-                                FindingKind.DEADLINE_MISSED,
-                                isReliable && !LinkRules.isImpaired(row) && !isHeldBack),
+                        counter(row, "lost", FindingKind.DEADLINE_MISSED, isReliable && !LinkRules.isImpaired(row))
+                                .filter(finding -> !isHeldBack),
                         counter(row, "corrupt", FindingKind.MESSAGES_CORRUPT, true),
                         counter(row, "duplicated", FindingKind.MESSAGES_DUPLICATED, isReliable),
                         counter(row, "reordered", FindingKind.MESSAGES_REORDERED, guarantees.contains("ordered")))

@@ -119,7 +119,7 @@ public final class AeronUdp extends AeronTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         final Guarantees guarantees = super.guarantees(settings).with(Guarantee.CROSSES_HOSTS);
-        return settings.get(FLOW_CONTROL) == GroupFlowControl.MAX
+        return resolve(settings).get(FLOW_CONTROL) == GroupFlowControl.MAX
                 ? guarantees.without(Guarantee.RELIABLE, Guarantee.FLOW_CONTROLLED)
                 : guarantees;
     }
@@ -181,6 +181,8 @@ public final class AeronUdp extends AeronTransport {
                 Map.of(
                         "cc",
                         CONGESTION_CONTROL,
+                        "fc",
+                        FLOW_CONTROL,
                         "mtu",
                         MTU,
                         "rcv-wnd",

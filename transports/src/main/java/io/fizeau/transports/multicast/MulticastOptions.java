@@ -60,7 +60,7 @@ public record MulticastOptions(String interfaceText, HostPort group) {
         }
         if (!isMulticast || interfaceText.isEmpty() || groupText.isEmpty()) {
             throw TransportException.badRequest(
-                    "the options interface and groupAddress need each other, and group=multicast");
+                    "interface and groupAddress work only together, as in group=multicast&interface=eth1&groupAddress=239.1.2.3:40456");
         }
         if (!groupText.matches(GROUP_REGEX)) {
             throw TransportException.badRequest("option groupAddress=" + groupText
@@ -74,16 +74,17 @@ public record MulticastOptions(String interfaceText, HostPort group) {
         return interfaceText.isEmpty() ? GroupSupport.PRIVATE_NETWORK : GroupSupport.ANY_NETWORK;
     }
 
-    /** Returns whether this host has the named interface, or else can provide a namespace. The first call may start a process. */
+    /** Returns whether this host has the interface, if one is named. */
     public Availability availability() {
-        if (!interfaceText.isEmpty()) {
-            return namedAddress().isPresent() ? Availability.available() : Availability.unavailable(missingInterface());
-        }
-        return NetworkNamespace.isInside() || NamespaceProbe.RESULT.isAvailable()
+        return interfaceText.isEmpty() || namedAddress().isPresent()
                 ? Availability.available()
-                : Availability.unavailable(
-                        "multicast needs the options interface and groupAddress, or a network namespace, but "
-                                + NamespaceProbe.RESULT.reason());
+                : Availability.unavailable(missingInterface());
+    }
+
+    /** Returns why multicast in a private network cannot run, given why there is no network namespace. */
+    public static String withoutNamespace(final Availability namespace) {
+        return "without the options interface and groupAddress, multicast needs a network namespace: "
+                + namespace.reason();
     }
 
     /**
@@ -140,12 +141,5 @@ public record MulticastOptions(String interfaceText, HostPort group) {
 
     private static int bits(final InetAddress address) {
         return ByteBuffer.wrap(address.getAddress()).getInt();
-    }
-
-    /** Probes once, on first use. */
-    private static final class NamespaceProbe {
-        static final Availability RESULT = NetworkNamespace.availability();
-
-        private NamespaceProbe() {}
     }
 }

@@ -1,8 +1,8 @@
 package io.fizeau.bench.common.usage;
 
-import io.fizeau.core.transport.Node;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -32,10 +32,10 @@ public final class WorkTimer {
         return TIMERS.get();
     }
 
-    /** Polls a node, and returns its work count. */
-    public int poll(final Node node, final int limit) {
+    /** Runs a poll, and returns its work count. */
+    public int poll(final IntSupplier poll) {
         final long startNs = pollsUntilSample == 0 ? cpuClock.nanoTime() : 0;
-        final int workCount = node.poll(limit);
+        final int workCount = poll.getAsInt();
         if (workCount > 0 && pollsUntilSample-- == 0) {
             final long endNs = cpuClock.nanoTime();
             final long clockNs = cpuClock.nanoTime() - endNs;

@@ -16,6 +16,8 @@ import io.fizeau.core.tck.TckTestResult;
 import io.fizeau.core.tck.TckTestStatus;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
+import io.fizeau.transports.multicast.MulticastOptions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +95,11 @@ final class CheckCommand implements Callable<Integer> {
             throw TransportException.badRequest("--repeat " + repetitions + " must be at least 1");
         }
         if (Relaunch.needsNamespace(transport)) {
+            final Availability namespace = NetworkNamespace.availability();
+            if (!namespace.isAvailable()) {
+                throw TransportException.badRequest(
+                        spec + " cannot run here: " + MulticastOptions.withoutNamespace(namespace));
+            }
             return Relaunch.inNamespace(commandLine);
         }
         KeyProvisioner.prepare(registry, transport, terminal.out());

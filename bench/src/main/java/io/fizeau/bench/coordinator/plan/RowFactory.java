@@ -20,6 +20,7 @@ import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
@@ -28,6 +29,7 @@ import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.multicast.MulticastOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -242,9 +244,8 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                     transport,
                     "a group send applies only to --suites " + String.join(", ", Suites.labels(Suite::usesGroupSend)));
         }
-        if (transport.groupSupport() == GroupSupport.PRIVATE_NETWORK
-                && (request.usesHosts() || request.server().isExternal())) {
-            return skip(transport, "multicast on a real network needs the options interface and groupAddress");
+        if (transport.groupSupport() == GroupSupport.PRIVATE_NETWORK && !hasPrivateNetwork(transport)) {
+            return false;
         }
         if (!request.isRemote() && !transport.availability().isAvailable()) {
             return skip(transport, transport.availability().reason());
@@ -265,6 +266,16 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 || skip(
                         transport,
                         benchmark.suiteName() + " (" + benchmark.methodName() + ") needs " + requirement.get());
+    }
+
+    private boolean hasPrivateNetwork(final ConfiguredTransport transport) {
+        if (request.usesHosts() || request.server().isExternal()) {
+            return skip(
+                    transport,
+                    "multicast on a real network needs the options interface and groupAddress, as in &interface=eth1&groupAddress=239.1.2.3:40456");
+        }
+        final Availability namespace = request.host().namespaceAvailability().get();
+        return namespace.isAvailable() || skip(transport, MulticastOptions.withoutNamespace(namespace));
     }
 
     /** Records why a transport is skipped, and returns false. */

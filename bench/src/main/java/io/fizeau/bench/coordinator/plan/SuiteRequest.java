@@ -45,7 +45,8 @@ record SuiteRequest(
 
         ServerLocation server,
         boolean isSliced,
-        boolean isRemote) {
+        boolean isRemote,
+        HostCapabilities host) {
     /** Throws an {@link ExperimentException} if two values conflict. */
     SuiteRequest {
         suites = List.copyOf(suites);
@@ -88,7 +89,8 @@ record SuiteRequest(
                 workload,
                 new ServerLocation(experiment.get(SERVER), host.hostManifests()),
                 policy.isSliced(),
-                experiment.isRemote());
+                experiment.isRemote(),
+                host);
     }
 
     private static void checkVariants(final List<PlannedVariant> variants, final SuiteSettings selection) {

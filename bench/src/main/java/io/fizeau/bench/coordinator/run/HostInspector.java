@@ -27,6 +27,7 @@ final class HostInspector {
         final String file = experiment.get(SERVER_MANIFEST);
         return new HostCapabilities(
                 HostInspector::availability,
+                () -> NetworkNamespace.isInside() ? Availability.available() : NetworkNamespace.availability(),
                 dispatch.controlSocket()
                         .map(socket -> new LinkClient(socket).hosts())
                         .orElse(List.of()),

@@ -90,6 +90,7 @@ class PresetsTest {
                 kind -> {
                     throw new AssertionError("checked " + kind.name());
                 },
+                Availability::available,
                 List.of(),
                 "");
 
@@ -168,6 +169,7 @@ class PresetsTest {
     private static SuitePlan plan(String name, String suites, String link) {
         HostCapabilities host = new HostCapabilities(
                 kind -> kind.name().equals(link) ? Availability.available() : Availability.unavailable("absent"),
+                Availability::available,
                 List.of(),
                 "");
         return Plans.plan(Plans.experiment(Presets.read(name), suites, Plans.settings("", "", "", "")), host);

@@ -32,7 +32,8 @@ public final class Plans {
             List.of(new SuiteSettings("", List.of(), List.of(), List.of(), List.of(), 6, Duration.ZERO, List.of())));
 
     /** A single host that has every link emulator. */
-    public static final HostCapabilities HOST = new HostCapabilities(link -> Availability.available(), List.of(), "");
+    public static final HostCapabilities HOST =
+            new HostCapabilities(link -> Availability.available(), Availability::available, List.of(), "");
 
     private Plans() {}
 

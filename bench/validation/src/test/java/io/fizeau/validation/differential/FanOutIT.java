@@ -29,7 +29,27 @@ class FanOutIT extends DifferentialCases {
 
     @Override
     Map<String, Executable> fixedCases() {
-        return Map.of();
+        return Map.of("overload", this::checkOverload, "distant-duplicates", this::checkDistantDuplicates);
+    }
+
+    /** A subscriber that is not slow must not excuse the saturation of the link. */
+    private void checkOverload() throws Exception {
+        CommandResult result = fizeau(
+                "run --suites fanout --transports aeron-udp?group=mdc --rates 1k --impair rate=10mbit -- -w 1s -p subscribers=2 -p slowSubscriber=100k");
+
+        assertThat(result.where("slowSubscriber", "100k").finding("SATURATED"))
+                .as(result.text())
+                .isPresent();
+    }
+
+    private void checkDistantDuplicates() throws Exception {
+        CommandResult result = fizeau(
+                "run --suites fanout --transports udp?group=multicast --rates 1k --impair %s -- -w 1s -r 3s -p subscribers=2 -p impaired=one",
+                "duplicate=10%:loss=5%:delay=200ms");
+
+        assertNear(result.value("bad:lost"), result.value("recovery:losses"));
+        assertNear(result.value("bad:rate"), 950);
+        assertThat(result.value("bad:backlog")).isZero();
     }
 
     @Override

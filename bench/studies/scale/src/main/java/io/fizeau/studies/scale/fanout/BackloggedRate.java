@@ -9,6 +9,7 @@ import io.fizeau.results.metric.Saturation;
 final class BackloggedRate {
     private static final int MAX_SAMPLES = 1 << 14;
     private static final double NS_PER_SECOND = 1e9;
+    private static final double MAX_PAUSE_FRACTION = 0.1;
 
     private final long[] timesNs = new long[MAX_SAMPLES];
     private final long[] counts = new long[MAX_SAMPLES];
@@ -43,10 +44,13 @@ final class BackloggedRate {
     }
 
     /**
-     * Returns the deliveries per second until now; at least one in that time. Flow control releases messages in bursts, so the
+     * Returns the deliveries per second until now, or NaN if too few bursts have arrived. Flow control releases messages in bursts, so the
      * interval runs from the start of one burst to the start of another, if they span half of the time.
      */
-    double perSecond(final long startNs, final long nowNs) {
+    double perSecond(final long nowNs) {
+        if (size == 0) {
+            return Double.NaN;
+        }
         long maxPauseNs = 0;
         for (int i = 1; i < size; i++) {
             maxPauseNs = Math.max(maxPauseNs, timesNs[i] - timesNs[i - 1]);
@@ -59,9 +63,11 @@ final class BackloggedRate {
                 last = i;
             }
         }
-        final long durationNs = Math.max(1, nowNs - (size == 0 ? startNs : timesNs[0]));
-        return 2 * (timesNs[last] - timesNs[first]) >= durationNs
-                ? (counts[last] - counts[first]) * NS_PER_SECOND / (timesNs[last] - timesNs[first])
-                : Math.max(1, count - counts[0]) * NS_PER_SECOND / durationNs;
+        final long durationNs = Math.max(1, nowNs - timesNs[0]);
+        if (2 * (timesNs[last] - timesNs[first]) >= durationNs) {
+            return (counts[last] - counts[first]) * NS_PER_SECOND / (timesNs[last] - timesNs[first]);
+        }
+        final boolean isSmooth = Math.max(maxPauseNs, nowNs - timesNs[size - 1]) <= MAX_PAUSE_FRACTION * durationNs;
+        return isSmooth ? (count - counts[0]) * NS_PER_SECOND / durationNs : Double.NaN;
     }
 }

@@ -2,10 +2,13 @@ package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.PacedSender;
+import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.fork.load.StandingQueue;
 import io.fizeau.core.transport.Delivery;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * The additional subscriber that is slow, or has an impaired path, or both. Its results are reported apart.
@@ -18,15 +21,19 @@ final class BadSubscriber extends Subscriber {
     private static final long MAX_CREDIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final double NS_PER_SECOND = 1e9;
+    private static final int INITIAL_MESSAGES = 1 << 22;
 
     private final boolean isDroppable;
     private final long intervalNs;
     private final StandingQueue standingQueue = new StandingQueue();
+    private final BitSet arrived = new BitSet(INITIAL_MESSAGES); // by sequence number
 
     private long nextConsumeNs = System.nanoTime(); // this and the following fields are guarded by this
     private long consumedCount;
-    private long consumedUnderLoadCount;
+    private double ratePerSecond;
+    private long firstArrivalNs;
     private long lastArrivalNs;
+    private long minLatencyNs;
     private long maxSilenceNs;
     private long disconnectCount;
     private boolean wasSubscribed;
@@ -51,6 +58,8 @@ final class BadSubscriber extends Subscriber {
     synchronized void reset() {
         super.reset();
         standingQueue.reset();
+        arrived.clear();
+        minLatencyNs = Long.MAX_VALUE;
         consumedCount = 0;
         maxSilenceNs = 0;
         disconnectCount = 0;
@@ -62,10 +71,23 @@ final class BadSubscriber extends Subscriber {
         if (phase.isThrottled() && !tryAcquire(nowNs)) {
             return Delivery.RETRY;
         }
-        maxSilenceNs = Math.max(maxSilenceNs, nowNs - (consumedCount++ == 0 ? intendedNs : lastArrivalNs));
+        maxSilenceNs = Math.max(maxSilenceNs, consumedCount == 0 ? 0 : nowNs - lastArrivalNs);
+        firstArrivalNs = consumedCount == 0 ? nowNs : firstArrivalNs;
+        consumedCount += arrived.get(index(sequence)) ? 0 : 1;
+        minLatencyNs = Math.min(minLatencyNs, nowNs - intendedNs);
+        tracker.onBadCopy(sequence);
         lastArrivalNs = nowNs;
         standingQueue.record(intendedNs, nowNs);
         return Delivery.CONSUMED;
+    }
+
+    @Override
+    synchronized void onArrival(final long sequence) {
+        arrived.set(index(sequence));
+    }
+
+    private static int index(final long sequence) {
+        return (int) Math.min(ResponseTracker.MAX_MESSAGES, sequence);
     }
 
     private boolean tryAcquire(final long nowNs) {
@@ -91,26 +113,34 @@ final class BadSubscriber extends Subscriber {
 
     /** Ends the measurement of its rate, because it may run out of messages once the publisher has stopped. */
     synchronized void onLoadEnd(final long startNs, final long endNs) {
-        consumedUnderLoadCount = consumedCount;
-        maxSilenceNs = Math.max(maxSilenceNs, endNs - (consumedCount == 0 ? startNs : lastArrivalNs));
+        if (consumedCount == 0) {
+            ratePerSecond = 0;
+            maxSilenceNs = endNs - startNs;
+            return;
+        }
+        final long pathStartNs = startNs + minLatencyNs;
+        ratePerSecond = consumedCount * NS_PER_SECOND / Math.max(1, endNs - pathStartNs);
+        maxSilenceNs = Math.max(maxSilenceNs, Math.max(firstArrivalNs - pathStartNs, endNs - lastArrivalNs));
     }
 
     /**
      * Returns the results of a drained phase.
      *
      * @param forwardedCount the messages that the server has fanned out.
-     * @param durationNs the time from the start of the phase to the end of the load.
      */
-    synchronized BadSubscriberReport report(
-            final PacedSender sender, final long forwardedCount, final long durationNs) {
-        final long lostCount = Math.max(0, forwardedCount - receivedCount());
+    synchronized BadSubscriberReport report(final PacedSender sender, final long forwardedCount) {
+        final long lostCount = Math.max(0, forwardedCount - arrived.cardinality());
+        final long gapCount = IntStream.range(0, index(forwardedCount))
+                .filter(index -> !arrived.get(index) && (index == 0 || arrived.get(index - 1)))
+                .count();
         return new BadSubscriberReport(
-                consumedUnderLoadCount * NS_PER_SECOND / durationNs,
+                ratePerSecond,
                 Math.max(0, sender.accepted() - consumedCount - lostCount),
                 lostCount,
-                gapCount(forwardedCount),
+                gapCount,
                 disconnectCount,
                 maxSilenceNs,
-                standingQueue.fractionOf(sender));
+                standingQueue.fractionOf(sender),
+                tracker.blockedFraction());
     }
 }

@@ -8,6 +8,7 @@ import io.fizeau.bench.fork.load.PhaseReport;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Records the copies that the measured subscribers receive. The last copy of a message takes the place of an open
@@ -15,6 +16,9 @@ import java.util.List;
  */
 final class CopyTracker {
     private static final double NS_PER_SECOND = 1e9;
+
+    /** Polls and wake-ups on an unimpaired path take far less. */
+    private static final long MIN_BLOCKED_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final PacedSender sender;
     private final long deadlineNs;
@@ -29,6 +33,8 @@ final class CopyTracker {
     private long reorderedCount;
     private long staleCount;
     private long corruptCount;
+    private long badSequence;
+    private long blockedCount;
 
     /** Creates a tracker that does not allocate in phases of up to {@code maxPhaseNs}. */
     CopyTracker(final PacedSender sender, final FanOutSettings settings, final long maxPhaseNs) {
@@ -55,6 +61,8 @@ final class CopyTracker {
         reorderedCount = 0;
         staleCount = 0;
         corruptCount = 0;
+        badSequence = 0;
+        blockedCount = 0;
     }
 
     /** Records a copy of the open phase. Hot path. */
@@ -74,7 +82,17 @@ final class CopyTracker {
         if (pendingCopies.isComplete(sequence)) {
             lastCopies.onResponse(sequence, intendedNs, pendingCopies.lastArrivalNs(sequence));
             backloggedRate.record(intendedNs, nowNs);
+            blockedCount += nowNs - intendedNs > MIN_BLOCKED_NS && sequence > badSequence + 1 ? 1 : 0;
         }
+    }
+
+    synchronized void onBadCopy(final long sequence) {
+        badSequence = sequence;
+    }
+
+    /** Returns {@link BadSubscriberReport#blockedFraction()}. */
+    synchronized double blockedFraction() {
+        return (double) blockedCount / Math.max(1, completeCount());
     }
 
     /** Counts a copy that arrived after its phase had closed. */
@@ -97,8 +115,8 @@ final class CopyTracker {
     }
 
     /** Returns the {@link BackloggedRate} of the complete messages. */
-    synchronized double backloggedPerSecond(final long startNs, final long nowNs) {
-        return backloggedRate.perSecond(startNs, nowNs);
+    synchronized double backloggedPerSecond(final long nowNs) {
+        return backloggedRate.perSecond(nowNs);
     }
 
     /** Returns the number of copies that have arrived since the start of the phase, including stale ones. */

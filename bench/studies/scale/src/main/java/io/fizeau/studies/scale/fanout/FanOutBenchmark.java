@@ -36,7 +36,7 @@ public class FanOutBenchmark extends TrialBenchmark<FanOutTrial> {
     public int messageBytes;
 
     /** The published messages per second, such as 10000, 10k or 1M. */
-    @Param("5k")
+    @Param("2k")
     public String rate;
 
     /** The arrival process: constant, poisson or burst:N. */

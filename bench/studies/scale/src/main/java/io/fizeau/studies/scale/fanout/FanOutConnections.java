@@ -36,6 +36,9 @@ final class FanOutConnections implements AutoCloseable {
     /** A subscriber that misses the markers of this time has fallen out of its group. */
     private static final long MIN_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Aeron's MDC goes on sending to the old port of a subscriber for 5 s. */
+    private static final long DEPARTURE_NS = TimeUnit.MILLISECONDS.toNanos(5200);
+
     private final ClientContext context;
     private final FanOutSettings settings;
     private final CopyTracker tracker;
@@ -47,6 +50,7 @@ final class FanOutConnections implements AutoCloseable {
     private final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
     private Optional<BadSubscriber> bad = Optional.empty();
     private long markerId;
+    private long settledNs = System.nanoTime();
     private long pollCount;
     private int nextPoll;
     private int emptyPollCount;
@@ -221,11 +225,21 @@ final class FanOutConnections implements AutoCloseable {
         for (final Subscriber subscriber : subscribers) {
             if (!awaitMarker(subscriber)) {
                 bad.filter(subscriber::equals).ifPresent(lost -> lost.observe(false));
+                settledNs = System.nanoTime() + DEPARTURE_NS;
                 subscribe(subscriber);
                 if (!awaitMarker(subscriber)) {
                     throw publisher()
                             .failure("a subscriber receives nothing: check that the network forwards its packets");
                 }
+            }
+        }
+    }
+
+    /** Blocks until the server has forgotten the subscriptions that {@link #drain()} replaced, whose copies would count as its cost. */
+    void awaitDepartures() {
+        while (System.nanoTime() - settledNs < 0) {
+            if (pollAll() == 0) {
+                publisher().idle(++progress);
             }
         }
     }

@@ -88,13 +88,14 @@ public final class FanOutLoad implements AutoCloseable {
      * @param check how client and server validate each message.
      */
     public void begin(final MessageCheck check) {
+        connections.awaitDepartures();
         begin(check, true, lifetimeNs());
     }
 
     private void begin(final MessageCheck check, final boolean isThrottled, final long lifetimeNs) {
         tracker.reset();
         connections.subscribers().forEach(Subscriber::reset);
-        phase.openNext(check, isThrottled);
+        phase.openNext(check, isThrottled && settings.slow().isPresent());
         sender.begin(phase.id());
         connections.beginPublishing(check, phase.id(), lifetimeNs);
         startNs = System.nanoTime();
@@ -139,7 +140,7 @@ public final class FanOutLoad implements AutoCloseable {
      */
     public void warmUpBackPressure() {
         if (settings.slow().isPresent()) {
-            begin(MessageCheck.SEQUENCE);
+            begin(MessageCheck.SEQUENCE, true, lifetimeNs());
             phase.closeBy(startNs + BACK_PRESSURE_WARM_UP_NS);
             while (phase.isOpenAt(System.nanoTime())) {
                 publishEarly();
@@ -157,7 +158,7 @@ public final class FanOutLoad implements AutoCloseable {
         final long endNs = startNs + Math.min(nowNs - startNs, maxPhaseNs);
 
         durationNs = Math.max(1, Math.min(nowNs - startNs, phase.closeNs() - startNs));
-        backloggedPerSecond = tracker.backloggedPerSecond(startNs, startNs + durationNs);
+        backloggedPerSecond = tracker.backloggedPerSecond(startNs + durationNs);
         connections.bad().ifPresent(bad -> bad.onLoadEnd(startNs, startNs + durationNs));
         phase.closeBy(nowNs + deadlineNs);
         unsentCount = sender.finish(endNs, phase.closeNs());
@@ -184,7 +185,7 @@ public final class FanOutLoad implements AutoCloseable {
                 tracker.missingCopyCount(scheduledCount),
                 server.received(),
                 hasBacklog ? backloggedPerSecond : tracker.completeCount() * NS_PER_SECOND / durationNs,
-                connections.bad().map(bad -> bad.report(sender, server.received(), durationNs)),
+                connections.bad().map(bad -> bad.report(sender, server.received())),
                 deliveryFault(server.received(), server.corrupt()));
     }
 
@@ -243,9 +244,9 @@ public final class FanOutLoad implements AutoCloseable {
         connections.publisher().requestProgress();
     }
 
-    /** Polls all nodes between two phases, and returns the work count. */
-    int keepAlive() {
-        return connections.pollAll();
+    /** Polls all nodes between two phases. */
+    void keepAlive() {
+        connections.pollAll();
     }
 
     /** Returns the stream to the subscriber that the link observes. All others get the messages too, and verify every byte. */

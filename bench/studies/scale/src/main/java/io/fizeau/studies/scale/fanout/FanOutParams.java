@@ -134,7 +134,7 @@ record FanOutParams(
         rejectIf(
                 isGroup && slow.filter(SlowSubscription::isDropping).isPresent(),
                 transport,
-                "a group has no copy of one subscriber to drop; remove ':drop' from slowSubscriber, or select other --transports");
+                "':drop' needs one copy per connection, so select --transports without the option group");
         rejectIf(
                 pattern.isPresent() && !guarantees.has(Guarantee.RELIABLE),
                 transport,
@@ -153,8 +153,8 @@ record FanOutParams(
 
     private static void rejectIf(final boolean isInvalid, final ConfiguredTransport transport, final String reason) {
         if (isInvalid) {
-            throw TransportException.badRequest(
-                    "this fan-out cannot be measured over " + transport.spec().text() + ": " + reason);
+            throw TransportException.badRequest("this fan-out cannot be measured over "
+                    + transport.transport().name() + ": " + reason);
         }
     }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param anyCopy the latency from the intended send time to each subscriber; a missing copy counts as the deadline.
  * @param missingCopies the number of copies that did not arrive.
  * @param forwarded the number of messages that the server fanned out.
- * @param deliveredPerSecond the rate at which messages reached all subscribers; with a backlog, from the time that it began.
+ * @param deliveredPerSecond the rate at which messages reached all subscribers; with a backlog, from the time that it began,
+ *     and NaN if that time was too short.
  * @param deliveryFault how the transport violated its guarantees, if it did.
  */
 public record FanOutReport(

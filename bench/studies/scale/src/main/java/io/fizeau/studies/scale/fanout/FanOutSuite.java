@@ -40,8 +40,11 @@ public final class FanOutSuite extends Suite {
     /** What Linux buffers for a TCP connection whose peer reads slowly. */
     private static final double BUFFERED_BYTES = 6 << 20;
 
-    private static final double HELD_BACK_SECONDS = 5;
-    private static final double MAX_FILL_SECONDS = 25;
+    /** Five of the bursts in which flow control releases a backlog. */
+    private static final double HELD_BACK_BYTES = 5 * (64 << 10);
+
+    private static final long HELD_BACK_SECONDS = 5;
+    private static final long MAX_SECONDS = 30;
     private static final int ROUND_TRIPS_PER_LOSS = 10;
     private static final Duration TIME_PER_LOSS = Duration.ofMillis(300);
 
@@ -60,6 +63,8 @@ public final class FanOutSuite extends Suite {
                         FanOutParams.PATTERN,
                         FanOutParams.SHARED_DRIVER.name())
                 .scenarioLabel(FanOutParams.IMPAIRED.name(), "shared", "")
+                .scenarioLabel(FanOutParams.IMPAIRED.name(), "each", "on the path of each subscriber")
+                .scenarioLabel(FanOutParams.IMPAIRED.name(), "one", "on the path of one more subscriber")
                 .scenarioLabel(FanOutParams.PATTERN, SuiteDescriptor.NONE, "")
                 .scenarioLabel(FanOutParams.SHARED_DRIVER.name(), "false", "")
                 .primary(Metrics.P50, Metrics.P99, FanOutMetrics.DELIVERY_RATE)
@@ -87,7 +92,7 @@ public final class FanOutSuite extends Suite {
                 .total(new SuiteTotal(
                         "setup",
                         FanOutMetrics.SHARED_THREAD,
-                        "One thread polls all subscribers, so the latency includes their receives in sequence."))
+                        "With threading=caller, one thread polls all subscribers in turn. The latency includes that."))
                 .build());
     }
 
@@ -106,23 +111,22 @@ public final class FanOutSuite extends Suite {
         return transport.guarantees().has(Guarantee.DUPLEX) ? Optional.empty() : Optional.of("a duplex transport");
     }
 
-    /** A slow subscriber has no effect until its buffers are full. */
+    /** A bad subscriber has no effect until its buffers are full. */
     @Override
     public IterationTimes linkTimes(final Map<String, String> params) {
         final IterationTimes times = super.linkTimes(params);
         final FanOutParams fanOut = FanOutParams.of(params);
-        final double excessPerSecond = fanOut.slow()
-                .map(slow -> fanOut.publisher().arrivals().ratePerSecond() - slow.ratePerSecond())
-                .orElse(0.0);
-        if (excessPerSecond <= 0) {
-            return times;
+        final double offeredPerSecond = fanOut.publisher().arrivals().ratePerSecond();
+        final double slowPerSecond =
+                fanOut.slow().map(SlowSubscription::ratePerSecond).orElse(offeredPerSecond);
+        final long messageBytes = OpenLoopParams.parseLong(params, "messageBytes", 1);
+        double seconds = fanOut.hop() == ImpairedHop.ONE && fanOut.pattern().isEmpty() ? HELD_BACK_SECONDS : 0;
+        if (slowPerSecond < offeredPerSecond) {
+            seconds = BUFFERED_BYTES / messageBytes / (offeredPerSecond - slowPerSecond)
+                    + Math.max(HELD_BACK_SECONDS, HELD_BACK_BYTES / messageBytes / slowPerSecond);
         }
-        final double fillSeconds =
-                BUFFERED_BYTES / excessPerSecond / OpenLoopParams.parseLong(params, "messageBytes", 1);
         return new IterationTimes(
-                times.warmUp(),
-                times.measurement()
-                        .plusSeconds(Math.round(Math.min(MAX_FILL_SECONDS, fillSeconds) + HELD_BACK_SECONDS)));
+                times.warmUp(), times.measurement().plusSeconds(Math.min(MAX_SECONDS, Math.round(seconds))));
     }
 
     @Override

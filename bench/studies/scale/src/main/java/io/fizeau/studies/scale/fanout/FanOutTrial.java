@@ -16,29 +16,15 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.ForkFinding;
-import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
 import io.fizeau.transports.link.ImpairedHop;
 import java.util.List;
 import java.util.Optional;
-import org.openjdk.jmh.results.AggregationPolicy;
 
 /** A trial with one publisher and many subscribers. Confined to the benchmark thread. */
 public final class FanOutTrial extends Trial {
     private static final int VERIFIED_MESSAGES = 5;
-
-    private static final ForkFinding HELD_BACK = new ForkFinding(
-            "HELD_BACK",
-            ForkImpact.WARNING,
-            "held back by one subscriber",
-            "saturated: the other subscribers fell behind too. Their latency grows with the fork's duration, so values and ratios are lower bounds");
-
-    private static final ForkFinding SLOW_SUBSCRIBER_HIDDEN = new ForkFinding(
-            "SLOW_SUBSCRIBER_HIDDEN",
-            ForkImpact.WARNING,
-            "slow subscriber hidden",
-            "buffers hid the backlog of the bad subscriber, so its lasting effect is unknown; use longer forks (-- -r 10s), larger messages or smaller buffers");
 
     private final FanOutLoad load;
     private final FanOutParams params;
@@ -135,21 +121,25 @@ public final class FanOutTrial extends Trial {
         final FanOutReport report = load.report();
         fixture.recountServerMessages();
         report.deliveryFault().map(ForkFinding::deliveryFault).ifPresent(fixture.report()::add);
-        final IterationMetrics metrics = IterationMetrics.ofOpenLoop(
-                        report.lastCopy(), fixture.costMetrics(report.counts().accepted(), Double.NaN))
+        final List<SecondaryMetric> costs = fixture.costMetrics(report.counts().accepted(), Double.NaN);
+        final Optional<BadSubscriberEffect> effect = report.bad()
+                .map(bad -> BadSubscriberEffect.of(params, fixture.transport().guarantees(), report, bad, costs));
+        final IterationMetrics metrics = IterationMetrics.ofOpenLoop(report.lastCopy(), costs)
                 .withCounts(report.counts())
                 .with(Metrics.RECEIVER, report.anyCopy())
                 .with(List.of(
                         SecondaryMetric.count(FanOutMetrics.MISSING_COPIES.id(), (double) report.missingCopies()),
                         SecondaryMetric.count(FanOutMetrics.SHARED_THREAD.id(), sharesThread ? 1 : 0),
                         SecondaryMetric.mean(Counter.SUBSCRIBERS.metric(), params.subscribers()),
-                        SecondaryMetric.mean(FanOutMetrics.DELIVERY_RATE, report.deliveredPerSecond())))
+                        SecondaryMetric.mean(
+                                FanOutMetrics.DELIVERY_RATE,
+                                effect.map(BadSubscriberEffect::deliveredPerSecond)
+                                        .orElse(report.deliveredPerSecond()))))
                 .with(senderMeter.metrics(report))
                 .with(fixture.saturationMetrics(report.lastCopy(), false))
-                .with(report.bad().map(this::metrics).orElse(List.of()));
+                .with(effect.map(BadSubscriberEffect::metrics).orElse(List.of()));
         if (isMeasuring) {
-            report.bad()
-                    .ifPresent(bad -> checkBadSubscriber(bad, report.lastCopy().standingQueueFraction()));
+            effect.ifPresent(found -> found.findings().forEach(fixture.report()::add));
         }
         fixture.endIteration();
         metrics.with(lossMeter
@@ -175,39 +165,13 @@ public final class FanOutTrial extends Trial {
         return meter.ofIteration(keepsUp && fixture.transport().guarantees().has(Guarantee.ORDERED));
     }
 
-    private static boolean hasBacklog(final double standingQueueFraction) {
+    static boolean hasBacklog(final double standingQueueFraction) {
         return standingQueueFraction > Saturation.MAX_STANDING_QUEUE;
-    }
-
-    /** Returns whether the others must wait for the bad subscriber. A media driver waits for its own subscribers under any flow control. */
-    private boolean canHoldBack() {
-        return params.slow().filter(SlowSubscription::isDropping).isEmpty()
-                && (fixture.transport().guarantees().has(Guarantee.RELIABLE) || params.sharesDriver());
     }
 
     /** Sets whether the following iterations are measured. A warm-up iteration reports no findings. */
     void setMeasuring(final boolean isMeasured) {
         isMeasuring = isMeasured;
-    }
-
-    private void checkBadSubscriber(final BadSubscriberReport bad, final double othersQueueFraction) {
-        if (hasBacklog(othersQueueFraction) && canHoldBack()) {
-            fixture.report().add(HELD_BACK);
-        } else if (!hasBacklog(othersQueueFraction) && hasBacklog(bad.standingQueueFraction()) && bad.lost() == 0) {
-            fixture.report().add(SLOW_SUBSCRIBER_HIDDEN);
-        }
-    }
-
-    private List<SecondaryMetric> metrics(final BadSubscriberReport bad) {
-        return List.of(
-                SecondaryMetric.mean(FanOutMetrics.BAD_RATE, bad.ratePerSecond()),
-                SecondaryMetric.count(FanOutMetrics.BAD_BACKLOG.id(), (double) bad.backlog()),
-                SecondaryMetric.count(FanOutMetrics.BAD_LOST.id(), (double) bad.lost()),
-                SecondaryMetric.count(FanOutMetrics.BAD_GAPS.id(), (double) bad.gaps()),
-                SecondaryMetric.count(FanOutMetrics.BAD_DISCONNECTS.id(), (double) bad.disconnects()),
-                new SecondaryMetric(
-                        FanOutMetrics.BAD_SILENCE.id(), (double) bad.maxSilenceNs(), "ns", AggregationPolicy.MAX),
-                SecondaryMetric.mean(Metrics.BLOCKING_QUEUE, canHoldBack() ? bad.standingQueueFraction() : Double.NaN));
     }
 
     @Override

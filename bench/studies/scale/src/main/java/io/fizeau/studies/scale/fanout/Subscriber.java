@@ -35,7 +35,7 @@ abstract class Subscriber extends LoadConnection {
     private @Nullable DeliveryLog deliveries; // this and the following fields are guarded by this
     private long receivedCount;
     private long nextSequence;
-    private long gapCount;
+
     private long outOfOrderCount;
 
     Subscriber(final ClientContext context, final FanOutPhase phase, final CopyTracker tracker) {
@@ -47,6 +47,9 @@ abstract class Subscriber extends LoadConnection {
 
     /** Handles an intact copy of the open phase. Hot path. */
     abstract Delivery onCopy(long sequence, long intendedNs, long nowNs);
+
+    /** Notes a consumed copy of this phase, even if the phase has closed. */
+    void onArrival(final long sequence) {}
 
     /** Returns whether the server may drop its copies. */
     boolean isDroppable() {
@@ -87,7 +90,7 @@ abstract class Subscriber extends LoadConnection {
     synchronized void reset() {
         receivedCount = 0;
         nextSequence = 0;
-        gapCount = 0;
+
         outOfOrderCount = 0;
     }
 
@@ -113,7 +116,7 @@ abstract class Subscriber extends LoadConnection {
         } else if (onCopy(sequence, intendedNs, nowNs) == Delivery.RETRY) {
             return Delivery.RETRY;
         }
-        gapCount += sequence > nextSequence ? 1 : 0;
+        onArrival(sequence);
         outOfOrderCount += sequence < nextSequence ? 1 : 0;
         nextSequence = Math.max(nextSequence, sequence + 1);
         receivedCount++;
@@ -146,13 +149,8 @@ abstract class Subscriber extends LoadConnection {
         return receivedCount;
     }
 
-    /** Returns the runs of missing copies among the first {@code messageCount}. */
-    final synchronized long gapCount(final long messageCount) {
-        return gapCount + (nextSequence < messageCount ? 1 : 0);
-    }
-
     /** Returns whether it has each of the first {@code messageCount} messages once and in order. */
     synchronized boolean isConsistent(final long messageCount) {
-        return outOfOrderCount == 0 && (isDroppable() || gapCount(messageCount) == 0);
+        return outOfOrderCount == 0 && (isDroppable() || receivedCount == messageCount);
     }
 }
