@@ -37,8 +37,8 @@ public final class FanOutSuite extends Suite {
     /** Each driver takes about 2 MB of the fork's heap and direct memory. */
     private static final int MAX_DRIVERS = 128;
 
-    /** What Linux buffers for a TCP connection whose peer reads slowly. */
-    private static final double BUFFERED_BYTES = 6 << 20;
+    /** The most that recent kernels buffer for a slow TCP reader: the maxima of tcp_rmem and tcp_wmem. */
+    private static final double BUFFERED_BYTES = (32 + 4) << 20;
 
     /** Five of the bursts in which flow control releases a backlog. */
     private static final double HELD_BACK_BYTES = 5 * (64 << 10);
@@ -92,7 +92,7 @@ public final class FanOutSuite extends Suite {
                 .total(new SuiteTotal(
                         "setup",
                         FanOutMetrics.SHARED_THREAD,
-                        "With threading=caller, one thread polls all subscribers in turn. The latency includes that."))
+                        "With threading=caller, one thread polls all subscribers in turn, which adds latency."))
                 .build());
     }
 
