@@ -34,6 +34,7 @@ final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
     private static final int MAX_SHORT_NAME = 20;
+    private static final String LINE_BREAKS = SEPARATOR + "| (?=vs [^;]{" + (MAX_SHORT_NAME + 1) + "})";
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -121,7 +122,7 @@ final class OutcomeTable {
                 .anyMatch(metric -> evaluation.value(member, metric).isPresent());
     }
 
-    /** Returns the table; if {@code isNarrow}, each further metric in which a row differs gets its own line. */
+    /** Returns the table; if {@code isNarrow}, each further metric and a baseline's long name get their own lines. */
     private Grid grid(final String firstHeading, final boolean isNarrow) {
         final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.keySet().stream())
                 .toArray(GridColumn[]::new));
@@ -134,7 +135,7 @@ final class OutcomeTable {
                 columns.values().forEach(cell -> cells.add(cell.apply(member)));
                 final int last = cells.size() - 1;
                 for (final String part :
-                        isNarrow ? List.of(cells.get(last).split(SEPARATOR, -1)) : List.of(cells.get(last))) {
+                        isNarrow ? List.of(cells.get(last).split(LINE_BREAKS, -1)) : List.of(cells.get(last))) {
                     cells.set(last, part);
                     grid.add(List.copyOf(cells), highlight(member));
                     Collections.fill(cells, "");
