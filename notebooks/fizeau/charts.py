@@ -81,7 +81,8 @@ _COUNTS = [(1e9, "G"), (1e6, "M"), (1e3, "k"), (1, "")]
 def _scaled(value, units):
     if value == 0:
         return "0"
-    factor, unit = next(((f, u) for f, u in units if abs(value) >= f * 0.9999), units[-1])
+    value = float(f"{value:.3g}")  # rounding can reach the next unit
+    factor, unit = next(((f, u) for f, u in units if abs(value) >= f), units[-1])
     return f"{value / factor:.3g}{' ' if len(unit) > 1 or unit == 's' else ''}{unit}"
 
 
