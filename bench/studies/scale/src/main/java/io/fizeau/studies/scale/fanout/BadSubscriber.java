@@ -99,6 +99,11 @@ final class BadSubscriber extends Subscriber {
         return true;
     }
 
+    /** Returns the number of distinct messages that it consumed while the phase was open. */
+    synchronized long consumedCount() {
+        return consumedCount;
+    }
+
     /** Counts each change to false as a disconnect. */
     synchronized void observe(final boolean isSubscribed) {
         disconnectCount += wasSubscribed && !isSubscribed ? 1 : 0;

@@ -259,7 +259,7 @@ public final class FanOutLoad implements AutoCloseable {
     private boolean awaitComplete(final long messageCount, final long waitDeadlineNs) {
         final Optional<BadSubscriber> bad = connections.bad();
         while (tracker.completeCount() < messageCount
-                || (bad.isPresent() && !phase.isThrottled() && bad.get().receivedCount() < messageCount)) {
+                || (bad.isPresent() && !phase.isThrottled() && bad.get().consumedCount() < messageCount)) {
             if (System.nanoTime() - waitDeadlineNs >= 0) {
                 return false;
             }
