@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -38,7 +39,7 @@ public final class SuiteRunBuilder {
         return this;
     }
 
-    /** Scales the CPU times of the following rows. */
+    /** Scales the CPU times and the suite's own costs of the following rows. */
     public SuiteRunBuilder cpu(ToDoubleFunction<Metric> factor) {
         cpuFactor = factor;
         return this;
@@ -88,6 +89,11 @@ public final class SuiteRunBuilder {
                 secondary.set(metric.id(), result(value, metric.unit()));
             }
         }
+        suite.columns().stream()
+                .filter(SuiteColumn::abridged)
+                .flatMap(column -> column.metrics().stream())
+                .filter(metric -> metric.kind() == MetricKind.COST)
+                .forEach(cost -> secondary.set(cost.id(), result(600 * cpuFactor.applyAsDouble(cost), cost.unit())));
         for (Metric cpu : SuiteColumn.CPU.metrics()) {
             secondary.set(
                     cpu.id(),

@@ -7,6 +7,7 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ final class ComparisonMetricSelector {
     /**
      * Creates the selection.
      *
-     * @param shouldIncludeCosts whether CPU time and the client's allocation are compared in addition to the primary metrics.
+     * @param shouldIncludeCosts whether CPU time, the client's allocation and the suite's own costs are compared in addition to the primary metrics.
      */
     ComparisonMetricSelector(
             final List<RowPairing> pairings, final RunChecks options, final boolean shouldIncludeCosts) {
@@ -116,9 +117,20 @@ final class ComparisonMetricSelector {
         pairing.rows().forEach(run -> RowMetrics.primaryMetrics(run.row()).forEach(metric -> ids.add(metric.id())));
         if (shouldIncludeCosts) {
             costsOfAllRuns(pairing, CPU_METRIC_IDS).forEach(ids::add);
+            costsOfAllRuns(pairing, abridgedColumnIds(pairing)).forEach(ids::add);
             costsOfAllRuns(pairing, ALLOCATION_METRIC_IDS).limit(1).forEach(ids::add);
         }
         return ids;
+    }
+
+    private static List<String> abridgedColumnIds(final RowPairing pairing) {
+        return pairing.rows()
+                .flatMap(run -> run.row().suite().stream())
+                .flatMap(suite -> suite.columns().stream())
+                .filter(SuiteColumn::abridged)
+                .flatMap(column -> column.metrics().stream())
+                .map(Metric::id)
+                .toList();
     }
 
     private static Stream<String> costsOfAllRuns(final RowPairing pairing, final List<String> ids) {

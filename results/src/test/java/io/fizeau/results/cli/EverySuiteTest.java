@@ -153,11 +153,14 @@ class EverySuiteTest {
         List<SuiteColumn> ownColumns =
                 suite.columns().stream().filter(SuiteColumn::abridged).toList();
         if (!ownColumns.isEmpty()) {
-            // They replace the CPU time, and only explain the primary metrics.
+            // They replace the CPU time. Each is a gated cost, or only explains the primary metrics.
+            String errors = String.join(
+                    "\n", execute("show", run, "--fail-on-regression").errors());
             assertThat(headings).doesNotContain(SuiteColumn.CPU.heading());
             assertThat(ownColumns)
                     .flatExtracting(SuiteColumn::metrics)
-                    .allMatch(metric -> metric.better() == MetricDirection.NEITHER);
+                    .filteredOn(metric -> metric.better() != MetricDirection.NEITHER)
+                    .allSatisfy(cost -> assertThat(errors).containsPattern("Worse: new.*" + cost.label()));
             return;
         }
         assertThat(headings.subList(1, headings.indexOf(SuiteColumn.CPU.heading())))

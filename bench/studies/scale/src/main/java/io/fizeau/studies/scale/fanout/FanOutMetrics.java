@@ -20,17 +20,23 @@ final class FanOutMetrics {
     static final Metric SENDER_BYTES =
             Metric.lowerIsBetter("sender:bytes.norm", "sender bytes", "B/op").withKind(MetricKind.COST);
 
-    static final Metric RECOVERY_TIME = Metric.lowerIsBetter("recovery:time", "recovery time", "ns");
-    static final Metric LOSSES = Metrics.total("recovery:losses");
+    static final Metric RECOVERY_TIME =
+            Metric.lowerIsBetter("recovery:time", "recovery time", "ns").withKind(MetricKind.COST);
+    static final Metric LOSSES = count("recovery:losses");
     static final Metric NAKS_PER_LOSS = Metric.descriptive("recovery:naks", "ratio");
     static final Metric RETRANSMISSIONS_PER_LOSS = Metric.descriptive("recovery:retransmissions", "ratio");
 
     static final Metric BAD_RATE = Metric.descriptive("bad:rate", "1/s");
-    static final Metric BAD_BACKLOG = Metrics.total("bad:backlog");
-    static final Metric BAD_LOST = Metrics.total("bad:lost");
-    static final Metric BAD_GAPS = Metrics.total("bad:gaps");
-    static final Metric BAD_DISCONNECTS = Metrics.total("bad:disconnects");
+    static final Metric BAD_BACKLOG = count("bad:backlog");
+    static final Metric BAD_LOST = count("bad:lost");
+    static final Metric BAD_GAPS = count("bad:gaps");
+    static final Metric BAD_DISCONNECTS = count("bad:disconnects");
     static final Metric BAD_SILENCE = Metric.descriptive("bad:maxSilence", "ns").withAggregation(Aggregation.MAX);
 
     private FanOutMetrics() {}
+
+    /** Declares a sum over the forks. It grows with their number and duration, so it has no verdict. */
+    private static Metric count(final String id) {
+        return Metric.descriptive(id, "#").withAggregation(Aggregation.SUM);
+    }
 }
