@@ -149,7 +149,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
         }
         for (final PlannedRow row : rows) {
             final Suite suite = Suites.forPlanning(row.benchmark());
-            if (!suite.supportsLink(kind)) {
+            if (usesLink(row) && !suite.supportsLink(kind)) {
                 return Optional.of("it does not support suite " + suite.label());
             }
         }
