@@ -55,7 +55,8 @@ class FanOutRunIT {
         assertThat(value("500:drop", "missing")).isZero();
         assertThat(value("500:drop", "p50")).isLessThan(waiting.path("value").asDouble() / 10);
         assertThat(value("500:drop", "bad:rate")).isCloseTo(500, withinPercentage(25));
-        assertThat(value("500:drop", "bad:lost")).isCloseTo(500, withinPercentage(30));
+        // The count is the sum over both forks.
+        assertThat(value("500:drop", "bad:lost")).isCloseTo(2 * 500, withinPercentage(30));
     }
 
     @Test
