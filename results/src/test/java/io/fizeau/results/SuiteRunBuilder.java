@@ -26,7 +26,9 @@ public final class SuiteRunBuilder {
 
     public SuiteRunBuilder(Path folder) {
         builder = new RunFolderBuilder(folder);
-        random = new SplittableRandom(folder.getFileName().toString().hashCode());
+        // Runs with different names get different noise. The name of a @TempDir is random, so it cannot be a seed.
+        random = new SplittableRandom(
+                folder.getFileName().toString().replaceFirst("^junit.*", "").hashCode());
         builder.manifest().put("label", folder.getFileName().toString()).put("baseline", "");
     }
 
