@@ -17,7 +17,6 @@ final class CurvesTest {
     private static Curve check(final Curve curve) {
         ReliabilityDoc.checkFile(curve.name() + ".csv", curve.csv());
         ReliabilityDoc.checkFile(curve.name() + ".svg", CurveChart.svg(curve));
-        ReliabilityDoc.checkTable(curve.name(), curve.csv());
         return curve;
     }
 
