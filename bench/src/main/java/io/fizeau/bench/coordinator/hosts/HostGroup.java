@@ -210,11 +210,11 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             final RemoteJdk client = runtimes.get(LaunchPlan.CLIENT).jdks().get(jvm);
             for (int host = LaunchPlan.SERVER; host < hosts.size(); host++) {
                 final RemoteJdk server = runtimes.get(host).jdks().get(jvm);
-                if (!server.featureVersion().equals(client.featureVersion())) {
+                if (!server.version().equals(client.version())) {
                     throw TransportException.badRequest(hosts.get(LaunchPlan.CLIENT)
                                     .name() + " has JDK "
                             + client.version() + " and " + hosts.get(host).name() + " has JDK " + server.version()
-                            + ": install one release at the same path on all hosts, and select it with --java PATH");
+                            + ": install one version at the same path on all hosts, and select it with --java PATH");
                 }
             }
         }

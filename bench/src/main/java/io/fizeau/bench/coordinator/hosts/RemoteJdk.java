@@ -41,9 +41,4 @@ record RemoteJdk(boolean isNamed, String home, String version) {
         }
         return matcher.group(1);
     }
-
-    /** Returns the feature release, such as 17. */
-    String featureVersion() {
-        return version.split("\\D", 2)[0];
-    }
 }
