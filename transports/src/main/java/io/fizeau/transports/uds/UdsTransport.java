@@ -42,7 +42,7 @@ public final class UdsTransport extends BaseTransport {
      * The liveness timeout. The kernel reports a peer's death immediately, so the timeout only allows for scheduling
      * delay on a busy host.
      */
-    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     /**
      * The listen backlog. Unlike with TCP, a connect fails immediately if the backlog is full, so the default is the
