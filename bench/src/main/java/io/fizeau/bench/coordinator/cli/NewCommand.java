@@ -113,7 +113,7 @@ final class NewCommand implements Callable<Integer> {
         out.println("  cd " + project);
         out.println("  ./mvnw package");
         out.println("  " + launcher + " run --plugin . --transports "
-                + (kind == ProjectKind.LAYER ? "tcp-nio,tcp-nio+" + validatedName : validatedName + ",tcp-nio"));
+                + (kind == ProjectKind.LAYER ? "tcp-nio,tcp-nio+" + validatedName : "tcp-nio," + validatedName));
         return ExitStatus.OK;
     }
 
