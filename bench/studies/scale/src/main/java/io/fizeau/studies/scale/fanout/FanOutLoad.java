@@ -16,7 +16,6 @@ import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.results.metric.Saturation;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.CompilerControl;
@@ -177,7 +176,7 @@ public final class FanOutLoad implements AutoCloseable {
         final ServerProgress server = connections.publisher().requestProgress();
         final PhaseReport lastCopy = tracker.reportLastCopies(unsentCount, server.corrupt(), durationNs);
         final long scheduledCount = lastCopy.counts().scheduled();
-        final boolean hasBacklog = lastCopy.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE;
+        final boolean hasBacklog = FanOutTrial.hasBacklog(lastCopy.standingQueueFraction());
         return new FanOutReport(
                 lastCopy,
                 tracker.withCopyCounts(lastCopy.counts()),
