@@ -51,6 +51,11 @@ public class Suite {
         return false;
     }
 
+    /** Returns whether the suite can measure a transport with {@link Guarantee#FIXED_REQUEST}. */
+    public boolean supportsFixedRequest() {
+        return needsOnlyEcho();
+    }
+
     /** Returns whether the suite uses a transport's group send. Other suites reject a spec that selects one. */
     public boolean usesGroupSend() {
         return false;

@@ -1,8 +1,7 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.workload.Workload;
-import io.fizeau.bench.fork.fixture.StreamTrial;
-import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.bench.fork.fixture.ThroughputTrial;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.SendMode;
@@ -14,6 +13,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures the maximum one-way throughput.
@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.State;
  * baselines are the one-way loops in {@link BaselineBenchmark}.
  */
 @State(Scope.Thread)
-public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
+public class ThroughputBenchmark extends TrialBenchmark<ThroughputTrial> {
     static final int BATCH_SIZE = 1_000;
 
     /** The transport's spec string. */
@@ -41,16 +41,16 @@ public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
     @Param({"each", "batched"})
     public String sends;
 
-    private CreditBasedStream stream;
+    private int batchSize;
 
     /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
-    public void open() {
+    public void open(final BenchmarkParams params) {
         final String mode =
                 TransportSpec.parse(transport).transport().options().getOrDefault(CommonOptions.SENDS.name(), sends);
-        trial = StreamTrial.open(settings(transport, SendMode.valueOf(mode.toUpperCase(Locale.ROOT)), messageBytes)
+        trial = ThroughputTrial.of(settings(transport, SendMode.valueOf(mode.toUpperCase(Locale.ROOT)), messageBytes)
                 .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload)));
-        stream = trial.stream();
+        batchSize = params.getOpsPerInvocation();
     }
 
     /** Sends until another batch is acknowledged. Returns the number received in this iteration. */
@@ -58,6 +58,6 @@ public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
     @OperationsPerInvocation(BATCH_SIZE)
     public long oneWay(final ThroughputCounters counters) {
         counters.trial = trial;
-        return stream.advance(BATCH_SIZE);
+        return trial.advance(batchSize);
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.StreamTrial;
+import io.fizeau.bench.fork.fixture.ThroughputTrial;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
@@ -9,7 +9,7 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Thread)
 @AuxCounters(AuxCounters.Type.EVENTS)
 public class ThroughputCounters {
-    StreamTrial trial;
+    ThroughputTrial trial;
 
     /** Returns the number of lost messages. */
     public long lost() {

@@ -79,13 +79,18 @@ public final class TransportSuites implements SuiteProvider {
                     .diagnosed()
                     .primary(Metrics.THROUGHPUT)
                     .table(
-                            "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload.",
+                            "Throughput: one-way messages, counted at the receiver, or the responses of an HTTP server; MB: 10^6 bytes of payload.",
                             SuiteColumn.of("rate", Metrics.THROUGHPUT),
                             SuiteColumn.of(Metrics.BANDWIDTH),
                             BATCH,
                             SuiteColumn.CPU,
                             SuiteColumn.ALLOCATION)
-                    .build());
+                    .build()) {
+                @Override
+                public boolean supportsFixedRequest() {
+                    return true;
+                }
+            };
 
     private static final Suite BATCHED = new EchoSuite(SuiteDescriptor.builder(
                     "batch", "RoundTripBenchmark.closedBatch", "Batched round trips")
@@ -261,7 +266,7 @@ public final class TransportSuites implements SuiteProvider {
         }
     }
 
-    private static final class StreamSuite extends SlicedSuite {
+    private static class StreamSuite extends SlicedSuite {
 
         StreamSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
@@ -269,7 +274,7 @@ public final class TransportSuites implements SuiteProvider {
 
         @Override
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-            return requireOrderIfReliable(transport);
+            return transport.hasFixedRequest() ? Optional.empty() : requireOrderIfReliable(transport);
         }
 
         @Override

@@ -15,7 +15,8 @@ final class ProcessOutput {
 
     private static final int MAX_LINE_CHARS = 500;
     private static final int QUOTED_LINES = 3;
-    private static final Pattern VERSION = Pattern.compile("(?i)\\bversion\\b[=: ]+v?(\\d[\\w.+-]*\\w|\\d)");
+    private static final Pattern VERSION =
+            Pattern.compile("(?i)\\bversion\\b[=: ]+(?:[\\w-]+/)?v?(\\d[\\w.+-]*\\w|\\d)");
 
     private final Consumer<String> consumer;
     private final Deque<String> lastLines = new ArrayDeque<>();

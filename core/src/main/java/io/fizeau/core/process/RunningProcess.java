@@ -10,12 +10,15 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningProcess implements AutoCloseable {
     /**
      * Runs the command {@code $1} in its own process group, and ends that group at the end of standard input, or when
-     * the command exits. The command's shell outlives SIGTERM to reap the program, which a container's init may not do.
+     * the command exits. It then deletes the directory {@code $2}. The command's shell outlives SIGTERM to reap the program, which a container's init may not do.
      * Signals are ignored only after the start, because a child would inherit that. Systems without {@code
      * setsid} have a shell whose job control works without a terminal.
      */
@@ -51,6 +54,7 @@ public final class RunningProcess implements AutoCloseable {
             kill -KILL $watcher
             wait $watcher
             stop
+            rm -rf -- "$2"
             exit $status
             """;
 
@@ -60,6 +64,7 @@ public final class RunningProcess implements AutoCloseable {
     private static final long STOP_TIMEOUT_MS = 4_000;
 
     private final ManagedProcess declaration;
+    private final String configText;
     private final HostPort address;
     private final ProcessOutput output;
     private final Thread reader;
@@ -75,6 +80,7 @@ public final class RunningProcess implements AutoCloseable {
             final Consumer<String> outputConsumer,
             final Consumer<TransportException> exitHandler) {
         this.declaration = declaration;
+        this.configText = declaration.readConfig();
         this.address = address;
         this.output = new ProcessOutput(outputConsumer);
         this.reader = threads.newThread(() -> {
@@ -125,6 +131,12 @@ public final class RunningProcess implements AutoCloseable {
         return output.version();
     }
 
+    /** Returns the command and the end of its output, as clauses of an error message. */
+    public String describe() {
+        return "the server is '" + declaration.command() + "'"
+                + (declaration.config().isEmpty() ? "" : " with " + declaration.config()) + "; " + output.describeEnd();
+    }
+
     /** Sends SIGTERM, and SIGKILL two seconds later. Blocks until the process has exited. Idempotent. */
     @Override
     public void close() {
@@ -165,15 +177,9 @@ public final class RunningProcess implements AutoCloseable {
 
     /** Starts the process, reads its output, and returns why it ended. */
     private String runToExit() {
-        final String command = declaration
-                .command()
-                .replace(ManagedProcess.HOST, address.host())
-                .replace(ManagedProcess.PORT, Integer.toString(address.port()));
         final Process process;
         try {
-            process = DetachedShell.of(SUPERVISOR, "fizeau-supervisor", command)
-                    .redirectErrorStream(true)
-                    .start();
+            process = startSupervisor();
         } catch (final IOException e) {
             supervisor.complete(null);
             return "cannot be started: " + e.getMessage();
@@ -202,6 +208,31 @@ public final class RunningProcess implements AutoCloseable {
             CloseHelper.quietClose(process.getOutputStream());
             Thread.currentThread().interrupt();
             return "was interrupted";
+        }
+    }
+
+    private Process startSupervisor() throws IOException {
+        final Path tmp = Files.createTempDirectory("fizeau-process-").toAbsolutePath();
+        final Path copy = tmp.resolve(
+                declaration.config().isEmpty()
+                        ? Path.of("config")
+                        : Path.of(declaration.config()).getFileName());
+        final UnaryOperator<String> expand = text -> text.replace(ManagedProcess.HOST, address.host())
+                .replace(ManagedProcess.PORT, Integer.toString(address.port()))
+                .replace(ManagedProcess.TMP, tmp.toString());
+        try {
+            if (!declaration.config().isEmpty()) {
+                Files.writeString(copy, expand.apply(configText), StandardCharsets.ISO_8859_1);
+            }
+            final String command = expand.apply(declaration.command()).replace(ManagedProcess.CONFIG, copy.toString());
+            return DetachedShell.of(SUPERVISOR, "fizeau-supervisor", command, tmp.toString())
+                    .directory(Path.of(declaration.directory()).toAbsolutePath().toFile())
+                    .redirectErrorStream(true)
+                    .start();
+        } catch (final IOException e) {
+            Files.deleteIfExists(copy);
+            Files.delete(tmp);
+            throw e;
         }
     }
 

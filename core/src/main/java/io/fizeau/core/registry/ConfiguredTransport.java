@@ -77,6 +77,11 @@ public final class ConfiguredTransport {
                 layers.subList(0, count));
     }
 
+    /** Returns a copy with other settings of the transport. Its spec, which identifies it, stays the same. */
+    public ConfiguredTransport withSettings(final Settings newSettings) {
+        return new ConfiguredTransport(spec, transport, newSettings, layers);
+    }
+
     /** Returns the guarantees of the whole stack. */
     public Guarantees guarantees() {
         Guarantees guarantees = transport.guarantees(settings);
@@ -162,6 +167,16 @@ public final class ConfiguredTransport {
     /** Returns whether the server is not Fizeau's, and only echoes. */
     public boolean isClientOnly() {
         return guarantees().has(Guarantee.CLIENT_ONLY);
+    }
+
+    /** Returns whether the transport declares {@link Guarantee#FIXED_REQUEST}. */
+    public boolean hasFixedRequest() {
+        return guarantees().has(Guarantee.FIXED_REQUEST);
+    }
+
+    /** Returns the address of the server, if the spec names one that is already running. */
+    public Optional<Address> runningServer() {
+        return isClientOnly() && managedProcess().isEmpty() ? Optional.of(loopbackAddress()) : Optional.empty();
     }
 
     /** Returns whether the spec selects a group send. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * <p>The syntax is {@code name[?option=value[&option=value]...]} for the transport, followed by {@code +} and the same
  * syntax for each layer, innermost first. In values, all characters except letters, digits and {@code -._~/:@} are
- * percent-encoded. A spec contains no commas or whitespace, because JMH's {@code -p} option splits on them.
+ * percent-encoded. {@link #parse} requires that only for {@code ,&+%}.
  *
  * @param transport the transport and its options.
  * @param layers the layers and their options, innermost first.
@@ -35,10 +35,9 @@ public record TransportSpec(SpecPart transport, List<SpecPart> layers) {
      * @throws TransportException if the text is malformed.
      */
     public static TransportSpec parse(final String text) {
-        if (text.chars().anyMatch(c -> c == ',' || Character.isWhitespace(c))) {
+        if (text.contains(",")) {
             throw TransportException.badRequest(
-                    "spec '" + text
-                            + "' must not contain a comma or whitespace: name one transport, and write %2c or %20 inside a value");
+                    "spec '" + text + "' must not contain a comma: name one transport, and write %2c inside a value");
         }
         final List<SpecPart> parts =
                 Stream.of(text.split("\\+", -1)).map(SpecPart::parse).toList();

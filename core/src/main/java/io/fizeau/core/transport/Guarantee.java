@@ -31,6 +31,12 @@ public enum Guarantee {
      * message with the same bytes.
      */
     CLIENT_ONLY("client-only"),
+
+    /**
+     * The transport is {@link #CLIENT_ONLY}, and its options describe a request. It sends that request in place of each message, and
+     * delivers the message when the request has ended. {@link io.fizeau.core.settings.RequestOptions} has the contract. The TCK does not apply.
+     */
+    FIXED_REQUEST("fixed-request"),
     /** A peer that violates the protocol is disconnected and counted in {@link Listener#rejectedCount()}. */
     REJECTS_GARBAGE("rejects-garbage"),
     /**

@@ -9,6 +9,8 @@ import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -120,5 +123,24 @@ class RunningProcessIT {
 
     private RunningProcess start(ManagedProcess process, HostPort address) {
         return RunningProcess.start(process, address, Thread::new, output::add, exits::add);
+    }
+
+    @Test
+    void shouldFillInAConfigurationFileAndDeleteItsCopy(@TempDir Path workingDirectory) throws IOException {
+        Path config = Files.writeString(workingDirectory.resolve("server.conf"), "{host}:{port}\n{tmp}\n");
+        ManagedProcess declaration = new ManagedProcess(
+                "cp {config} seen; echo nginx version: nginx/1.22.1; sleep 60",
+                config.toString(),
+                workingDirectory.toString(),
+                "version",
+                Duration.ofSeconds(30));
+        List<String> seen;
+        try (RunningProcess process = start(declaration, HostPort.loopback())) {
+            seen = Files.readAllLines(workingDirectory.resolve("seen"));
+            assertThat(seen.get(0)).isEqualTo(process.address().text());
+            assertThat(Path.of(seen.get(1))).isDirectory();
+            assertThat(process.version()).isEqualTo("1.22.1");
+        }
+        assertThat(Path.of(seen.get(1))).doesNotExist();
     }
 }

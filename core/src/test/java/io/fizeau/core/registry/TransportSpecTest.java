@@ -82,10 +82,7 @@ final class TransportSpecTest {
                 "a?=1|'=1' in 'a?=1' is not a valid option: write name=value, joined by '&'",
                 "a?x=1&|'' in 'a?x=1&' is not a valid option: write name=value, joined by '&'",
                 "a?x=1&x=2|option x is given twice in 'a?x=1&x=2'",
-                "a,b|spec 'a,b' must not contain a comma or whitespace: name one transport, and write %2c or %20 inside a"
-                        + " value",
-                "a?x=1 2|spec 'a?x=1 2' must not contain a comma or whitespace: name one transport, and write %2c or %20"
-                        + " inside a value",
+                "a,b|spec 'a,b' must not contain a comma: name one transport, and write %2c inside a value",
             })
     void shouldRejectMalformedSpec(final String text, final String message) {
         assertThatThrownBy(() -> TransportSpec.parse(text))
@@ -93,5 +90,10 @@ final class TransportSpecTest {
                         TransportException.class,
                         e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessage(message);
+    }
+
+    @Test
+    void shouldAcceptASpaceInAValue() {
+        assertThat(TransportSpec.parse("a?x=1 2").text()).isEqualTo("a?x=1%202");
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.core.tck;
 
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
@@ -149,7 +150,14 @@ public abstract class TransportConformance
                 guarantees.maxMessageBytes() >= MIN_MESSAGE_BYTES,
                 () -> spec() + " does not send messages of at least " + MIN_MESSAGE_BYTES
                         + " bytes, which the TCK requires");
-        configured.checkProcess();
+        try {
+            configured.checkProcess();
+        } catch (final TransportException e) {
+            // The server is not part of the plug-in, which must build without it. 'fizeau check' and 'fizeau run'
+            // require it.
+            Assumptions.assumeFalse(configured.isClientOnly(), () -> spec() + " has no server here: " + e.getMessage());
+            throw e;
+        }
     }
 
     @BeforeEach

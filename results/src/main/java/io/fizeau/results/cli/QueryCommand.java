@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "query",
         description = "Runs SQL on the tables of 'fizeau export': one SELECT over the views runs, variants, rows,"
-                + " findings, forks, percentiles and brackets.",
+                + " findings, forks, metrics, percentiles and brackets.",
         footer = {
             "",
             "The query \"describe forks\" lists the columns; docs/reference/store.md documents them.",

@@ -12,6 +12,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
@@ -157,8 +158,9 @@ final class ComparisonEngine {
     /** Returns whether slice boundaries may delay the sides differently: one is not sliced, or their transports differ. */
     private static boolean isSlicedUnequally(
             final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
-        final boolean isSameTransport =
-                pairing.baselineKey().transport().equals(pairing.key().transport());
+        final boolean isSameTransport = TransportParameter.client(
+                        pairing.baselineKey().transport())
+                .equals(TransportParameter.client(pairing.key().transport()));
         return isSameTransport
                 ? baseline.isSliced() != candidate.isSliced()
                 : baseline.isSliced() || candidate.isSliced();

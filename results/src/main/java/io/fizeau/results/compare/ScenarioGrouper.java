@@ -11,6 +11,7 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -138,8 +139,12 @@ final class ScenarioGrouper {
      * apply only if that parameter differs between the compared rows.
      */
     private List<String> qualifiers(final SuiteDescriptor suite) {
-        final boolean transportsDiffer =
-                plan.variants().stream().map(Variant::transport).distinct().count() > 1;
+        final boolean transportsDiffer = plan.variants().stream()
+                        .map(Variant::transport)
+                        .map(TransportParameter::client)
+                        .distinct()
+                        .count()
+                > 1;
         final boolean comparesTransports =
                 transportsDiffer && suite.comparedParameter().equals(SuiteDescriptor.TRANSPORT);
         if (!plan.variants().isEmpty() && !comparesTransports) {
@@ -239,7 +244,7 @@ final class ScenarioGrouper {
                 comparedParameter(suite).equals(Variant.PARAMETER) || !Character.isDigit(value.charAt(0));
         return Document.joinNonEmpty(
                 " ",
-                isSelfExplanatory ? value : comparedParameter(suite) + '=' + value,
+                isSelfExplanatory ? run.transportName(value) : comparedParameter(suite) + '=' + value,
                 qualifiers(suite).stream()
                         .map(name -> qualifierText(suite, name, row.key().param(name)))
                         .filter(text -> !text.isEmpty())

@@ -14,6 +14,12 @@ public enum Bottleneck {
     SENDER("sender", "find the hot spots with 'fizeau run --flamegraph'"),
     /** The work of the receiving thread. */
     RECEIVER("receiver", "find the hot spots with 'fizeau run --flamegraph'"),
+    /** An HTTP server's work, or its waiting. */
+    SERVER("server", "profile the server, or give a managed one more CPUs with -p serverCpu=auto:N"),
+    /** Fizeau's HTTP client, so the server can do more. */
+    CLIENT("client", "the server is faster than this result: give it fewer CPUs, or choose a heavier request"),
+    /** The number of requests in flight to an HTTP server. */
+    CONNECTIONS("connections", "raise --connections"),
     /** The time to wake threads that have blocked. */
     WAKE_UPS("wake-ups", "compare with a transport that busy-polls"),
     /** The kernel's work for the messages. */

@@ -14,6 +14,12 @@ public enum Counter {
     CONNECTIONS("client:connections", "connections"),
     /** The subscribers to which the server sends a copy of each message; absent if it only responds or consumes. */
     SUBSCRIBERS("server:subscribers", "connections"),
+    /** The most requests in flight; absent unless the server gets a fixed request. */
+    MAX_IN_FLIGHT("client:maxInFlight", "requests"),
+    /** The mean latency of such a request while it is the only one; absent unless the load has reached that maximum. */
+    UNLOADED_LATENCY("client:unloadedLatency", "ns"),
+    /** The CPU time of the managed process. */
+    PROCESS_CPU(Metrics.PROCESS_CPU),
     /** The time in which the sending thread ran, except for its empty polls. */
     CLIENT_BUSY(Metrics.fraction("client:busy")),
     /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. */

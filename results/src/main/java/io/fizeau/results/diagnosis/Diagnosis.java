@@ -37,12 +37,18 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
             return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the counters of Linux's scheduler");
         }
-        final List<Function<Evidence, Optional<Diagnosis>>> rules =
-                evidence.load() == Load.SATURATING ? RateRules.BY_PRECEDENCE : LatencyRules.BY_PRECEDENCE;
-        return rules.stream()
+        return rules(evidence).stream()
                 .flatMap(rule -> rule.apply(evidence).stream())
                 .findFirst()
                 .orElseGet(() -> new Diagnosis(Bottleneck.UNKNOWN, CommonRules.busyText(evidence)));
+    }
+
+    private static List<Function<Evidence, Optional<Diagnosis>>> rules(final Evidence evidence) {
+        final boolean isRate = evidence.load() == Load.SATURATING;
+        if (evidence.get(Counter.MAX_IN_FLIGHT) > 0) {
+            return isRate ? RequestRules.FOR_RATE : RequestRules.FOR_LATENCY;
+        }
+        return isRate ? RateRules.BY_PRECEDENCE : LatencyRules.BY_PRECEDENCE;
     }
 
     static Optional<Diagnosis> when(final boolean applies, final Bottleneck bottleneck, final String evidence) {

@@ -61,7 +61,7 @@ final class LatencyRules {
 
     private LatencyRules() {}
 
-    private static Optional<Diagnosis> loss(final Evidence row) {
+    static Optional<Diagnosis> loss(final Evidence row) {
         final boolean hasTail = row.isAboutTail() && row.get(TAIL_LATENCY) > 0;
         final double latencyNs = row.get(hasTail ? TAIL_LATENCY : MEDIAN_LATENCY);
         final double share = hasTail ? 0.01 : 0.5;
@@ -89,14 +89,14 @@ final class LatencyRules {
                                 "packets are lost, but their recovery does not explain so high a latency"));
     }
 
-    private static Optional<Diagnosis> linkRate(final Evidence row) {
+    static Optional<Diagnosis> linkRate(final Evidence row) {
         return Diagnosis.when(
                 dominates(row, row.get(TRANSMISSION_TIME)) && !dominates(row, row.get(RTT)),
                 Bottleneck.LINK_RATE,
                 "serialisation takes " + row.text(TRANSMISSION_TIME) + " of a p50 of " + row.text(MEDIAN_LATENCY));
     }
 
-    private static Optional<Diagnosis> linkDelay(final Evidence row) {
+    static Optional<Diagnosis> linkDelay(final Evidence row) {
         // The copies of a fan-out cross the link in one direction.
         final double delayNs = row.get(RTT) / (row.isFanOut() && row.get(Counter.RELAY_BUSY) >= 0 ? 2 : 1);
         return Diagnosis.when(dominates(row, delayNs), Bottleneck.LINK_DELAY, roundTripsText(row));
@@ -171,7 +171,7 @@ final class LatencyRules {
                 Math.round(100 * kernelShare) + "% of the CPU time is in the kernel");
     }
 
-    private static Optional<Diagnosis> offeredRate(final Evidence row) {
+    static Optional<Diagnosis> offeredRate(final Evidence row) {
         return Diagnosis.when(
                 row.load() == Load.SUSTAINED
                         && row.get(MEDIAN_LATENCY)

@@ -73,7 +73,7 @@ final class RateRules {
 
     private RateRules() {}
 
-    private static Optional<Diagnosis> linkRate(final Evidence row) {
+    static Optional<Diagnosis> linkRate(final Evidence row) {
         final boolean overflows = row.get(QUEUE_DROPS) > row.get(LINK_DROPS);
         return Diagnosis.when(
                 row.get(LINK_UTILIZATION) >= (overflows ? OVERFLOWING_LINK : FULL_LINK),

@@ -35,7 +35,7 @@ public final class MetricReaders {
             case "throughput" -> ForkMetrics::throughputPerSecond;
             case SCORE -> ForkMetrics::score;
             case "bandwidth" ->
-                fork -> ForkMetrics.throughputPerSecond(fork) * row.key().number("messageBytes") / BYTES_PER_MB;
+                fork -> ForkMetrics.throughputPerSecond(fork) * row.key().messageBytes() / BYTES_PER_MB;
             case "batchBytes" -> MetricReaders::batchBytes;
             case "missing" -> OpenLoopMetrics::missingCount;
             case "retransmissions" -> MetricReaders::retransmissions;

@@ -61,4 +61,11 @@ public record Run(
     public boolean isIntact() {
         return manifest.complete() && problems.isEmpty();
     }
+
+    /** Returns the {@linkplain TransportParameter#nameAmong name} of a spec among those of this run. Returns any other text unchanged. */
+    public String transportName(final String spec) {
+        return TransportParameter.nameAmong(
+                spec,
+                manifest().transports().stream().map(ManifestTransport::spec).toList());
+    }
 }

@@ -20,8 +20,11 @@ public final class WorkloadLabel {
     /** The parameter with the message size. In a row with a workload, it is the size of the largest message. */
     public static final String MESSAGE_BYTES = "messageBytes";
 
+    /** The parameter that describes a fixed request, such as {@code GET /items}. The message size of such a row has no meaning. */
+    public static final String REQUEST = "request";
+
     /** The parameters that the label describes. */
-    public static final List<String> PARAMS = List.of(MESSAGE_BYTES, WORKLOAD, PAYLOAD);
+    public static final List<String> PARAMS = List.of(MESSAGE_BYTES, WORKLOAD, PAYLOAD, REQUEST);
 
     private static final String RANGE = "(\\d{1,9}(?:-\\d{1,9})?)";
     private static final Pattern COMPONENT = Pattern.compile(RANGE + "(?:/" + RANGE + ")?(?:@([\\d.]+%))?");
@@ -31,6 +34,9 @@ public final class WorkloadLabel {
 
     /** Returns the label of a row's parameters. */
     public static String of(final Map<String, String> params) {
+        if (params.containsKey(REQUEST)) {
+            return params.get(REQUEST);
+        }
         final String payload = params.getOrDefault(PAYLOAD, "random");
         return Document.joinNonEmpty(
                 ", ",
@@ -42,12 +48,13 @@ public final class WorkloadLabel {
 
     /** Returns whether the requests and responses of a row have more than one size. */
     public static boolean hasWorkload(final Map<String, String> params) {
-        return !params.getOrDefault(WORKLOAD, "none").equals("none");
+        return !params.getOrDefault(WORKLOAD, "none").equals("none") || params.containsKey(REQUEST);
     }
 
     /** Returns whether the label of a row's message size already describes another of its parameters. */
     public static boolean isCoveredBySize(final Map<String, String> params, final String name) {
-        return params.containsKey(MESSAGE_BYTES) && (name.equals(WORKLOAD) || name.equals(PAYLOAD));
+        return params.containsKey(MESSAGE_BYTES)
+                && (name.equals(WORKLOAD) || name.equals(PAYLOAD) || name.equals(REQUEST));
     }
 
     private static String workload(final String text) {

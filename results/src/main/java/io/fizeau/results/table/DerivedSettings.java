@@ -40,7 +40,7 @@ final class DerivedSettings {
                                 any -> new LinkedHashMap<>())
                         .computeIfAbsent(
                                 row.key().variant().isEmpty()
-                                        ? row.key().transport()
+                                        ? run.transportName(row.key().transport())
                                         : row.key().variant(),
                                 any -> new LinkedHashMap<>());
                 final Map<String, String> derived = new TreeMap<>(

@@ -103,7 +103,7 @@ final class DiagnosisText {
                                 .filter(row -> row.key().transport().equals(transport))
                                 .count()
                         == 1
-                ? transport
+                ? evaluation.run().transportName(transport)
                 : member.name();
     }
 

@@ -241,7 +241,10 @@ final class OutcomeTable {
     }
 
     private String comparedValue(final ScenarioMember member) {
-        return member.key().param(evaluation.scenario(member.key()).comparedParameter());
+        return evaluation
+                .run()
+                .transportName(
+                        member.key().param(evaluation.scenario(member.key()).comparedParameter()));
     }
 
     private String name(final ScenarioMember member) {

@@ -147,7 +147,9 @@ final class RunDocument {
 
     private List<LabeledText> variants() {
         return Stream.concat(
-                        LabeledText.of("variants", VariantSummary.differences(run.manifest())),
+                        Stream.concat(
+                                VariantSummary.servers(run.manifest()),
+                                LabeledText.of("variants", VariantSummary.differences(run.manifest()))),
                         LabeledText.of(
                                 "loaded",
                                 VariantSummary.libraries(

@@ -2,7 +2,6 @@ package io.fizeau.results.table;
 
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
  * The steps of a rate sweep for one transport in one variant and scenario. A step is one fork at one offered rate.
  *
  * @param key the parameters without the rate; the benchmark name is empty.
+ * @param name the variant and the transport.
  * @param scenario the message size, the impairment and the other parameters that differ between curves.
  * @param brackets the result of the search in each Slurm part of the run; at least one.
  * @param points the results in ascending order of rate, with the forks of all parts.
@@ -25,6 +25,7 @@ import java.util.TreeMap;
  */
 public record SweepCurve(
         RowKey key,
+        String name,
         String scenario,
         String waitStrategy,
         List<SweepBracket> brackets,
@@ -32,11 +33,6 @@ public record SweepCurve(
         Validity setupValidity) {
     /** The parameter that varies along a curve. */
     static final String RATE = "rate";
-
-    /** Returns the transport spec, prefixed with the variant name if there is one. */
-    public String name() {
-        return Document.joinNonEmpty(": ", key.variant(), key.transport());
-    }
 
     /** Returns whether a row is one of the steps. */
     public boolean contains(final Row row) {

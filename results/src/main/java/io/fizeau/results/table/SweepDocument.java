@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,7 +45,13 @@ final class SweepDocument {
         return new Document(
                 Document.NARROW_WIDTH,
                 title(),
-                Stream.concat(summary(), new RunHeader(run).lines().stream()).toList(),
+                Stream.of(
+                                summary(),
+                                VariantSummary.servers(run.manifest()),
+                                LabeledText.of("variants", VariantSummary.differences(run.manifest())),
+                                new RunHeader(run).lines().stream())
+                        .flatMap(Function.identity())
+                        .toList(),
                 Stream.concat(
                                 curves.stream()
                                         .map(curve -> new DocumentTable(

@@ -13,6 +13,7 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
@@ -39,7 +40,13 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                     + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings";
 
     private static final Set<String> ALWAYS_SHOWN_PARAMS = Set.of(
-            Variant.PARAMETER, "transport", "messageBytes", WorkloadLabel.WORKLOAD, WorkloadLabel.PAYLOAD, "impair");
+            Variant.PARAMETER,
+            "transport",
+            "messageBytes",
+            WorkloadLabel.WORKLOAD,
+            WorkloadLabel.PAYLOAD,
+            WorkloadLabel.REQUEST,
+            "impair");
 
     /** Returns whether the sweep is complete and found a valid sustainable rate for each curve. */
     public boolean isValid() {
@@ -173,6 +180,9 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .toList();
         return new SweepCurve(
                 key,
+                key.variant().isEmpty()
+                        ? run.transportName(key.transport())
+                        : key.variant() + ": " + TransportParameter.client(key.transport()),
                 Document.joinNonEmpty(
                         ", ",
                         key.workloadLabel(),

@@ -1,11 +1,14 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.document.Document;
+import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +26,7 @@ final class VariantSummary {
     private static final int HASH_LENGTH = 10;
 
     private static final List<Function<Variant, String>> PROPERTIES = List.of(
-            variant -> Variant.readable(variant.transport()),
+            variant -> Variant.readable(TransportParameter.client(variant.transport())),
             VariantSummary::build,
             variant -> variant.plugins().isEmpty() ? "no plug-in" : "plug-in " + String.join(" ", variant.plugins()),
             variant -> describeReported(variant, "JDK", JAVA_VERSION),
@@ -43,7 +46,8 @@ final class VariantSummary {
             return List.of("identical code and settings: this is an A/A test, so every difference is a false positive");
         }
         final List<Variant> variants = manifest.comparison().variants();
-        final List<Function<Variant, String>> differingProperties = PROPERTIES.stream()
+        final List<Function<Variant, String>> differingProperties = Stream.<Function<Variant, String>>concat(
+                        PROPERTIES.stream(), Stream.of(variant -> ownServerOptions(variant, variants)))
                 .filter(property -> variants.stream().map(property).distinct().count() > 1)
                 .toList();
         return differingProperties.isEmpty()
@@ -57,6 +61,29 @@ final class VariantSummary {
                                                 .toArray(String[]::new))
                                 + twin(variant, variants))
                         .toList();
+    }
+
+    /** Returns the server of each row, unless variants name the rows. */
+    static Stream<LabeledText> servers(final Manifest manifest) {
+        final boolean areVariants = manifest.comparison().variants().stream()
+                .anyMatch(variant -> !variant.transport().isEmpty());
+        return LabeledText.of(
+                "server",
+                areVariants
+                        ? List.of()
+                        : TransportParameter.servers(manifest.transports().stream()
+                                .map(ManifestTransport::spec)
+                                .toList()));
+    }
+
+    private static String ownServerOptions(final Variant variant, final List<Variant> variants) {
+        final Map<String, String> options = TransportParameter.serverOptions(variant.transport());
+        options.entrySet()
+                .removeIf(option -> variants.stream()
+                        .allMatch(other -> TransportParameter.serverOptions(other.transport())
+                                .entrySet()
+                                .contains(option)));
+        return TransportParameter.describe(options);
     }
 
     /** Names an earlier variant that is identical, so that the comparison of the two is an A/A test. */

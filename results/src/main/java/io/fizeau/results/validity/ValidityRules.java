@@ -122,7 +122,7 @@ final class ValidityRules {
         }
         final String detail = tck.get().detail();
         return switch (tck.get().verdict()) {
-            case "PASSED" ->
+            case "PASSED", "NOT_APPLICABLE" ->
                 detail.isEmpty() ? Stream.empty() : Stream.of(Finding.warning(FindingKind.TCK_WARNING, detail));
             case "NOT_RUN" -> Stream.of(Finding.invalid(FindingKind.TCK_NOT_RUN, orUnknown(detail)));
             default -> Stream.of(Finding.invalid(FindingKind.TCK_FAILED, orUnknown(detail)));

@@ -33,6 +33,9 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the path of the sample payload, for forks and servers. */
     public static final String PAYLOAD_PROPERTY = "fizeau.payload";
 
+    /** The property with the path of the values of the request headers. */
+    public static final String SECRETS_PROPERTY = "fizeau.secrets";
+
     /** The property that replaces each hand-written loop of {@code BaselineBenchmark} by its transport. */
     public static final String THROUGH_SPI_PROPERTY = "fizeau.throughSpi";
 
@@ -63,6 +66,11 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** Returns the sample payload, or empty if the run has none. */
     public static Optional<Path> payloadFile() {
         return path(PAYLOAD_PROPERTY);
+    }
+
+    /** Returns the file with the values of the request headers, if the run has any. */
+    public static Optional<Path> secretsFile() {
+        return path(SECRETS_PROPERTY);
     }
 
     private static Optional<Path> path(final String property) {

@@ -87,6 +87,10 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         final Transports registry = pluginOption.transportsFor(home, spec);
         final ConfiguredTransport transport = registry.resolve(spec);
+        if (transport.hasFixedRequest()) {
+            throw TransportException.badRequest("the TCK does not apply to "
+                    + transport.transport().name() + ", which sends only the request of 'fizeau run --url'");
+        }
         final Availability availability = transport.availability();
         if (!availability.isAvailable()) {
             throw TransportException.badRequest(spec + " cannot run here: " + availability.reason());

@@ -26,6 +26,7 @@ import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.doctor.Diagnostics;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.jar.JarPlan;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
@@ -45,12 +46,13 @@ import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.TransportParameter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -206,6 +208,10 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String baseline =
                 plan.rows().baseline().isEmpty() ? first.name() : plan.rows().baseline();
         if (!first.isNamed()) {
+            TransportParameter.servers(plan.rows().transports().stream()
+                            .map(transport -> transport.spec().text())
+                            .toList())
+                    .forEach(server -> println("Server of " + server));
             if (!first.equals(PlannedVariant.DEFAULT)) {
                 println("Client and server: " + describe(variants.get(0)));
             }
@@ -236,7 +242,8 @@ record PlanPrinter(RunContext context) implements RunListener {
         final PlannedVariant variant = prepared.definition();
         return Document.joinNonEmpty(
                 ", ",
-                Variant.readable(variant.transport()),
+                TransportParameter.client(variant.transport()),
+                TransportParameter.describe(TransportParameter.serverOptions(variant.transport())),
                 prepared.build(),
                 variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
                 variant.java(),
@@ -249,7 +256,15 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String hosts = experiment.has(SLURM)
                 ? experiment.get(SLURM) + " Slurm parts of " + experiment.get(NODES) + " nodes"
                 : String.join(", ", experiment.get(HOSTS)) + (experiment.usesSrun() ? " by srun" : " by ssh");
-        println("Server: " + (experiment.isRemote() ? "a process; hosts: " + hosts : experiment.get(SERVER))
+        println("Server: "
+                + (experiment.isRemote()
+                        ? "a process; hosts: " + hosts
+                        : plan.servers()
+                                .filter(ServerLocation::isExternal)
+                                .map(ServerLocation::text)
+                                .distinct()
+                                .reduce((first, second) -> first + ", " + second)
+                                .orElse(experiment.get(SERVER)))
                 + (manifest.isEmpty() ? "" : " on " + ControlCharacters.escape(RemoteManifest.hostName(manifest))));
         plan.rows()
                 .link()
@@ -261,8 +276,13 @@ record PlanPrinter(RunContext context) implements RunListener {
                         + String.join(" ", variant.jvmCommand()));
             }
         }
-        println("Conformance tests: "
-                + (experiment.get(SKIP_TCK) ? "skipped" : "once for each transport and build; not in the estimate"));
+        if (plan.rows().transports().isEmpty()
+                || !plan.rows().transports().stream().allMatch(ConfiguredTransport::hasFixedRequest)) {
+            println("Conformance tests: "
+                    + (experiment.get(SKIP_TCK)
+                            ? "skipped"
+                            : "once for each transport and build; not in the estimate"));
+        }
     }
 
     private void printFolder(final Experiment experiment) {

@@ -185,7 +185,8 @@ public final class Experiment {
                 "",
                 get(PLUGIN),
                 jmhJava.isEmpty() ? get(JAVA) : jmhJava.get(1),
-                ExperimentException.attributeTo(JVM_ARGS.name(), () -> JvmOptions.parse(jvmArgs)));
+                ExperimentException.attributeTo(JVM_ARGS.name(), () -> JvmOptions.parse(jvmArgs)),
+                ServerOptions.NONE);
     }
 
     /** Returns the variants with the shared settings applied, or one unnamed variant if none is declared. */

@@ -2,7 +2,9 @@ package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.results.slo.SloLimit;
+import io.fizeau.transports.http.HttpClientOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,96 @@ public final class ExperimentKeys {
             "SPEC",
             "the transports to measure, such as tcp-nio,aeron-udp?mtu=8192; default: the plug-in's transports,"
                     + " otherwise the preset's");
+
+    /** The URLs of HTTP servers. */
+    public static final ExperimentKey<List<String>> URL = common(
+            "url",
+            FOR_TRANSPORTS,
+            ValueType.TEXTS,
+            "URL",
+            "an HTTP server to measure; repeat it to compare servers; with --command, as in http://{host}:{port}/items");
+
+    /** The request headers, as {@code NAME: VALUE}. */
+    public static final ExperimentKey<List<String>> HEADER = advanced(
+            "header",
+            FOR_TRANSPORTS,
+            ValueType.TEXTS,
+            "'NAME: VALUE'",
+            "a request header for --url; repeatable; the run does not store its value");
+
+    /** The request method. */
+    public static final ExperimentKey<String> METHOD =
+            advanced("method", FOR_TRANSPORTS, ValueType.TEXT, "METHOD", HttpClientOptions.METHOD.description());
+
+    /** The file with the request body. */
+    public static final ExperimentKey<String> BODY =
+            advanced("body", FOR_TRANSPORTS, ValueType.TEXT.asPath(), "FILE", HttpClientOptions.BODY.description());
+
+    /** The size of the connection pool. */
+    public static final ExperimentKey<String> CONNECTIONS = advanced(
+            "connections",
+            FOR_TRANSPORTS,
+            ValueType.TEXT,
+            "N",
+            "the most connections to --url; default: 10 for throughput, and up to "
+                    + RequestOptions.CONNECTIONS.defaultText() + " for an open loop");
+
+    /** Whether to use HTTP/2. */
+    public static final ExperimentKey<Boolean> HTTP2 =
+            advanced("http2", FOR_TRANSPORTS, ValueType.FLAG, "", HttpClientOptions.HTTP2.description());
+
+    /** The concurrent streams of a connection. */
+    public static final ExperimentKey<String> STREAMS = advanced(
+            "streams",
+            FOR_TRANSPORTS,
+            ValueType.TEXT.withDefault(RequestOptions.STREAMS.defaultText()),
+            "N",
+            RequestOptions.STREAMS.description());
+
+    /** The statuses of a successful response. */
+    public static final ExperimentKey<String> EXPECT_STATUS = advanced(
+            "expectStatus",
+            FOR_TRANSPORTS,
+            ValueType.TEXT.withDefault(HttpClientOptions.EXPECT_STATUS.defaultText()),
+            "LIST",
+            HttpClientOptions.EXPECT_STATUS.description());
+
+    /** A text in each response. */
+    public static final ExperimentKey<String> EXPECT_BODY =
+            advanced("expectBody", FOR_TRANSPORTS, ValueType.TEXT, "TEXT", HttpClientOptions.EXPECT_BODY.description());
+
+    /** The timeout of a request. */
+    public static final ExperimentKey<String> REQUEST_TIMEOUT = advanced(
+            "requestTimeout",
+            FOR_TRANSPORTS,
+            ValueType.TEXT.withDefault(RequestOptions.TIMEOUT.defaultText()),
+            "TIME",
+            RequestOptions.TIMEOUT.description());
+
+    /** The certificates to trust. */
+    public static final ExperimentKey<String> CA_FILE = advanced(
+            "caFile", FOR_TRANSPORTS, ValueType.TEXT.asPath(), "FILE", HttpClientOptions.CA_FILE.description());
+
+    /** The command of the managed process. */
+    public static final ExperimentKey<String> COMMAND = advanced(
+            "command",
+            FOR_TRANSPORTS,
+            ValueType.TEXT,
+            "COMMAND",
+            "the shell command that starts the server of --url, or a plug-in's server or broker, on {host} and {port}");
+
+    /** The configuration file of the managed process. */
+    public static final ExperimentKey<String> CONFIG = advanced(
+            "config",
+            FOR_TRANSPORTS,
+            ValueType.TEXT.asPath(),
+            "FILE",
+            "a configuration file with {host}, {port} and {tmp}; --command names its filled-in copy as {config}");
+
+    /** The directory of the file that has set {@link #COMMAND}. Not registered, so a user cannot set it. */
+    static final ExperimentKey<String> DIRECTORY =
+            new ExperimentKey<>("directory", FOR_TRANSPORTS, KeyVisibility.FILE_ONLY, ValueType.TEXT, "", "");
+
     public static final ExperimentKey<List<String>> SIZES = common(
             "sizes",
             FOR_TRANSPORTS,

@@ -1,5 +1,8 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.COMMAND;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DIRECTORY;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JAVA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JVM_ARGS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
@@ -8,8 +11,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.process.ManagedProcess;
-import io.fizeau.core.registry.TransportSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,9 +37,11 @@ public final class ExperimentYaml {
     private static final String VARIANTS = "variants";
     private static final String TRANSPORT = "transport";
     private static final String BUILD = "build";
-    private static final String COMMAND = ManagedProcess.COMMAND_OPTION;
-    private static final List<String> VARIANT_KEYS =
-            List.of(TRANSPORT, COMMAND, BUILD, PLUGIN.name(), JAVA.name(), JVM_ARGS.name());
+
+    private static final List<String> VARIANT_KEYS = Stream.concat(
+                    Stream.of(TRANSPORT, BUILD, PLUGIN.name(), JAVA.name(), JVM_ARGS.name()),
+                    ServerOptions.KEYS.stream().map(ExperimentKey::name))
+            .toList();
     private static final Pattern VARIANT_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
     private ExperimentYaml() {}
@@ -71,7 +74,7 @@ public final class ExperimentYaml {
                 }
             }
             SettingsYaml.checkWarmup(experiment.get(WARMUP), experiment.jmh());
-            return experiment;
+            return inDirectoryOf(file, experiment);
         } catch (final ExperimentException e) {
             throw file.error(fields, e.key(), String.valueOf(e.getMessage()));
         }
@@ -94,41 +97,42 @@ public final class ExperimentYaml {
             final List<String> jvmArgs = file.value(entries, JVM_ARGS);
             variants.add(new PlannedVariant(
                     name,
-                    transport(file, entries),
+                    file.value(entries, TRANSPORT, ValueType.TEXT),
                     file.value(entries, BUILD, ValueType.TEXT.asBuild()),
                     file.value(entries, PLUGIN),
                     file.value(entries, JAVA),
-                    file.validated(entries, JVM_ARGS.name(), () -> JvmOptions.parse(jvmArgs))));
+                    file.validated(entries, JVM_ARGS.name(), () -> JvmOptions.parse(jvmArgs)),
+                    server(file, entries)));
         });
         return variants;
     }
 
-    /** Returns a variant's spec with its command. Like all paths of the file, that is relative to the file's directory. */
-    private static String transport(final YamlFile file, final Map<String, Node> entries) {
-        final String spec = file.value(entries, TRANSPORT, ValueType.TEXT);
-        final String command = file.value(entries, COMMAND, ValueType.TEXT);
-        if (command.isEmpty()) {
-            return spec;
+    /** Reads the keys of a variant's server. */
+    private static ServerOptions server(final YamlFile file, final Map<String, Node> entries) {
+        try {
+            Experiment keys = Experiment.ofSuites();
+            for (final ExperimentKey<?> key : ServerOptions.KEYS) {
+                final Node node = entries.get(key.name());
+                keys = node == null ? keys : keys.withText(key, file.texts(key.name(), node, key.type()));
+            }
+            return ServerOptions.of(inDirectoryOf(file, keys));
+        } catch (final ExperimentException e) {
+            throw file.error(entries, e.key(), String.valueOf(e.getMessage()));
         }
-        if (spec.isEmpty()) {
-            throw file.error(
-                    entries, COMMAND, "a variant with a command needs the key transport, which names the client");
-        }
-        final TransportSpec parsedSpec = file.validated(entries, TRANSPORT, () -> TransportSpec.parse(spec));
-        if (parsedSpec.transport().options().containsKey(COMMAND)) {
-            throw file.error(entries, COMMAND, "the variant's transport already has the option command");
-        }
-        final String prefix = file.directory().equals(Path.of("").toAbsolutePath())
-                ? ""
-                : "cd '" + file.directory().toString().replace("'", "'\\''") + "' || exit; ";
-        return parsedSpec.with(COMMAND, prefix + command).text();
+    }
+
+    /** Makes a command run in the directory of its file. */
+    private static Experiment inDirectoryOf(final YamlFile file, final Experiment keys) {
+        return keys.has(COMMAND) && !file.directory().equals(Path.of("").toAbsolutePath())
+                ? keys.with(DIRECTORY, file.directory().toString())
+                : keys;
     }
 
     /** Returns the file that {@link #read} turns into the same experiment. It does not name a jar. */
     public static String write(final Experiment experiment) {
         final Map<String, Object> document = new LinkedHashMap<>();
         for (final ExperimentKey<?> key : ExperimentKeys.ofCommand(experiment.kind())) {
-            if (experiment.has(key)) {
+            if (experiment.has(key) && !key.equals(HEADER)) {
                 document.put(key.name(), format(experiment, key));
             }
         }

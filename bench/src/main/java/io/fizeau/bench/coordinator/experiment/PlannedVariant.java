@@ -13,9 +13,16 @@ import java.util.List;
  * @param plugins the plug-in jars, folders or Maven projects.
  * @param java the path of a {@code java} executable; empty for the JVM that runs Fizeau.
  * @param jvmArgs the JVM options to add to the benchmark's own options.
+ * @param server the keys that {@link ServerSpecs} has not yet moved into the transport.
  */
 public record PlannedVariant(
-        String name, String transport, String build, List<String> plugins, String java, List<String> jvmArgs) {
+        String name,
+        String transport,
+        String build,
+        List<String> plugins,
+        String java,
+        List<String> jvmArgs,
+        ServerOptions server) {
     /** This build with its default JVM. */
     public static final PlannedVariant DEFAULT = named("");
 
@@ -30,7 +37,7 @@ public record PlannedVariant(
 
     /** Returns a variant that sets nothing. */
     public static PlannedVariant named(final String name) {
-        return new PlannedVariant(name, "", "", List.of(), "", List.of());
+        return new PlannedVariant(name, "", "", List.of(), "", List.of(), ServerOptions.NONE);
     }
 
     /** Returns whether this variant has a name, which is the case if the run compares variants. */
@@ -54,7 +61,8 @@ public record PlannedVariant(
                 build,
                 plugins.isEmpty() ? defaults.plugins : plugins,
                 java.isEmpty() ? defaults.java : java,
-                BenchmarkJvm.inherit(defaults.jvmArgs, jvmArgs));
+                BenchmarkJvm.inherit(defaults.jvmArgs, jvmArgs),
+                server);
     }
 
     /** Returns the two variants of {@code --against}, given the build and the plug-ins of the baseline. */
@@ -65,18 +73,27 @@ public record PlannedVariant(
 
     /** Returns a copy with another build. */
     public PlannedVariant withBuild(final String newBuild) {
-        return new PlannedVariant(name, transport, newBuild, plugins, java, jvmArgs);
+        return new PlannedVariant(name, transport, newBuild, plugins, java, jvmArgs, server);
     }
 
     /** Returns a copy with other plug-ins. */
     public PlannedVariant withPlugins(final List<String> newPlugins) {
-        return new PlannedVariant(name, transport, build, newPlugins, java, jvmArgs);
+        return new PlannedVariant(name, transport, build, newPlugins, java, jvmArgs, server);
+    }
+
+    PlannedVariant withServer(final ServerOptions newServer) {
+        return new PlannedVariant(name, transport, build, plugins, java, jvmArgs, newServer);
+    }
+
+    /** Returns a copy whose transport includes the server's options. */
+    PlannedVariant withTransport(final String spec) {
+        return new PlannedVariant(name, spec, build, plugins, java, jvmArgs, ServerOptions.NONE);
     }
 
     /** Returns a copy whose JDK is the absolute path of its executable, or throws an {@link ExperimentException}. */
     public PlannedVariant withJdkLocated() {
         final String executable = ExperimentException.attributeTo(key("java"), () -> JdkLocator.executable(java));
-        return new PlannedVariant(name, transport, build, plugins, executable, jvmArgs);
+        return new PlannedVariant(name, transport, build, plugins, executable, jvmArgs, server);
     }
 
     /** Returns the JVM options, quoted as in a shell. */

@@ -14,6 +14,7 @@ import io.fizeau.results.run.RunChecks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A validated experiment, with everything that is decided before its first fork. Immutable.
@@ -39,6 +40,15 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
     /** Returns where the server runs. */
     public ServerLocation server() {
         return new ServerLocation(experiment.get(SERVER), host.hostManifests());
+    }
+
+    /** Returns {@link #server()}, and the running servers that the specs name. */
+    public Stream<ServerLocation> servers() {
+        return Stream.concat(
+                Stream.of(server()),
+                rows.transports().stream()
+                        .flatMap(transport -> transport.runningServer().stream())
+                        .map(address -> new ServerLocation(address.text())));
     }
 
     /** Returns whether the time limit grows with the work. That of a preset's own table does not, because it promises a quick result. */

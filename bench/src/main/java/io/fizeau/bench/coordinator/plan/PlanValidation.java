@@ -22,8 +22,11 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -242,6 +245,19 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 "--server " + request.server().text()
                         + " cannot be combined with the options of the managed process of " + name
                         + ": a run cannot configure a server that it did not start");
+        if (transport.hasFixedRequest()) {
+            for (final Option<Integer> option : List.of(RequestOptions.CONNECTIONS, RequestOptions.STREAMS)) {
+                rejectIf(
+                        transport.settings().isExplicit(option)
+                                && transport.settings().get(option) > 1
+                                && benchmarks.stream()
+                                        .map(SelectedBenchmark::suite)
+                                        .noneMatch(FixedRequestRows::isConcurrent),
+                        option.name(),
+                        "--" + option.name()
+                                + " has no effect with one request in flight: select the suite throughput or openloop");
+            }
+        }
         if (transport.isClientOnly()) {
             final String reason = " cannot be combined with " + name + ", which is client-only: its server ";
             rejectIf(request.server().text().equals("thread"), "server", "--server thread" + reason + "is a process");
@@ -285,6 +301,9 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 !suite.countsMessageCosts(),
                 "does not apply to suite " + suite.label()
                         + ", whose result does not depend on CPU time: select others with --suites");
+        FLAMEGRAPH.rejectIf(
+                row.params().containsKey(WorkloadLabel.REQUEST),
+                "cannot be combined with --url: it would profile only Fizeau's client");
         final String subject = Suites.of(row.benchmark()).isPresent() ? "suite " + suite.label() : row.benchmark();
         FLAMEGRAPH.rejectIf(
                 !row.params().containsKey(Params.SERVER) || suite.linkUse() == LinkUse.REPLACED,

@@ -12,6 +12,7 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.Preset;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +55,12 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
     private static boolean needsUnslicedTail(final Experiment experiment) {
         final List<PlannedVariant> variants = experiment.variants();
         final boolean isOneTransport = variants.get(0).isNamed()
-                && variants.stream().map(PlannedVariant::transport).distinct().count() == 1;
+                && variants.stream()
+                                .map(PlannedVariant::transport)
+                                .map(TransportParameter::client)
+                                .distinct()
+                                .count()
+                        == 1;
         return experiment.get(METRIC).stream()
                 .mapToDouble(Metrics::percentOf)
                 .anyMatch(percent -> isOneTransport

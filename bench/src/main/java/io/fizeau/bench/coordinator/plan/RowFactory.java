@@ -19,6 +19,7 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.simple.SimpleTransportAdapter;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.GroupSupport;
@@ -39,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -82,7 +84,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
     private ConfiguredTransport resolve(final String spec) {
         final ConfiguredTransport transport = registry.resolve(spec);
         final ServerLocation server = request.server();
-        if (transport.isClientOnly()) {
+        if (transport.isClientOnly() && !transport.hasFixedRequest()) {
             if (transport.settings().isExplicit(SimpleTransportAdapter.ADDRESS)) {
                 throw TransportException.badRequest(spec + ": name a running server with --server instead of address");
             }
@@ -190,6 +192,9 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
     /** Returns the parameters of each size distribution or trace, preceded by an empty map for the plain sizes. */
     private List<Map<String, String>> sizeParams(
             final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
+        if (transport.hasFixedRequest()) {
+            return List.of(new FixedRequestRows(request, benchmark).params(transport));
+        }
         final List<Map<String, String>> params = new ArrayList<>();
         if (!benchmark.workload().hasTrace()) {
             params.add(Map.of());
@@ -253,10 +258,11 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
             return skip(transport, "its messages never cross a network");
         }
-        if (!benchmark.suite().needsOnlyEcho() && transport.isClientOnly()) {
+        final Predicate<Suite> suitsClient =
+                transport.hasFixedRequest() ? Suite::supportsFixedRequest : Suite::needsOnlyEcho;
+        if (!suitsClient.test(benchmark.suite()) && transport.isClientOnly()) {
             return skip(
-                    transport,
-                    "it is client-only, which suits only " + String.join(", ", Suites.labels(Suite::needsOnlyEcho)));
+                    transport, "it is client-only, which suits only " + String.join(", ", Suites.labels(suitsClient)));
         }
         if (transport.managedProcess().isPresent() && !benchmark.has(Params.SERVER)) {
             return skip(transport, benchmark.suiteName() + " starts its own servers, without a managed process");
@@ -401,7 +407,11 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         Stream.concat(
                         benchmark.params().keySet().stream(),
                         Stream.of(
-                                Params.IMPAIR, Params.CONGESTION, Params.RTO_MIN, LinkParameter.SLOW_START_AFTER_IDLE))
+                                WorkloadLabel.REQUEST,
+                                Params.IMPAIR,
+                                Params.CONGESTION,
+                                Params.RTO_MIN,
+                                LinkParameter.SLOW_START_AFTER_IDLE))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
         // A row names only the workload parameters that are in use.
         params.remove(Params.WORKLOAD, Workload.NO_SIZES);
@@ -409,8 +419,12 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         if (request.workload().hasTrace()) {
             params.keySet().removeAll(List.of(Params.ARRIVALS, Params.SEED));
         }
-        final StringBuilder label = new StringBuilder(benchmark.methodName());
-        params.forEach((name, value) -> label.append(
+        final boolean isRequest = params.containsKey(WorkloadLabel.REQUEST);
+        final StringBuilder label =
+                new StringBuilder(isRequest ? benchmark.suite().label() : benchmark.methodName());
+        final Map<String, String> shown = new LinkedHashMap<>(params);
+        shown.keySet().removeIf(name -> isRequest && name.equals(CommonOptions.SENDS.name()));
+        shown.forEach((name, value) -> label.append(
                 name.equals(Params.MESSAGE_BYTES) ? ' ' + WorkloadLabel.of(params) : label(benchmark, name, value)));
         if (variant.isNamed()) {
             params.put(Params.VARIANT, variant.name());
@@ -434,7 +448,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         }
         final List<String> defaults = benchmark.defaults(name);
         return switch (name) {
-            case Params.TRANSPORT, Params.SERVER, Params.WORKLOAD, Params.PAYLOAD -> "";
+            case Params.TRANSPORT, Params.SERVER, Params.WORKLOAD, Params.PAYLOAD, WorkloadLabel.REQUEST -> "";
             case Params.RATE -> ' ' + value + "/s";
             default -> defaults.equals(List.of(value)) ? "" : ' ' + name + '=' + value;
         };

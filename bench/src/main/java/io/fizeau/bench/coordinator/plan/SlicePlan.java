@@ -55,6 +55,11 @@ public record SlicePlan(
         for (final List<PlannedRow> rows : scenarios) {
             final Optional<String> exclusionReason = Slicing.exclusionReason(
                             request, rows.get(0), jmh.apply(rows.get(0)))
+                    .or(() -> Optional.of("a running server cannot be suspended")
+                            .filter(reason -> rows.stream()
+                                    .anyMatch(row -> transport(row, registries)
+                                            .flatMap(ConfiguredTransport::runningServer)
+                                            .isPresent())))
                     .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))
@@ -93,12 +98,9 @@ public record SlicePlan(
     /** Returns the sliced rows with a managed process, whose timers and resources are unknown. */
     Set<PlannedRow> withManagedProcess(final Function<PlannedRow, Transports> registries) {
         return slicedRows.keySet().stream()
-                .filter(row -> row.params().containsKey(Params.TRANSPORT)
-                        && registries
-                                .apply(row)
-                                .resolve(TransportRows.transport(row))
-                                .managedProcess()
-                                .isPresent())
+                .filter(row -> transport(row, registries)
+                        .flatMap(ConfiguredTransport::managedProcess)
+                        .isPresent())
                 .collect(Collectors.toSet());
     }
 
@@ -111,5 +113,10 @@ public record SlicePlan(
         return livenessNs > 0 && livenessNs < Slicing.MAX_SUSPEND_TIME.toNanos()
                 ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_SUSPEND_TIME.toSeconds() + " s")
                 : Optional.empty();
+    }
+
+    private static Optional<ConfiguredTransport> transport(
+            final PlannedRow row, final Function<PlannedRow, Transports> registries) {
+        return Optional.ofNullable(row.params().get(Params.TRANSPORT)).map(registries.apply(row)::resolve);
     }
 }

@@ -5,8 +5,8 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
-import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,14 +32,9 @@ public final class TransportRows {
         return new PlannedRow(
                 benchmark,
                 params,
-                variant.isEmpty() ? transport : withoutCommand(transport) + " [" + variant + ']',
+                TransportParameter.client(transport) + (variant.isEmpty() ? "" : " [" + variant + ']'),
                 scenarioLabel,
                 rounds);
-    }
-
-    /** A variant's name stands for its command, which can be long. */
-    private static String withoutCommand(final String spec) {
-        return spec.replaceFirst("[?&]" + ManagedProcess.COMMAND_OPTION + "=[^&+]*(?=\\+|$)", "");
     }
 
     /** Returns the transport's spec, or {@code -} if the benchmark has no transport. */

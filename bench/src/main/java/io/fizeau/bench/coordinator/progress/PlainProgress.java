@@ -7,16 +7,21 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Append-only progress output for logs and pipes: one line per fork. Used by one thread. */
 public final class PlainProgress implements ProgressListener {
+    private static final long DETAIL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final PrintStream out;
+    private final LongSupplier clockNs;
 
     private final EtaEstimator eta;
     private int rounds;
     private int round;
     private boolean isLineOpen;
+    private long lastDetailNs;
 
     /**
      * Creates the progress output.
@@ -25,6 +30,7 @@ public final class PlainProgress implements ProgressListener {
      */
     public PlainProgress(final PrintStream out, final Schedule schedule, final LongSupplier clockNs) {
         this.out = out;
+        this.clockNs = clockNs;
 
         this.eta = new EtaEstimator(schedule, clockNs);
         this.rounds = schedule.rounds();
@@ -32,7 +38,15 @@ public final class PlainProgress implements ProgressListener {
 
     @Override
     public void onStep(final String description) {
+        lastDetailNs = clockNs.getAsLong();
         out.println(description + " ...");
+    }
+
+    @Override
+    public void onDetail(final String text) {
+        if (clockNs.getAsLong() - lastDetailNs >= DETAIL_INTERVAL_NS) {
+            onStep(text);
+        }
     }
 
     @Override

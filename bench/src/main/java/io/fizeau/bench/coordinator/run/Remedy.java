@@ -50,6 +50,7 @@ record Remedy(String text, Map<String, String> params) {
                 .options();
         final Stream<Remedy> remedies = switch (bottleneck) {
             case WINDOW -> Stream.concat(keptCongestionWindow(row), declared(transport, effective, Relief.WINDOW));
+            case CONNECTIONS -> declared(transport, effective, Relief.WINDOW);
             case WAKE_UPS -> declared(transport, effective, Relief.WAKE_UPS);
             case LOSS ->
                 value(row, Counter.SOCKET_DROPS) > value(row, Counter.LINK_DROPS)

@@ -76,8 +76,8 @@ final class RemedyTrials {
             final List<Remedy> remedies = row.map(stored -> Remedy.of(stored, bottleneck, rows.transport(planned)))
                     .orElse(List.of());
             for (final Remedy remedy : remedies) {
-                final Optional<Path> measured =
-                        pipeline.apply(plan(planned, remedy), key.transport() + " with " + remedy.text());
+                final Optional<Path> measured = pipeline.apply(
+                        plan(planned, remedy), run.transportName(key.transport()) + " with " + remedy.text());
                 if (measured.isEmpty()) {
                     return false;
                 }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
@@ -31,6 +32,7 @@ public final class RunRedaction {
                 HostManifest.read().getOrDefault("hostName", ""),
                 HostFiles.ofThisHost().readText("/proc/sys/kernel/hostname")));
         plan.experiment().get(HOSTS).forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
+        plan.servers().forEach(server -> names.addAll(server.hostNames()));
         return of(names, plan.server(), plan.host().serverManifest(), UserIdentity.read());
     }
 
@@ -77,6 +79,21 @@ public final class RunRedaction {
             final boolean isValue = i > 0 && commandLine.get(i - 1).matches("--(replay|payload)");
             arguments.set(
                     i, isValue ? REDACTED : arguments.get(i).replaceFirst("^(--(replay|payload)=).*", "$1" + REDACTED));
+        }
+        return arguments;
+    }
+
+    /** Returns a command line without the values of headers and the credentials of URLs. Every run stores it like this. */
+    public static List<String> withoutSecrets(final List<String> commandLine) {
+        final List<String> arguments = new ArrayList<>();
+        String previous = "";
+        for (final String argument : commandLine) {
+            final boolean isHeader = previous.equals(HEADER.option()) || argument.startsWith(HEADER.option() + '=');
+            arguments.add(
+                    isHeader
+                            ? argument.replaceFirst(":.*", ": <value>")
+                            : argument.replaceAll("://[^/?#]*@", "://<credentials>@"));
+            previous = argument;
         }
         return arguments;
     }

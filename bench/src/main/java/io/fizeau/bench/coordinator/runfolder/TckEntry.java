@@ -12,6 +12,9 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
  * @param detail the first failure, or the reason why the TCK did not run; otherwise empty.
  */
 public record TckEntry(String verdict, int passed, int failed, int skipped, String detail) {
+    /** The entry of a transport whose server must get only the user's request. */
+    public static final TckEntry NOT_APPLICABLE = new TckEntry("NOT_APPLICABLE", 0, 0, 0, "");
+
     /** Returns whether all applicable tests passed. */
     @JsonIgnore
     public boolean isPassed() {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +79,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                 variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
                         ? new TckResults(tckCache, progress, shutdown)
                         : new TckResults(tckCache, progress, shutdown, this::runTck);
+        final Function<ConfiguredTransport, TckEntry> tck = skipTck ? tckResults::cachedResult : tckResults::getOrRun;
         final List<MeasuredTransportEntry> entries = new ArrayList<>();
         transportMetadata.forEach((spec, metadata) -> {
             final ConfiguredTransport transport = registry.resolve(spec);
@@ -85,7 +87,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                     registry,
                     transport,
                     metadata,
-                    skipTck ? tckResults.cachedResult(transport) : tckResults.getOrRun(transport),
+                    transport.hasFixedRequest() ? TckEntry.NOT_APPLICABLE : tck.apply(transport),
                     pluginNames));
         });
         return entries;

@@ -2,9 +2,9 @@ package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
-import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.source.CodeHash;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.util.Utils;
@@ -124,15 +125,12 @@ public record ForkLaunch(
         return CodeHash.of(classPaths);
     }
 
-    /** Returns whether a row's transport must run on one of its library's event loop threads. */
-    boolean isThreadConfined(final PlannedRow row) {
-        return !plugins.isEmpty()
-                && row.params().containsKey(SuiteDescriptor.TRANSPORT)
-                && Transports.load(ForkLaunch.class.getClassLoader(), plugins)
-                        .resolve(TransportRows.transport(row))
-                        .guarantees()
-                        .ioModel()
-                        .isThreadConfined();
+    /** Returns the transport of a row, if the fork has plug-ins. */
+    Optional<ConfiguredTransport> pluginTransport(final PlannedRow row) {
+        return Optional.ofNullable(row.params().get(SuiteDescriptor.TRANSPORT))
+                .filter(spec -> !plugins.isEmpty())
+                .map(spec -> Transports.load(ForkLaunch.class.getClassLoader(), plugins)
+                        .resolve(spec));
     }
 
     private BenchmarkListEntry entry(final String benchmark) {

@@ -21,6 +21,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SlicedFork;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.RequestTrial;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.FlameGraphProfiler;
 import io.fizeau.bench.jmh.LatencyProfiler;
@@ -29,9 +30,12 @@ import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.run.WorkloadLabel;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -296,6 +300,11 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
         row.params().forEach((name, value) -> options.param(name, value));
+        if (suite.equals(TransportSuites.ONE_WAY)) {
+            launch.pluginTransport(row)
+                    .filter(ConfiguredTransport::hasFixedRequest)
+                    .ifPresent(transport -> options.operationsPerInvocation(RequestTrial.window(transport)));
+        }
         return options;
     }
 
@@ -311,7 +320,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         options.addProfiler(PauseProfiler.class);
         // JMH's GC profiler is omitted for sliced forks, because its rates would include the time spent waiting for the
         // next slice.
+        // With a fixed request, the fork is only the load generator.
         if (sliceSettings.isEmpty()
+                && !row.params().containsKey(WorkloadLabel.REQUEST)
                 && jmhByRow.apply(row).options().getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
@@ -385,7 +396,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         arguments.addAll(launch.swap().jvmOptions(classLogDirectory(row)));
         arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
-        if (launch.isThreadConfined(row)) {
+        if (launch.pluginTransport(row)
+                .filter(transport -> transport.guarantees().ioModel().isThreadConfined())
+                .isPresent()) {
             arguments.addAll(EventLoopExecutor.jvmArguments(TransportRows.transport(row)));
         }
         arguments.addAll(link.jvmArguments(row));

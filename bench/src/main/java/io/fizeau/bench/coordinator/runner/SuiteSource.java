@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
@@ -16,6 +17,8 @@ import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.Presets;
+import io.fizeau.bench.coordinator.experiment.RequestHeaders;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
@@ -32,6 +35,7 @@ import io.fizeau.bench.coordinator.source.MavenArtifacts;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.core.registry.ConfiguredTransport;
 import java.nio.file.Path;
@@ -53,8 +57,9 @@ public final class SuiteSource implements BenchmarkSource {
     /** Locates the variants of an experiment, and installs their shared plug-ins in this process. */
     public SuiteSource(final Experiment requested, final HostCapabilities host, final RunContext context) {
         this.context = context;
-        this.selectedTransports = selectedTransports(PerLinkResolver.resolveAll(requested, host));
-        this.variants = new VariantSet(requested, selectedTransports, context);
+        final Experiment experiment = ServerSpecs.expand(requested);
+        this.selectedTransports = selectedTransports(PerLinkResolver.resolveAll(experiment, host));
+        this.variants = new VariantSet(experiment, selectedTransports, context);
     }
 
     /** Returns the transports that the user names outside of variants: as a key, for single suites, or in a preset file. */
@@ -144,7 +149,13 @@ public final class SuiteSource implements BenchmarkSource {
             plan.experiment()
                     .variants()
                     .forEach(variant -> KeyProvisioner.prepare(variants.registry(variant), transport, context.out()));
-            if (!plan.server().isExternal() && plan.server().hosts().isEmpty()) {
+            if (transport.hasFixedRequest()) {
+                try (WorkloadFiles files = new WorkloadFiles()) {
+                    files.addSecrets(
+                            RequestHeaders.valuesByKey(plan.experiment().get(HEADER)));
+                    Preflight.check(TrialTransport.withSecrets(transport, files.secretsFile()));
+                }
+            } else if (!plan.server().isExternal() && plan.server().hosts().isEmpty()) {
                 transport.checkProcess();
             }
         }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
@@ -8,6 +9,8 @@ import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.RequestHeaders;
+import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.link.EmulatedRunLink;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.link.UnimpairedRunLink;
@@ -78,6 +81,8 @@ final class SuiteTestbed implements Testbed {
         try {
             rows.workload().trace().ifPresent(workloadFiles::add);
             rows.workload().samples().ifPresent(workloadFiles::add);
+            workloadFiles.addSecrets(
+                    RequestHeaders.valuesByKey(plan.experiment().get(HEADER)));
             this.link = rows.link().map(this::openLink).orElseGet(this::unimpairedLink);
         } catch (final RuntimeException e) {
             workloadFiles.close();
@@ -140,7 +145,8 @@ final class SuiteTestbed implements Testbed {
     }
 
     private List<String> storedCommandLine() {
-        final List<String> commandLine = context.settings().commandLine();
+        final List<String> commandLine =
+                RunRedaction.withoutSecrets(context.settings().commandLine());
         if (context.dispatch().controlSocket().isPresent()) {
             return List.of(commandLine.get(0), RunFolder.EXPERIMENT_FILE);
         }
@@ -151,7 +157,7 @@ final class SuiteTestbed implements Testbed {
     private boolean isLoopback() {
         final List<String> hosts = plan.server().hosts();
         return hosts.isEmpty()
-                ? plan.server().isOnThisHost()
+                ? plan.servers().allMatch(ServerLocation::isOnThisHost)
                 : RemoteManifest.valueAt(hosts.get(0), "/address")
                         .equals(RemoteManifest.valueAt(hosts.get(1), "/address"));
     }

@@ -10,6 +10,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.results.run.TransportParameter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,7 +76,8 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
 
     private Path file(final String spec) {
         final MessageDigest digest = BuildInfo.sha256();
-        digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + spec).getBytes(StandardCharsets.UTF_8));
+        digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + TransportParameter.client(spec))
+                .getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
         for (final Object component : components(transports, spec)) {
             if (SimpleTransportAdapter.providerClass(component).getClassLoader() instanceof PluginLoader plugin) {

@@ -11,7 +11,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
 import io.fizeau.core.tck.TckTestResult;
-import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.run.TransportParameter;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -36,48 +36,37 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
     public TckEntry getOrRun(final ConfiguredTransport transport) {
         final String spec = checkedSpec(transport);
-        final boolean isCacheable = isCacheable(transport);
-        final Optional<TckEntry> cachedResult = cache.find(spec).filter(any -> isCacheable);
+
+        final Optional<TckEntry> cachedResult = cache.find(spec);
         if (cachedResult.isPresent()) {
             return cachedResult.get();
         }
         if (shutdown.isRequested()) {
             return TckEntry.notRun("interrupted");
         }
-        progress.onStep("conformance tests of " + spec + (isCacheable ? ", once per build" : ""));
+        final String title = "conformance tests of " + TransportParameter.client(spec);
+        progress.onStep(title + ", once per build");
         final TckEntry result;
         final int[] finishedTests = new int[1];
         try {
             result = shutdown.runInterruptibly(() -> executor.run(
-                    spec,
-                    test -> progress.onDetail(
-                            "conformance tests of " + spec + ": test " + ++finishedTests[0] + ", " + test)));
+                    spec, test -> progress.onDetail(title + ": test " + ++finishedTests[0] + ", " + test)));
         } catch (final TransportException e) {
             return TckEntry.notRun(String.valueOf(e.getMessage()));
         }
         if (shutdown.isRequested()) {
             return TckEntry.notRun("interrupted");
         }
-        if (isCacheable) {
-            cache.store(spec, result);
-        }
-        progress.onMessage(
-                "conformance tests of " + spec + ": " + result.verdict() + ", " + result.passed() + " passed, "
-                        + result.failed() + " failed, " + result.skipped() + " skipped"
-                        + (result.detail().isEmpty() ? "" : ": " + result.detail()));
+        cache.store(spec, result);
+        progress.onMessage(title + ": " + result.verdict() + ", " + result.passed() + " passed, "
+                + result.failed() + " failed, " + result.skipped() + " skipped"
+                + (result.detail().isEmpty() ? "" : ": " + result.detail()));
         return result;
     }
 
     /** Returns the cached result of a transport, or a {@code NOT_RUN} result for {@code --skip-tck}. */
     public TckEntry cachedResult(final ConfiguredTransport transport) {
-        return cache.find(checkedSpec(transport))
-                .filter(any -> isCacheable(transport))
-                .orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
-    }
-
-    /** Returns false if the result also depends on another program, which may have changed since. */
-    private static boolean isCacheable(final ConfiguredTransport transport) {
-        return transport.managedProcess().isEmpty() && !transport.guarantees().has(Guarantee.CLIENT_ONLY);
+        return cache.find(checkedSpec(transport)).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
     }
 
     /** Returns the spec that the TCK checks. The history of each fork checks a consensus protocol instead. */

@@ -11,10 +11,13 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkloadFiles implements AutoCloseable {
     private static final String TRACE = "trace";
     private static final String PAYLOAD = "payload";
+    private static final String SECRETS = "secrets";
 
     private @Nullable TemporaryWorkspace workspace; // created with the first file
 
@@ -58,11 +62,30 @@ public final class WorkloadFiles implements AutoCloseable {
         return file(PAYLOAD);
     }
 
+    /** Stores the values of the request headers, if there are any. Only this user can enter the directory. */
+    void addSecrets(final Map<String, String> values) {
+        if (values.isEmpty()) {
+            return;
+        }
+        final Properties properties = new Properties();
+        properties.putAll(values);
+        try (Writer writer = Files.newBufferedWriter(directory().resolve(SECRETS))) {
+            properties.store(writer, null);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write the headers to the temporary directory: " + e.getMessage(), e);
+        }
+    }
+
+    Optional<Path> secretsFile() {
+        return file(SECRETS);
+    }
+
     /** Returns the JVM options with which a fork finds the copies. */
     public List<String> jvmArguments() {
         return Stream.of(
                         file(TRACE).map(file -> "-D" + BenchProperties.REPLAY_PROPERTY + '=' + file),
-                        file(PAYLOAD).map(file -> "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + file))
+                        file(PAYLOAD).map(file -> "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + file),
+                        secretsFile().map(file -> "-D" + BenchProperties.SECRETS_PROPERTY + '=' + file))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -69,6 +69,11 @@ public final class TransportCounters implements AutoCloseable {
         return connectionCount.get();
     }
 
+    /** Returns the cumulative counters that the first connection declares. */
+    public Map<String, Long> declared() {
+        return readDeclaredCounters().values();
+    }
+
     /** Takes the initial snapshot of the connection's counters. Blocks for a few milliseconds. */
     public void begin() {
         socketsAtStart = readSockets();

@@ -62,6 +62,8 @@ public final class ControlChannel {
     /** Whether the server is not Fizeau's, and returns a control request as it is. Its counters then stay at 0. */
     private final boolean isEchoedByServer;
 
+    private final boolean hasFixedRequest; // a control frame would be one more request to the user's server
+
     private final boolean shouldPollOnBackPressure;
     private final IdleStrategy idleStrategy;
     private final StallDetector stallDetector;
@@ -102,6 +104,7 @@ public final class ControlChannel {
         this.shouldPollOnBackPressure =
                 isCallerDriven && !(isBlocking && settings.guarantees().has(Guarantee.DUPLEX));
         this.isEchoedByServer = settings.guarantees().has(Guarantee.CLIENT_ONLY);
+        this.hasFixedRequest = settings.guarantees().has(Guarantee.FIXED_REQUEST);
         this.idleTimer = IdleTimer.ofCurrentThread();
         this.idleStrategy = settings.idleMode().newStrategy();
         this.pollsPerCheck = settings.idleMode() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
@@ -190,7 +193,9 @@ public final class ControlChannel {
                 messagesPerCredit);
         ControlFrame.putTimeNs(requestBuffer, beginTimeNs);
         ControlFrame.addWorkload(requestBuffer, settings.workload());
-        exchange();
+        if (!hasFixedRequest) {
+            exchange();
+        }
         // Counters restart at 0 in a new phase, so a repeated value must not count as a lack of progress.
         lastProgress = Long.MIN_VALUE;
     }
@@ -201,6 +206,17 @@ public final class ControlChannel {
      * @throws TransportException if the server does not respond in time.
      */
     public ServerProgress requestProgress() {
+        if (!hasFixedRequest) {
+            return query();
+        }
+        final long startNs = System.nanoTime();
+        while (connection.flush() == SendStatus.BACK_PRESSURED) {
+            onNotAccepted(SendStatus.BACK_PRESSURED, startNs);
+        }
+        return new ServerProgress(0, 0, 0, 0);
+    }
+
+    private ServerProgress query() {
         ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
         if (areServerCountersPaused) {
             ControlFrame.markPaused(requestBuffer);
@@ -221,7 +237,7 @@ public final class ControlChannel {
         if (!isBlocking) { // with nothing in flight, a blocking poll would wait for its whole timeout
             checkLiveness(System.nanoTime());
         }
-        requestProgress();
+        query();
     }
 
     /** Requests progress without waiting; the response arrives like a credit. Returns the request ID. */
@@ -340,16 +356,18 @@ public final class ControlChannel {
     private ServerProgress exchange() {
         final long startNs = System.nanoTime();
         long sentNs = startNs - RETRY_INTERVAL_NS;
+        boolean maySend = true;
         while (lastResponseId() != requestId) {
             final long nowNs = System.nanoTime();
             if (nowNs - startNs > settings.timeoutNs()) {
                 throw failure("the server did not respond within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs())
                         + " ms");
             }
-            if (nowNs - sentNs >= RETRY_INTERVAL_NS) {
+            if (maySend && nowNs - sentNs >= RETRY_INTERVAL_NS) {
                 final SendStatus status = connection.send(requestBuffer, 0, ControlFrame.FRAME_BYTES);
                 if (status == SendStatus.ACCEPTED) {
                     sentNs = nowNs;
+                    maySend = !hasFixedRequest;
                     connection.flush();
                 } else {
                     onNotAccepted(status, nowNs);

@@ -237,7 +237,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         while (responseCount() < sender.accepted() && System.nanoTime() - waitDeadlineNs < 0) {
             sink.idle(waitDeadlineNs);
         }
-        if (responseCount() < sender.accepted() && settings.guarantees().has(Guarantee.RELIABLE)) {
+        if (responseCount() < sender.accepted() && settings.guarantees().has(Guarantee.FIXED_REQUEST)) {
+            awaitBacklog();
+        } else if (responseCount() < sender.accepted() && settings.guarantees().has(Guarantee.RELIABLE)) {
             context.peerMonitor().onDeliveryFault("the transport guarantees delivery, but lost a message");
         }
     }

@@ -53,6 +53,8 @@ class ExperimentFileTest {
 
     /** Maps an example to the bundled plug-in that it needs. */
     private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.of(
+            "nginx",
+            "netty",
             "competing-flow",
             "netty",
             "loss-recovery",
@@ -288,7 +290,12 @@ class ExperimentFileTest {
 
     static Stream<Path> examples() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("../docs/examples"))) {
-            return files.filter(ExperimentFileTest::isStudyBuilt).sorted().toList().stream();
+            return files
+                    .filter(Files::isRegularFile)
+                    .filter(ExperimentFileTest::isStudyBuilt)
+                    .sorted()
+                    .toList()
+                    .stream();
         }
     }
 

@@ -79,8 +79,13 @@ class ManagedProcessIT {
                         RunningProcess.start(command, HostPort.loopback(), Thread::new, line -> {}, error -> {});
                 FizeauProcess fizeau = run("echo", "--server " + server.address() + " --suites roundtrip")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-            assertThat(fizeau.err()).contains("PASSED").doesNotContain("once per build");
+            assertThat(fizeau.err()).contains("PASSED", "conformance tests of echo, once per build");
             assertThat(fizeau.out()).doesNotContain("invalid");
+        }
+        try (FizeauProcess fizeau = run("echo?command=" + server(0, "none"), "--suites roundtrip")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.err()).doesNotContain("conformance tests");
+            assertThat(fizeau.out()).containsPattern("\n  echo +\\d").doesNotContain("invalid");
         }
     }
 

@@ -50,6 +50,19 @@ class OptionEffectIT {
     private static final Map<String, String> VALUES = Map.ofEntries(
             Map.entry("transports", "arq-selective?windowDatagrams=7"),
             Map.entry("sizes", "77"),
+            Map.entry("url", "http://127.0.0.1:1/items"),
+            Map.entry("header", "Accept: text/plain"),
+            Map.entry("method", "PUT"),
+            Map.entry("body", "SAMPLES"),
+            Map.entry("connections", "7"),
+            Map.entry("http2", "true"),
+            Map.entry("streams", "7"),
+            Map.entry("expectStatus", "404"),
+            Map.entry("expectBody", "ok"),
+            Map.entry("requestTimeout", "7s"),
+            Map.entry("caFile", "SAMPLES"),
+            Map.entry("command", "other {config}"),
+            Map.entry("config", "SAMPLES"),
             Map.entry("replay", "TRACE"),
             Map.entry("speed", "3"),
             Map.entry("payload", "SAMPLES"),
@@ -149,6 +162,21 @@ class OptionEffectIT {
     private static final Map<String, String> IN_SOME_ROW =
             Map.of("transports", "windowDatagrams=7", "sizes", "77 B", "rates", "333/s", "plugin", "plugged");
 
+    private static final Set<String> SERVER_KEYS = Set.of(
+            "url",
+            "header",
+            "method",
+            "body",
+            "connections",
+            "http2",
+            "streams",
+            "expectStatus",
+            "expectBody",
+            "requestTimeout",
+            "caFile",
+            "command",
+            "config");
+
     @TempDir
     Path home;
 
@@ -210,6 +238,21 @@ class OptionEffectIT {
         Map<String, ExperimentKey<?>> keys = keys(command);
         Map<String, String> options = new HashMap<>(Map.of("seed", "1", "suites", "openloop"));
         options.putAll(PREREQUISITES.getOrDefault(key, Map.of()));
+        if (SERVER_KEYS.contains(key)) {
+            Files.createSymbolicLink(
+                    home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
+            if (!key.equals("url")) {
+                options.putAll(Map.of(
+                        "url",
+                        "https://{host}:{port}/",
+                        "command",
+                        "server {config}",
+                        "config",
+                        "TRACE",
+                        "http2",
+                        "" + key.equals("streams")));
+            }
+        }
         if (key.equals("impair")) {
             options.put("transports", "udp");
         }

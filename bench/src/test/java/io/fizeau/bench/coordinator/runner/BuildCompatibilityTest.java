@@ -77,7 +77,7 @@ class BuildCompatibilityTest {
     private Deployment deploy(FakeBuildJar jar) throws IOException {
         ExternalBuild build = open(jar);
         return Deployment.ofOtherBuild(
-                new PlannedVariant("base", "", build.name(), List.of(), "", List.of()),
+                PlannedVariant.named("base").withBuild(build.name()),
                 plan().rows(),
                 new ForkLaunch("", List.of(), build.jar().toString(), "", build.benchmarks()));
     }

@@ -106,7 +106,7 @@ public abstract class LoopTransport implements Transport {
     }
 
     @Override
-    public final Address loopbackAddress(final Settings settings) {
+    public Address loopbackAddress(final Settings settings) {
         return HostPort.loopback();
     }
 

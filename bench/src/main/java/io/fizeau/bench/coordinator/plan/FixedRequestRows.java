@@ -1,0 +1,114 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SIZES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
+
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.RequestOptions;
+import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.suite.LoadModel;
+import io.fizeau.transports.http.HttpClientOptions;
+import io.fizeau.transports.http.HttpUrl;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Plans the rows of one benchmark for a transport that sends a fixed request, and rejects what would have no effect on them. Immutable. */
+record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
+    /** The parameters that describe Fizeau's own messages. Those are not sent, so one value of each is enough. */
+    private static final Map<String, String> UNUSED_PARAMS = Map.of(
+            Params.MESSAGE_BYTES,
+            Integer.toString(BenchmarkFrame.HEADER_BYTES),
+            CommonOptions.SENDS.name(),
+            "each",
+            Params.CONNECTIONS,
+            "1");
+
+    /** Returns the parameters that all its rows have. */
+    Map<String, String> params(final ConfiguredTransport transport) {
+        check(transport);
+        final Map<String, String> params = new HashMap<>(UNUSED_PARAMS);
+        params.put(WorkloadLabel.REQUEST, label());
+        return params;
+    }
+
+    /** Returns whether a suite can have several requests in flight. */
+    static boolean isConcurrent(final Suite suite) {
+        return suite.equals(TransportSuites.ONE_WAY) || suite.descriptor().loop() == LoadModel.OPEN;
+    }
+
+    private void check(final ConfiguredTransport transport) {
+        final String conflict = "cannot be combined with --url: ";
+        SIZES.rejectIf(benchmark.selection(Params.MESSAGE_BYTES).isPresent(), conflict + "use --body");
+        PAYLOAD.rejectIf(request.workload().samples().isPresent(), conflict + "use --body");
+        REPLAY.rejectIf(request.workload().hasTrace(), conflict + "all requests are equal");
+        SERVER.rejectIf(request.server().isExternal(), conflict + "the URL names the server");
+        URL.rejectIf(
+                request.usesHosts(), "cannot be combined with --hosts or --slurm: run Fizeau on the client's host");
+        URL.rejectIf(
+                benchmark.selection(Params.CONNECTIONS).isPresent(), "takes --connections instead of -p connections");
+        URL.rejectIf(
+                benchmark.selection(CommonOptions.SENDS.name()).isPresent(),
+                "cannot be combined with -p sends: requests are not batched");
+        if (transport.runningServer().isPresent()) {
+            IMPAIR.rejectIf(
+                    !request.impairments(benchmark).isEmpty()
+                            || benchmark.linkUse().isRequired(),
+                    "needs a server that Fizeau starts behind the emulated link: add --command");
+            URL.rejectIf(
+                    benchmark.selection("serverCpu").isPresent(),
+                    "needs --command for -p serverCpu: a running server is not pinned");
+        }
+    }
+
+    /** Describes what the requests of all compared rows share. */
+    private String label() {
+        final List<String> specs = request.variants().get(0).transport().isEmpty()
+                ? benchmark.values(Params.TRANSPORT)
+                : request.variants().stream().map(PlannedVariant::transport).toList();
+        final List<List<String>> descriptions = specs.stream()
+                .map(spec -> TransportSpec.parse(spec).transport().options())
+                .filter(options -> options.containsKey(URL.name()))
+                .map(this::describe)
+                .toList();
+        final String label = descriptions.stream()
+                .limit(1)
+                .flatMap(List::stream)
+                .filter(part -> !part.isEmpty() && descriptions.stream().allMatch(other -> other.contains(part)))
+                .collect(Collectors.joining(", "));
+        return label.isEmpty() ? "requests" : label.replaceFirst(", /", " /");
+    }
+
+    private List<String> describe(final Map<String, String> options) {
+        final Function<Option<?>, String> value = option -> options.getOrDefault(option.name(), "");
+        final BiFunction<String, String, String> phrase = (prefix, text) -> text.isEmpty() ? "" : prefix + text;
+        final HttpUrl url = HttpUrl.parse(value.apply(HttpClientOptions.URL));
+        final String body = value.apply(HttpClientOptions.BODY);
+        final boolean isConcurrent = isConcurrent(benchmark.suite());
+        return List.of(
+                HttpClientOptions.method(value.apply(HttpClientOptions.METHOD), body),
+                url.target(),
+                phrase.apply("body ", String.valueOf(Path.of(body).getFileName())),
+                phrase.apply("with ", value.apply(HttpClientOptions.HEADERS)),
+                Boolean.parseBoolean(value.apply(HttpClientOptions.HTTP2)) ? "HTTP/2" : "",
+                url.isSecure() ? "TLS" : "",
+                isConcurrent ? phrase.apply("connections=", value.apply(RequestOptions.CONNECTIONS)) : "",
+                isConcurrent ? phrase.apply("streams=", value.apply(RequestOptions.STREAMS)) : "");
+    }
+}

@@ -1,0 +1,168 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.process.ManagedProcess;
+import io.fizeau.core.process.RunningProcess;
+import io.fizeau.results.cli.ExitStatus;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Measures HTTP servers through the command line. */
+class HttpRunIT {
+    private static final String SHORT_FORKS = " -- -wi 1 -w 100ms -i 1 -r 200ms";
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void linkBundledPlugins() throws IOException {
+        Files.createSymbolicLink(
+                home.resolve("transports"), Path.of("../transports").toAbsolutePath());
+    }
+
+    @Test
+    @Tag("ci")
+    void shouldSendSecretsButNotStoreThem() throws Exception {
+        try (RunningProcess server = start(" 'X-Key: sesame' 'Authorization: Basic YWxpOmJhYmFiYQ=='");
+                FizeauProcess fizeau = run(
+                        "--url http://ali:bababa@" + server.address()
+                                + "/spin/1 --header X-Key:sesame --suites roundtrip,openloop,throughput --rates 100 --rounds 1")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out())
+                    .contains("Throughput, GET /spin/1", "0 reconnects")
+                    .doesNotContain("32 B", "conformance", "CPU/msg");
+        }
+        try (Stream<Path> walk = Files.walk(home)) {
+            List<Path> files = walk.filter(Files::isRegularFile).toList();
+            assertThat(files)
+                    .anyMatch(file -> file.endsWith("report.html"))
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain("sesame", "bababa", "YWxpOmJhYmFiYQ"));
+            String stored = files.stream()
+                    .filter(file -> file.endsWith("experiment.yaml"))
+                    .findFirst()
+                    .orElseThrow()
+                    .toString();
+            assertThat(plan(stored).error()).contains("--header 'Authorization: VALUE' --header 'X-Key: VALUE'");
+            assertThat(plan(stored + " --header X-Key:a").error())
+                    .contains("Authorization")
+                    .doesNotContain("X-Key");
+            assertThat(plan(stored + " --header X-Key:a --header Authorization:b")
+                            .plan())
+                    .contains("3 rows");
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void shouldFailTheGateIfAFasterCandidateFailsOneRequestInTen() throws Exception {
+        try (RunningProcess server = start("");
+                FizeauProcess fizeau = run(
+                        "--url http://%s/sleep/1000 --url http://%<s/fail/10 --suites roundtrip --rounds 4 --fail-on-regression"
+                                .formatted(server.address()))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
+            assertThat(fizeau.out() + fizeau.err())
+                    .contains("REGRESSED", "requests failed: status 503")
+                    .doesNotContain("faster");
+        }
+    }
+
+    @Test
+    void shouldGiveOneErrorIfNoRequestSucceeds() {
+        assertThat(DryRun.execute(
+                                home,
+                                List.of(
+                                        "run",
+                                        "--url",
+                                        "http://{host}:{port}/fail/1",
+                                        "--command",
+                                        TimedHttpServer.command()))
+                        .error())
+                .contains("/fail/1 failed: status 503");
+    }
+
+    @Test
+    void shouldLetAVariantReplaceASharedKey() throws IOException {
+        Path file = Files.writeString(home.resolve("servers.yaml"), """
+            url: http://127.0.0.1:1/a
+            header: ['Accept: one', 'Other: two']
+            connections: 4
+            variants:
+              a:
+              b: {header: 'Accept: three', connections: 8}
+            """);
+
+        assertThat(plan(file.toString()).plan())
+                .contains("headers Accept Other, connections 4", "headers Other Accept:2, connections 8")
+                .doesNotContain("A/A", "three");
+    }
+
+    @Test
+    void shouldTimeSliceTheTailOfTwoCommands() {
+        assertThat(plan("../docs/examples/nginx.yaml --metric p99").plan()).contains("Method: time-sliced");
+    }
+
+    @Test
+    void shouldPlanOnlyTheSuitesThatSupportAFixedRequest() {
+        assertThat(Suites.labels(any -> true).stream()
+                        .filter(suite -> plan("--url http://127.0.0.1:1 --suites " + suite)
+                                        .status()
+                                == ExitStatus.OK))
+                .containsExactlyInAnyOrder("roundtrip", "batch", "openloop", "throughput");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--sizes 64 | use --body",
+                "--impair delay=1ms | add --command",
+                "--command server | must have {port}",
+                "--ca-file ca.pem | without an https URL",
+                "--streams 2 | need --http2",
+                "--connections 2 --suites roundtrip | one request in flight",
+                "--rates 1k -- -p connections=2 | takes --connections",
+                "--header Key | NAME: VALUE",
+                "--header content-length:1 | follows from --body",
+                "--expect-status ok | such as 200",
+                "--transports tcp-nio | with the transport tcp-nio",
+                "--hosts a,b | on the client's host",
+                "--flamegraph | only Fizeau's client",
+                "--url ftp://a | must have the form"
+            })
+    void shouldRejectWhatWouldHaveNoEffect(String options, String error) {
+        assertThat(plan("--url http://127.0.0.1:1/ " + options).error()).contains(error);
+    }
+
+    private static RunningProcess start(String arguments) {
+        return RunningProcess.start(
+                new ManagedProcess(TimedHttpServer.command() + arguments, "", Duration.ofMinutes(1)),
+                HostPort.loopback(),
+                Thread::new,
+                line -> {},
+                error -> {});
+    }
+
+    private DryRun plan(String options) {
+        return DryRun.of(home, ("run " + options).split(" "));
+    }
+
+    private FizeauProcess run(String options) throws IOException {
+        return FizeauProcess.start(home, ("run " + options + SHORT_FORKS).split(" "));
+    }
+}

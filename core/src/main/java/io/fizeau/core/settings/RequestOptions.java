@@ -1,0 +1,70 @@
+package io.fizeau.core.settings;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The options and counters of a transport with {@link io.fizeau.core.transport.Guarantee#FIXED_REQUEST}. Stateless.
+ *
+ * <p>Such a transport's {@code Connection} is a connection pool. It back-pressures at {@link #maxInFlight} requests, and its
+ * {@code flush} does so until no request is in flight. A request that fails is delivered too, and is counted.
+ */
+public final class RequestOptions {
+    /** The counter of the requests that have ended. */
+    public static final String REQUESTS = "requests";
+
+    /** The prefix of the counters of failed requests. The kind of failure follows, as a phrase for the user. */
+    public static final String FAILED = "failed:";
+
+    private static final int DEFAULT_CLOSED_LOOP_CONNECTIONS = 10;
+
+    /** The size of the pool. It is large by default, because a full pool turns an open loop into a closed one. */
+    public static final Option<Integer> CONNECTIONS = Option.integer(
+                    "connections",
+                    256,
+                    1,
+                    10_000,
+                    "the most connections, which are opened on demand; unless it is set, throughput uses "
+                            + DEFAULT_CLOSED_LOOP_CONNECTIONS)
+            .relieving(Relief.WINDOW);
+
+    /** The requests in flight on one connection. */
+    public static final Option<Integer> STREAMS =
+            Option.integer("streams", 1, 1, 1_000, "the most concurrent streams of an HTTP/2 connection");
+
+    /** The time from the send to the end of the response. */
+    public static final Option<Duration> TIMEOUT = Option.duration(
+            "requestTimeout",
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(30),
+            "the time after which a request has failed");
+
+    /** A properties file with the values that must not appear in a spec, because a run stores its specs. */
+    public static final Option<String> SECRETS_FILE =
+            Option.text("secretsFile", "", "set by Fizeau: the file with the values of the headers");
+
+    private RequestOptions() {}
+
+    /** Returns the most requests in flight. */
+    public static int maxInFlight(final Settings settings) {
+        return settings.get(CONNECTIONS) * settings.get(STREAMS);
+    }
+
+    /** Returns the settings for a load that keeps the whole pool busy. */
+    public static Settings forClosedLoop(final Settings settings) {
+        return settings.withDefault(CONNECTIONS, DEFAULT_CLOSED_LOOP_CONNECTIONS);
+    }
+
+    /** Returns the counts of failed requests by kind, from the counters of a connection. */
+    public static Map<String, Long> failures(final Map<String, Long> counters) {
+        final Map<String, Long> failures = new TreeMap<>();
+        counters.forEach((name, count) -> {
+            if (name.startsWith(FAILED)) {
+                failures.put(name.substring(FAILED.length()), count);
+            }
+        });
+        return failures;
+    }
+}

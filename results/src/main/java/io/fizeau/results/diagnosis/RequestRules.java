@@ -1,0 +1,117 @@
+package io.fizeau.results.diagnosis;
+
+import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
+import static io.fizeau.results.diagnosis.Counter.LINK_UTILIZATION;
+import static io.fizeau.results.diagnosis.Counter.MAX_IN_FLIGHT;
+import static io.fizeau.results.diagnosis.Counter.MEDIAN_LATENCY;
+import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
+import static io.fizeau.results.diagnosis.Counter.PROCESS_CPU;
+import static io.fizeau.results.diagnosis.Counter.RELAY_BUSY;
+import static io.fizeau.results.diagnosis.Counter.RTT;
+import static io.fizeau.results.diagnosis.Counter.TRANSMISSION_TIME;
+import static io.fizeau.results.diagnosis.Counter.UNLOADED_LATENCY;
+
+import io.fizeau.results.document.NumberFormats;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The rules for a server that gets a fixed request. Its threads have no counters, so it is the limit if nothing else explains the wait. Stateless. */
+final class RequestRules {
+    /** The first rule that applies decides. */
+    static final List<Function<Evidence, Optional<Diagnosis>>> FOR_RATE = List.of(
+            RateRules::linkRate,
+            CommonRules::emulator,
+            CommonRules::cpuShortage,
+            RequestRules::busyClient,
+            RequestRules::busyServer,
+            RequestRules::connections,
+            CommonRules::generator,
+            RequestRules::queueAtServer);
+
+    static final List<Function<Evidence, Optional<Diagnosis>>> FOR_LATENCY = List.of(
+            LatencyRules::loss,
+            LatencyRules::linkRate,
+            LatencyRules::linkDelay,
+            CommonRules::emulator,
+            CommonRules::cpuShortage,
+            CommonRules::generator,
+            RequestRules::busyClient,
+            RequestRules::busyServer,
+            RequestRules::connections,
+            LatencyRules::offeredRate,
+            RequestRules::longerSide);
+
+    /** A server that wakes up for each request uses much of a CPU long before it is saturated. */
+    private static final double FULL_CPU = 0.9;
+
+    private RequestRules() {}
+
+    private static Optional<Diagnosis> busyClient(final Evidence row) {
+        return Diagnosis.when(
+                row.get(CLIENT_BUSY) >= (serverCpus(row) >= FULL_CPU ? FULL_CPU : CommonRules.SATURATED),
+                Bottleneck.CLIENT,
+                busyText(row));
+    }
+
+    /** A server with several CPUs may have more of them left. */
+    private static Optional<Diagnosis> busyServer(final Evidence row) {
+        return Diagnosis.when(
+                serverCpus(row) >= FULL_CPU && serverCpus(row) <= 1 / FULL_CPU, Bottleneck.SERVER, busyText(row));
+    }
+
+    /** By Little's law, a full window's latency is its size times the interval. If a lone request takes as long, none has queued at the server. */
+    private static Optional<Diagnosis> connections(final Evidence row) {
+        return Diagnosis.when(
+                row.get(UNLOADED_LATENCY) >= CommonRules.SATURATED * loadedLatencyNs(row),
+                Bottleneck.CONNECTIONS,
+                latencyText(row));
+    }
+
+    private static Optional<Diagnosis> queueAtServer(final Evidence row) {
+        return Diagnosis.when(
+                hasNoHiddenQueue(row),
+                Bottleneck.SERVER,
+                row.get(UNLOADED_LATENCY) > 0 ? latencyText(row) : "the backlog grows; " + busyText(row));
+    }
+
+    private static Optional<Diagnosis> longerSide(final Evidence row) {
+        // Stalls lengthen the mean interval of a closed loop, but not its median.
+        final double clientNs =
+                row.get(CLIENT_BUSY) * row.get(row.load() == Load.CLOSED_LOOP ? MEDIAN_LATENCY : MESSAGE_INTERVAL);
+        final double waitNs = row.get(MEDIAN_LATENCY) - clientNs - row.sum(RTT, TRANSMISSION_TIME);
+        // A long response needs an unknown number of round trips.
+        final boolean isKnown = row.sum(RTT) == 0 || row.get(PROCESS_CPU) >= CommonRules.DOMINANT * waitNs;
+        return Diagnosis.when(
+                isKnown && Math.max(clientNs, waitNs) >= row.get(MEDIAN_LATENCY) / 2,
+                clientNs > waitNs ? Bottleneck.CLIENT : Bottleneck.SERVER,
+                "the client works for " + NumberFormats.duration(clientNs) + " of a p50 of "
+                        + row.text(MEDIAN_LATENCY));
+    }
+
+    /** Returns whether the path is loopback, or an emulated link that neither drops nor queues. */
+    private static boolean hasNoHiddenQueue(final Evidence row) {
+        return (row.sum(RTT) == 0 || row.get(RELAY_BUSY) >= 0)
+                && row.drops() == 0
+                && row.sum(LINK_UTILIZATION) < CommonRules.DOMINANT;
+    }
+
+    private static double serverCpus(final Evidence row) {
+        return row.get(PROCESS_CPU) / row.get(MESSAGE_INTERVAL);
+    }
+
+    private static double loadedLatencyNs(final Evidence row) {
+        return row.get(MAX_IN_FLIGHT) * row.get(MESSAGE_INTERVAL);
+    }
+
+    private static String busyText(final Evidence row) {
+        return "client " + row.text(CLIENT_BUSY) + " busy"
+                + (serverCpus(row) >= 0 ? ", server " + Math.round(100 * serverCpus(row)) + "% of a CPU" : "");
+    }
+
+    private static String latencyText(final Evidence row) {
+        return "a request takes " + row.text(UNLOADED_LATENCY) + " alone, and "
+                + NumberFormats.duration(loadedLatencyNs(row)) + " with " + Math.round(row.get(MAX_IN_FLIGHT))
+                + " in flight";
+    }
+}

@@ -1,0 +1,216 @@
+package io.fizeau.plugins.http;
+
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.callback.CallbackConnection;
+import io.fizeau.core.settings.Quantity;
+import io.fizeau.core.settings.RequestOptions;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.SendStatus;
+import io.fizeau.plugins.loop.LoopNode;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/**
+ * The connections to one server, as {@link RequestOptions} specifies. Confined to the event loop.
+ *
+ * <p>A connection is opened only for a request that waits, so a reconnect is part of that request's latency. The connection that
+ * became free last is used first, so a light load stays on one.
+ */
+final class ConnectionPool extends CallbackConnection {
+    private static final long TIMEOUT_CHECK_MS = 100;
+
+    final RequestTemplate template;
+    final int maxStreams;
+
+    private final LoopNode node;
+    private final InetSocketAddress address;
+    private final int maxConnections;
+    private final long timeoutNs;
+    private final Future<?> timeoutCheck;
+    private final Deque<Exchange> waiting = new ArrayDeque<>();
+    private final Set<PooledConnection> connections = new HashSet<>();
+    /** One entry for each further request that a connection can take. */
+    private final Deque<PooledConnection> freeSlots = new ArrayDeque<>();
+
+    private final Map<String, Long> failures = new HashMap<>();
+
+    // Written by the event loop.
+    private int inFlight;
+    private int activeCount; // the connections that are not retired
+    private int connectingCount;
+    private long unreplacedCount;
+    private long requestCount;
+    private long reconnectCount;
+    private long receivedBytes;
+
+    ConnectionPool(
+            final LoopNode node,
+            final HostPort address,
+            final ConnectionHandler handler,
+            final RequestTemplate template,
+            final Settings options) {
+        super(node, address, node.settings().maxMessageBytes(), handler, false);
+        this.node = node;
+        this.address = address.resolve();
+        this.template = template;
+        this.maxConnections = options.get(RequestOptions.CONNECTIONS);
+        this.maxStreams = options.get(RequestOptions.STREAMS);
+        this.timeoutNs = options.get(RequestOptions.TIMEOUT).toNanos();
+        this.timeoutCheck = node.driver()
+                .eventLoop()
+                .scheduleWithFixedDelay(this::expire, TIMEOUT_CHECK_MS, TIMEOUT_CHECK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    protected SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
+        node.driver().checkThread();
+        if (inFlight == maxConnections * maxStreams) {
+            return SendStatus.BACK_PRESSURED;
+        }
+        final byte[] message = new byte[length];
+        buffer.getBytes(offset, message);
+        inFlight++;
+        waiting.add(new Exchange(template, message, System.nanoTime() + timeoutNs));
+        sendWaiting();
+        return SendStatus.ACCEPTED;
+    }
+
+    @Override
+    public SendStatus flush() {
+        return lifecycle.isOpen() && inFlight + queuedEvents() > 0 ? SendStatus.BACK_PRESSURED : super.flush();
+    }
+
+    @Override
+    public SendStatus shutdownOutput() {
+        return flush();
+    }
+
+    @Override
+    public Map<String, Long> counters() {
+        final Map<String, Long> counters = new HashMap<>(failures);
+        counters.putAll(Map.of(
+                RequestOptions.REQUESTS, requestCount, "reconnects", reconnectCount, "receivedBytes", receivedBytes));
+        return counters;
+    }
+
+    @Override
+    protected void disconnect() {
+        timeoutCheck.cancel(false);
+        waiting.clear();
+        List.copyOf(connections).forEach(PooledConnection::close);
+    }
+
+    /** Gives the waiting requests to free connections, and opens connections for the rest. */
+    void sendWaiting() {
+        while (!waiting.isEmpty() && !freeSlots.isEmpty()) {
+            freeSlots.pop().send(waiting.remove());
+        }
+        while (waiting.size() > connectingCount * maxStreams && activeCount < maxConnections && lifecycle.isOpen()) {
+            connect();
+        }
+    }
+
+    private void connect() {
+        final Channel channel = node.settings().io().newClientChannel();
+        channel.config().setConnectTimeoutMillis(node.settings().connectTimeoutMs());
+        final PooledConnection connection =
+                template.isHttp2 ? new PooledHttp2Connection(this, channel) : new PooledHttp1Connection(this, channel);
+        connections.add(connection);
+        activeCount++;
+        connectingCount++;
+        if (unreplacedCount > 0) {
+            unreplacedCount--;
+            reconnectCount++;
+        }
+        connection.connect(node.driver().eventLoop(), address);
+    }
+
+    void onConnected() {
+        connectingCount--;
+    }
+
+    /** Fails the request that has waited longest. If another connection has served it meanwhile, nothing has failed. */
+    void onConnectFailed(final String failure) {
+        connectingCount--;
+        if (!waiting.isEmpty()) {
+            end(waiting.remove(), failure);
+        }
+    }
+
+    void onFreeSlot(final PooledConnection connection) {
+        freeSlots.push(connection);
+    }
+
+    void onRetired(final PooledConnection connection) {
+        freeSlots.removeIf(connection::equals);
+        activeCount--;
+        unreplacedCount++;
+    }
+
+    void onClosed(final PooledConnection connection) {
+        connections.remove(connection);
+        sendWaiting();
+    }
+
+    void onReceived(final int bytes) {
+        receivedBytes += bytes;
+    }
+
+    /** Queues a request again that the server has not processed. It keeps its deadline. */
+    void retry(final Exchange exchange) {
+        if (exchange.isOverdue(System.nanoTime())) {
+            end(exchange, timeout("without a response"));
+        } else {
+            waiting.addFirst(exchange);
+        }
+    }
+
+    /** Ends a request whose response is complete. */
+    void complete(final Exchange exchange) {
+        end(exchange, exchange.isOverdue(System.nanoTime()) ? timeout("with a late response") : exchange.mismatch());
+    }
+
+    /** Ends a request, which has succeeded if {@code failure} is empty. */
+    void end(final Exchange exchange, final String failure) {
+        inFlight--;
+        requestCount++;
+        if (!failure.isEmpty()) {
+            countFailure(failure);
+        }
+        dispatchMessage(exchange.message);
+    }
+
+    void countFailure(final String failure) {
+        failures.merge(RequestOptions.FAILED + failure, 1L, Long::sum);
+    }
+
+    private void expire() {
+        final long nowNs = System.nanoTime();
+        while (!waiting.isEmpty() && waiting.element().isOverdue(nowNs)) {
+            end(waiting.remove(), timeout("without a connection"));
+        }
+        for (final PooledConnection connection : List.copyOf(connections)) {
+            for (final Exchange exchange : connection.exchanges()) {
+                if (exchange.isOverdue(nowNs)) {
+                    connection.abort(
+                            timeout(exchange.hasStatus() ? "in a response that did not end" : "without a response"));
+                }
+            }
+        }
+    }
+
+    private String timeout(final String state) {
+        return "timeout after " + Quantity.DURATION.format(timeoutNs) + ' ' + state;
+    }
+}
