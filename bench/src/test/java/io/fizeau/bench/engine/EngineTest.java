@@ -352,7 +352,7 @@ class EngineTest {
                 List.of(),
                 entries,
                 RunChecks.DEFAULT);
-        run(schedule, new RunRecorder(folder, schedule, "", Map.of(), metadata), stop);
+        run(schedule, new RunRecorder(folder, schedule, "", List.of(), Map.of(), metadata), stop);
         return RunReader.read(folder.path());
     }
 

@@ -5,6 +5,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
+import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.ResultsException;
@@ -167,6 +168,10 @@ final class ScenarioGrouper {
                 .forEach(titleParameters::add);
         titleParameters.addAll(RowNames.differingParams(
                 groups.keySet().stream().map(RowKey::params).toList()));
+        titleParameters.addAll(plan.selectedParams());
+        if (groups.keySet().stream().anyMatch(key -> key.number(JarRows.THREADS) > 1)) {
+            titleParameters.add(JarRows.THREADS);
+        }
         Comparator<RowKey> order = Comparator.comparing(RowKey::benchmark);
         for (final String name : titleParameters) {
             order = order.thenComparing(key -> key.param(name), valueOrder(name));
@@ -205,7 +210,7 @@ final class ScenarioGrouper {
                 (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value) + " msg/s";
             case IMPAIR_PARAM -> "link " + value;
             case SuiteDescriptor.TRANSPORT -> value;
-            default -> name + '=' + value;
+            default -> JarRows.declaredName(name) + '=' + value;
         };
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
  *     default.
  * @param variants the compared variants; empty if the run compares only the parameters that its suites declare.
  * @param order the planned values of each compared parameter.
+ * @param selectedParams the names of the parameters that the user set. Headings show them even if all rows share a value.
  * @param checks the options that decide the verdicts and the exit status.
  * @param uncompared the benchmarks that all variants have, but that could not be compared. The gate cannot pass without them.
  */
@@ -18,6 +19,7 @@ public record ComparisonPlan(
         String baseline,
         List<Variant> variants,
         Map<String, List<String>> order,
+        List<String> selectedParams,
         RunChecks checks,
         List<String> uncompared) {
     /** Returns the variant with the given name, if there is one. */

@@ -25,14 +25,29 @@ public final class JarRows {
     /** The fork's note with the names of its {@code @AuxCounters}, separated by spaces. */
     public static final String COUNTERS_NOTE = "auxCounters";
 
-    private static final String THREADS = "threads";
+    /** The parameter with the number of benchmark threads. */
+    public static final String THREADS = "threads";
+
     private static final String PARAM_PREFIX = "@";
 
     private final Map<String, Set<String>> benchmarksBySimpleName = new HashMap<>();
     private final Map<List<String>, Set<String>> valuesByBenchmarkAndParam = new HashMap<>();
+    private final List<String> selectedParams;
 
-    /** Creates the names for the rows of one run. */
+    /** Creates the names for the planned rows of one run. */
     public JarRows(final Collection<RowKey> keys) {
+        this(keys, List.of());
+    }
+
+    /** Creates the names for the results of a run, which also have the parameters that the user set. */
+    public JarRows(final Run run) {
+        this(
+                run.rows().stream().map(Row::key).toList(),
+                run.manifest().comparison().selectedParams());
+    }
+
+    private JarRows(final Collection<RowKey> keys, final List<String> selectedParams) {
+        this.selectedParams = selectedParams;
         for (final RowKey key : keys) {
             benchmarksBySimpleName
                     .computeIfAbsent(key.simpleName(), any -> new HashSet<>())
@@ -48,11 +63,24 @@ public final class JarRows {
     public static RowKey key(
             final String benchmark, final String mode, final String threads, final Map<String, String> params) {
         final Map<String, String> rowParams = new HashMap<>(Map.of(MODE, mode, THREADS, threads));
-        params.forEach((name, value) -> rowParams.put(PARAM_PREFIX + name, value));
+        params.forEach((name, value) -> rowParams.put(paramName(name), value));
         return new RowKey(benchmark, rowParams);
     }
 
-    /** Returns a short name without the variant. It has the package, parameters and the mode only if they distinguish it. */
+    /** Returns the name that a benchmark's own parameter has in a row. */
+    public static String paramName(final String declaredName) {
+        return PARAM_PREFIX + declaredName;
+    }
+
+    /** Returns the name of a row's parameter as the benchmark declares it. */
+    public static String declaredName(final String param) {
+        return param.startsWith(PARAM_PREFIX) ? param.substring(PARAM_PREFIX.length()) : param;
+    }
+
+    /**
+     * Returns a short name with the selected parameters, but without the variant.
+     * It has the package, other parameters and the mode only if they distinguish it.
+     */
     public String name(final RowKey key) {
         final StringJoiner name = new StringJoiner(" ");
         name.add(
@@ -60,8 +88,8 @@ public final class JarRows {
                         ? key.benchmark()
                         : key.simpleName());
         key.params().forEach((param, value) -> {
-            if (param.startsWith(PARAM_PREFIX) && varies(key, param)) {
-                name.add(param.substring(PARAM_PREFIX.length()) + '=' + value);
+            if (param.startsWith(PARAM_PREFIX) && (varies(key, param) || selectedParams.contains(param))) {
+                name.add(declaredName(param) + '=' + value);
             }
         });
         if (varies(key, MODE)) {

@@ -85,6 +85,7 @@ final class ManifestReader {
                 text(root, "baseline"),
                 root.path("variants").valueStream().map(ManifestReader::variant).toList(),
                 order,
+                texts(root.path("selectedParams")),
                 checks(root.path("checks")),
                 root.path("skipped")
                         .valueStream()

@@ -10,7 +10,6 @@ import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.JarRows;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
@@ -35,7 +34,7 @@ final class JarDocument {
     JarDocument(final RunEvaluation evaluation) {
         this.evaluation = evaluation;
         this.run = evaluation.run();
-        this.names = new JarRows(run.rows().stream().map(Row::key).toList());
+        this.names = new JarRows(run);
         final Comparator<MetricComparison> largestFirst = Comparator.comparing(
                         (MetricComparison comparison) -> !comparison.verdict().isDifference())
                 .thenComparingDouble(comparison -> -Math.abs(comparison.logRegression()));

@@ -15,7 +15,6 @@ import io.fizeau.results.profile.RunProfiles;
 import io.fizeau.results.profile.SideProfile;
 import io.fizeau.results.profile.StackFrames;
 import io.fizeau.results.run.JarRows;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,8 +75,7 @@ final class ProfileTables {
 
     /** Returns the frames that grew in each benchmark of a jar, and in the full text also the largest ones. */
     private List<LabeledText> benchmarkLines() {
-        final JarRows names =
-                new JarRows(evaluation.run().rows().stream().map(Row::key).toList());
+        final JarRows names = new JarRows(evaluation.run());
         final List<Map.Entry<String, String>> growth = new ArrayList<>();
         final List<String> largest = new ArrayList<>();
         for (final Scenario scenario : evaluation.scenarios()) {

@@ -65,6 +65,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .flatMap(row -> row.suite().stream())
                 .forEach(suite -> varyingParams.addAll(suite.scenarioParameters()));
         varyingParams.addAll(LinkParameter.TCP_SETTINGS);
+        varyingParams.addAll(run.manifest().comparison().selectedParams());
         varyingParams.removeAll(ALWAYS_SHOWN_PARAMS);
         return new SweepTable(
                 run,

@@ -2,19 +2,25 @@ package io.fizeau.bench.coordinator.plan;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RunChecks;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.TreeSet;
 
 /**
  * A validated experiment, with everything that is decided before its first fork. Immutable.
@@ -35,6 +41,26 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
                 ? new Schedule(
                         schedule.scenarios(), 0, schedule.seed(), schedule.forkTime(), Set.of(), Set.of(), Map.of())
                 : schedule;
+    }
+
+    /** Returns the names of the parameters that the user set with {@code -p} or {@code --arrivals}, as the rows spell them. */
+    public List<String> selectedParams() {
+        if (experiment.jar().isPresent()) {
+            return experiment.jarArguments().paramNames().stream()
+                    .map(JarRows::paramName)
+                    .sorted()
+                    .toList();
+        }
+        final Set<String> names =
+                new TreeSet<>(JmhArguments.params(experiment.jmh()).keySet());
+        experiment
+                .perSuite()
+                .forEach(settings ->
+                        names.addAll(JmhArguments.params(settings.jmh()).keySet()));
+        if (!experiment.isDefault(SWEEP_ARRIVALS)) {
+            names.add(Params.ARRIVALS);
+        }
+        return List.copyOf(names);
     }
 
     /** Returns where the server runs. */

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the options that decide the verdicts and the exit status.
  * @param variants the compared variants; absent if the run compares the values of a suite's parameter.
  * @param order the planned values of each parameter that has more than one value.
+ * @param selectedParams the names of the parameters that the user set, which the headings show.
  * @param suites the descriptors of the benchmarks; none for a user's jar.
  */
 public record RunManifest(
@@ -65,6 +66,7 @@ public record RunManifest(
         RunChecks checks,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VariantEntry> variants,
         Map<String, List<String>> order,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> selectedParams,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SuiteDescriptor> suites) {
     /** The format version. It is incremented when a change would break existing readers. */
     public static final String SCHEMA = "fizeau.manifest/3";

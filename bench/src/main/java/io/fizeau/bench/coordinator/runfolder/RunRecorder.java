@@ -39,6 +39,7 @@ public final class RunRecorder implements RunWriter {
     private final RunFolder folder;
     private final Schedule schedule;
     private final String baseline;
+    private final List<String> selectedParams;
     private final RunMetadata metadata;
     private final List<SuiteDescriptor> descriptors;
     private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
@@ -59,17 +60,20 @@ public final class RunRecorder implements RunWriter {
      * Creates a recorder, and writes the initial manifest.
      *
      * @param baseline the selected baseline; empty for the first variant or value.
+     * @param selectedParams the names of the parameters that the user set.
      * @param omissions maps what is not measured to the reason.
      */
     public RunRecorder(
             final RunFolder folder,
             final Schedule schedule,
             final String baseline,
+            final List<String> selectedParams,
             final Map<String, String> omissions,
             final RunMetadata metadata) {
         this.folder = folder;
         this.schedule = schedule;
         this.baseline = baseline;
+        this.selectedParams = selectedParams;
         this.metadata = metadata;
         this.descriptors = metadata.topology().equals(JarRows.TOPOLOGY)
                 ? List.of()
@@ -87,8 +91,8 @@ public final class RunRecorder implements RunWriter {
     /** Creates the recorder of a plan, and writes the initial manifest. */
     public static RunRecorder of(final RunFolder folder, final Plan plan, final RunMetadata metadata) {
         final RowPlan rows = plan.rows();
-        final RunRecorder recorder =
-                new RunRecorder(folder, plan.schedule(), rows.baseline(), rows.skipped(), metadata);
+        final RunRecorder recorder = new RunRecorder(
+                folder, plan.schedule(), rows.baseline(), plan.selectedParams(), rows.skipped(), metadata);
         // These entries keep a later gate from passing.
         rows.uncompared()
                 .forEach((benchmark, reason) -> recorder.skipped.add(new SkippedEntry(benchmark, reason, true)));
@@ -264,6 +268,7 @@ public final class RunRecorder implements RunWriter {
                         .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
                         .toList(),
                 schedule.valueOrder(),
+                selectedParams,
                 descriptors));
     }
 }

@@ -117,6 +117,7 @@ class RunFolderTest {
                 RunChecks.DEFAULT,
                 List.of(),
                 Map.of(),
+                List.of(),
                 List.of());
     }
 
