@@ -46,7 +46,8 @@ public final class ComparisonTable {
                 .collect(Collectors.groupingBy(nameFunction, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, rowComparisons) -> {
                     grid.addHeading(name);
-                    rowComparisons.forEach(comparison -> grid.add(cells(comparison, footnotes)));
+                    rowComparisons.forEach(
+                            comparison -> grid.add(cells(comparison, footnotes), comparison.highlight()));
                 });
         return grid;
     }

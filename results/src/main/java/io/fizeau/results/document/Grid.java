@@ -56,6 +56,11 @@ public final class Grid {
         return List.copyOf(rows);
     }
 
+    /** Returns the meaning of the last cell of a row, given its index in {@link #rows()}. */
+    public Highlight highlight(final int row) {
+        return highlights.getOrDefault(row, Highlight.NONE);
+    }
+
     /** Renders the grid as plain text with a header row. Each column is as wide as its widest cell. */
     public List<String> toText() {
         return toText(false);
@@ -109,7 +114,7 @@ public final class Grid {
             text.add(
                     isColoured && line.endsWith(lastCell)
                             ? line.substring(0, line.length() - lastCell.length())
-                                    + highlights.getOrDefault(i, Highlight.NONE).colour(lastCell)
+                                    + highlight(i).colour(lastCell)
                             : line);
         }
         return text;

@@ -34,7 +34,7 @@ final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
     private static final int MAX_SHORT_NAME = 20;
-    private static final String LINE_BREAKS = SEPARATOR + "| (?=vs [^;]{" + (MAX_SHORT_NAME + 1) + "})";
+    private static final String LINE_BREAKS = SEPARATOR + "(?![^(]*\\))| (?=vs [^;]{" + (MAX_SHORT_NAME + 1) + "})";
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -271,7 +271,7 @@ final class OutcomeTable {
         return NumberFormats.NONE;
     }
 
-    private List<ScenarioMember> bestFirst(final Scenario scenario) {
+    List<ScenarioMember> bestFirst(final Scenario scenario) {
         if (scenario.baselines().size() != 1) {
             return scenario.members(); // each row stays next to its own baseline
         }
@@ -316,7 +316,7 @@ final class OutcomeTable {
                 .toList();
     }
 
-    private String outcome(final ScenarioMember member) {
+    String outcome(final ScenarioMember member) {
         final Optional<MetricComparison> lead = leadComparison(member);
         if (!evaluation.validity(member).isValid() || lead.isEmpty()) {
             return SuiteTable.verdict(evaluation, member);
@@ -334,7 +334,9 @@ final class OutcomeTable {
     }
 
     private Highlight highlight(final ScenarioMember member) {
-        return evaluation.validity(member).isValid()
+        final boolean isWorse =
+                evaluation.comparisons(member).stream().anyMatch(other -> other.verdict() == Verdict.WORSE);
+        return evaluation.validity(member).isValid() && !isWorse
                 ? leadComparison(member).map(MetricComparison::highlight).orElse(Highlight.NONE)
                 : Highlight.BAD;
     }

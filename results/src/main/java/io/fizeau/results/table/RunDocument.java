@@ -84,7 +84,7 @@ final class RunDocument {
         final ProfileTables profileTables = new ProfileTables(evaluation, false);
         final List<LabeledText> notes = new ArrayList<>(totals());
         notes.addAll(DiagnosisText.requestedLines(evaluation));
-        LabeledText.of("invalid", invalidRows()).forEach(notes::add);
+        notes.addAll(invalidRows());
         LabeledText.of("note", warnings()).forEach(notes::add);
         if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION) {
             notes.add(new LabeledText(
@@ -296,14 +296,16 @@ final class RunDocument {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Returns one example for each kind of finding that invalidates a row. */
-    private List<String> invalidRows() {
-        final Map<FindingKind, String> examples = new LinkedHashMap<>();
-        members().forEach(member -> {
-            final Optional<Finding> reason = evaluation.validity(member).firstReason();
-            reason.ifPresent(finding -> examples.putIfAbsent(finding.kind(), member.name() + ": " + finding.text()));
-        });
-        return List.copyOf(examples.values());
+    /** Returns the first reason of every invalid row. Rows with the same reason share a line. */
+    private List<LabeledText> invalidRows() {
+        final boolean hasOneScenario = evaluation.scenarios().size() == 1;
+        return LabeledText.byReason(
+                "invalid",
+                members()
+                        .flatMap(member -> evaluation.validity(member).firstReason().stream()
+                                .map(reason -> Map.entry(
+                                        hasOneScenario ? member.name() : evaluation.fullName(member.key()),
+                                        reason.text()))));
     }
 
     /** Returns the guarantees that all transports share, then those that only some give. */

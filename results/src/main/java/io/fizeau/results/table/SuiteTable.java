@@ -8,6 +8,7 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
@@ -96,9 +97,11 @@ final class SuiteTable {
                 grid.addHeading(heading);
             }
             scenario.members()
-                    .forEach(member -> grid.add(cellFormatters.stream()
-                            .map(cell -> cell.apply(member))
-                            .toList()));
+                    .forEach(member -> grid.add(
+                            cellFormatters.stream()
+                                    .map(cell -> cell.apply(member))
+                                    .toList(),
+                            evaluation.validity(member).isValid() ? Highlight.NONE : Highlight.BAD));
         }
         return grid;
     }

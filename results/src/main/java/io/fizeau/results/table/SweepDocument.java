@@ -4,6 +4,7 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
@@ -13,6 +14,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.FindingKind;
@@ -123,15 +125,17 @@ final class SweepDocument {
                 GridColumn.right("forks"),
                 GridColumn.left("result"));
         for (final SweepPoint point : curve.points()) {
-            grid.add(List.of(
-                    NumberFormats.rate(point.ratePerSecond()),
-                    NumberFormats.count(point.achievedPerSecond().value()),
-                    point.p50Ns().text(),
-                    point.p99Ns().text(),
-                    point.p999Ns().text(),
-                    point.scheduleLagP99Ns().text(),
-                    Integer.toString(point.forkCount()),
-                    verdict(point)));
+            grid.add(
+                    List.of(
+                            NumberFormats.rate(point.ratePerSecond()),
+                            NumberFormats.count(point.achievedPerSecond().value()),
+                            point.p50Ns().text(),
+                            point.p99Ns().text(),
+                            point.p999Ns().text(),
+                            point.scheduleLagP99Ns().text(),
+                            Integer.toString(point.forkCount()),
+                            verdict(point)),
+                    point.validity().isValid() ? Highlight.NONE : Highlight.BAD);
         }
         return grid;
     }
@@ -142,6 +146,10 @@ final class SweepDocument {
         rowsAtMaxRate(curve)
                 .flatMap(SweepDocument::furtherColumns)
                 .forEach(text -> lines.add(new LabeledText("at max", text)));
+        rowsAtMaxRate(curve)
+                .map(row -> RowMetrics.value(row, Metrics.PROCESS_CPU))
+                .filter(MetricValue::isPresent)
+                .forEach(cpu -> lines.add(new LabeledText("at max", "process CPU " + cpu.text() + " per message")));
         if (curve.brackets().size() > 1) {
             lines.add(new LabeledText(
                     "parts",
