@@ -105,7 +105,7 @@ public final class CompareCommand implements Callable<Integer> {
         final RunComparison comparison = RunComparisons.of(baseSide, candidateSide, checks, isForced);
         final List<String> errors = new ArrayList<>(readErrors);
         if (reportOptions.isHtml()) {
-            errors.addAll(reportOptions.writeComparison(comparison));
+            errors.addAll(reportOptions.writeComparison(comparison, checks));
         } else {
             formatOption.print(comparison, !showAll);
             errors.addAll(comparison.errors());

@@ -9,6 +9,7 @@ import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunOutputs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,8 +54,8 @@ final class ReportOptions {
     }
 
     /** Writes the report of a comparison, and returns one error for each input that could not be read. */
-    List<String> writeComparison(final RunComparison comparison) {
-        final HtmlReport report = ComparisonReport.of(comparison, GENERATOR);
+    List<String> writeComparison(final RunComparison comparison, final RunChecks checks) {
+        final HtmlReport report = ComparisonReport.of(comparison, checks, GENERATOR);
         write(
                 report.html(),
                 "comparison.html",

@@ -9,4 +9,13 @@ import java.util.List;
  * @param colour {@code #rrggbb}.
  * @param points in ascending order of x.
  */
-record ChartSeries(String name, String colour, SeriesKind kind, List<ChartPoint> points) {}
+record ChartSeries(String name, String colour, SeriesKind kind, List<ChartPoint> points) {
+    /** Returns a copy without the points beyond a position. */
+    ChartSeries upTo(final double maxX) {
+        return new ChartSeries(
+                name,
+                colour,
+                kind,
+                points.stream().filter(point -> point.x() <= maxX).toList());
+    }
+}

@@ -7,6 +7,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,12 +26,17 @@ public final class ComparisonReport {
     /**
      * Builds the report.
      *
+     * @param checks the options with which the runs were compared.
      * @param generator the name and version of the generating program.
      */
-    public static HtmlReport of(final RunComparison comparison, final String generator) {
+    public static HtmlReport of(final RunComparison comparison, final RunChecks checks, final String generator) {
         final PageBuilder page = new PageBuilder();
         final Document document = comparison.document(false);
         page.section("verdicts", "Verdicts");
+        if (checks.failOnRegression()) {
+            page.gate(comparison.gate());
+        }
+        page.paragraph(document.title());
         page.summary(document);
         page.document(document);
         final List<RunEvaluation> evaluations =
@@ -58,7 +64,7 @@ public final class ComparisonReport {
             page.section("problems", "Problems");
             page.list(problems);
         }
-        return new HtmlReport(PageTemplate.page(document.title(), generator, page), problems);
+        return new HtmlReport(PageTemplate.page(ReportTitle.of(comparison, checks), generator, page), problems);
     }
 
     private static List<Run> runs(final RunComparison comparison) {
@@ -82,7 +88,7 @@ public final class ComparisonReport {
         }
     }
 
-    /** Returns one chart per scenario. Base and candidate share the row's colour and differ in dash pattern. */
+    /** Returns one chart per scenario. Among several rows, base and candidate share the row's colour, and the base is dashed. */
     private static List<Chart> overlayCharts(
             final RunComparison comparison,
             final List<RunEvaluation> evaluations,
@@ -103,7 +109,8 @@ public final class ComparisonReport {
             names.forEach((row, name) -> {
                 rowSeries(comparison.candidate(), row, name + ", candidate", palette.colour(name), curves)
                         .forEach(series::add);
-                rowSeries(comparison.base(), row, name + ", base", palette.colour(name), curves)
+                final String baseName = name + ", base";
+                rowSeries(comparison.base(), row, baseName, palette.colour(names.size() == 1 ? baseName : name), curves)
                         .forEach(series::add);
             });
             charts.add(CurveCharts.chart(title, series));

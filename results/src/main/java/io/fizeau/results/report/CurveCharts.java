@@ -24,11 +24,12 @@ import java.util.stream.Stream;
 
 /** Builds percentile charts: the geometric mean over a row's forks at each percentile, with a min-max band. Not thread-safe. */
 final class CurveCharts {
+    private static final double MEDIAN = 50;
     private static final double MIN_TAIL_PERCENTILE = 90;
     private static final Metric LATENCY = Metric.lowerIsBetter("latency", "latency", "ns");
     static final String DESCRIPTION =
             "Line: geometric mean over forks at each percentile; band: min to max over all forks."
-                    + " A line ends at the highest percentile that the run supports.";
+                    + " The chart ends at the highest percentile that the run supports.";
 
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -76,18 +77,37 @@ final class CurveCharts {
     }
 
     static Chart chart(final String title, final List<ChartSeries> series) {
+        final double end = commonEnd(series);
         return new Chart(
                 title.isEmpty() ? "Percentiles." : title + ": percentiles.",
                 DESCRIPTION,
                 new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),
                 new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                series);
+                series.stream().map(line -> line.upTo(end)).toList());
     }
 
     /**
-     * Returns the percentiles that are certain in the tables, and for which half of the forks have enough samples. Each point aggregates all
-     * forks, so the band is monotonic.
+     * Returns the highest percentile that every line reaches, and that is certain in one of them. The slower row of a closed loop
+     * has fewer samples. If its line ended earlier, the faster row would seem to have the worse tail.
+     */
+    private static double commonEnd(final List<ChartSeries> series) {
+        final double reachedByAll = series.stream()
+                .mapToDouble(line -> line.points().get(line.points().size() - 1).x())
+                .min()
+                .orElse(MEDIAN);
+        final double certainInOne = series.stream()
+                .flatMap(line -> line.points().stream())
+                .filter(point -> point.kind() != PointKind.UNCERTAIN)
+                .mapToDouble(ChartPoint::x)
+                .reduce(MEDIAN, Math::max);
+        return Math.min(reachedByAll, certainInOne);
+    }
+
+    /**
+     * Returns the percentiles up to the last one beyond which half of the forks have a sample; higher ones would only repeat the
+     * max. A point is certain if the tables say so and half of the forks have enough samples. Each point aggregates all forks, so
+     * the band is monotonic.
      */
     List<ChartPoint> points(
             final Run run, final Row row, final String latencyName, final double factor, final boolean isValid) {
@@ -96,6 +116,7 @@ final class CurveCharts {
         problems.addAll(rowCurves.problems());
         final List<ForkCurve> curves = rowCurves.curves();
         final List<ChartPoint> points = new ArrayList<>();
+        final PointKind certainKind = isValid ? PointKind.VALID : PointKind.INVALID;
         final double highest = PercentileCurves.highestCertainPercentile(row, latencyName);
         for (final double percentile : PercentileCurves.PERCENTILES) {
             final List<CurvePoint> curvePoints = curves.stream()
@@ -104,7 +125,10 @@ final class CurveCharts {
                     .toList();
             final long certainCount =
                     curvePoints.stream().filter(point -> !point.isUncertain()).count();
-            if (percentile <= highest && !curvePoints.isEmpty() && 2 * certainCount >= curvePoints.size()) {
+            final long reachedCount =
+                    curvePoints.stream().filter(point -> point.tailCount() > 0).count();
+            final boolean isCertain = percentile <= highest && 2 * certainCount >= curvePoints.size();
+            if (!curvePoints.isEmpty() && (percentile <= MEDIAN || 2 * reachedCount >= curvePoints.size())) {
                 points.add(ChartPoint.of(
                         percentile,
                         MetricValue.of(
@@ -112,7 +136,7 @@ final class CurveCharts {
                                 curvePoints.stream()
                                         .mapToDouble(point -> factor * point.valueNs())
                                         .toArray()),
-                        isValid,
+                        isCertain ? certainKind : PointKind.UNCERTAIN,
                         percentile < MIN_TAIL_PERCENTILE ? "" : describeTailSamples(curvePoints, certainCount)));
             }
         }

@@ -58,8 +58,11 @@ final class LinkCharts {
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, members) -> charts.add(new Chart(
                 "Goodput vs. loss, " + title + '.',
-                "Payload rate at the receiver. Line: geometric mean over forks; band: min to max. Dotted: predictions of the"
-                        + " Mathis, PFTK and CUBIC models for TCP's parameters on that link.",
+                "Payload rate at the receiver. Line: geometric mean over forks; band: min to max."
+                        + (modelSeries(members.stream().map(ScenarioMember::row).toList())
+                                        .isEmpty()
+                                ? ""
+                                : " Dotted: the models' predictions for TCP's parameters on that link."),
                 new ChartAxis("loss", AxisUnit.PERCENT, AxisScale.LOG),
                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
                 List.of(),

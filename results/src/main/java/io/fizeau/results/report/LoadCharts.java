@@ -20,13 +20,9 @@ import java.util.function.Function;
 
 /** Charts of latency and throughput versus offered rate, from a sweep or an open loop at several rates. Stateless. */
 final class LoadCharts {
-    static final String P50_TITLE = ": p50 vs. load.";
-    static final String P99_TITLE = ": p99 vs. load.";
-
     private static final String DESCRIPTION =
             "Latency is measured from the intended send time. Line: geometric mean over forks; band: min to"
-                    + " max. At a rate that a fork did not sustain, the latency is a lower bound."
-                    + " Uncertain percentiles are omitted.";
+                    + " max. At a rate that a fork did not sustain, the latency is a lower bound.";
 
     private LoadCharts() {}
 
@@ -38,7 +34,16 @@ final class LoadCharts {
             MetricValue p99Ns,
             MetricValue p999Ns,
             boolean isValid,
-            String note) {}
+            boolean isUnsustained,
+            String note) {
+        ChartPoint toChartPoint(final MetricValue value) {
+            return ChartPoint.of(
+                    offeredPerSecond,
+                    value,
+                    isValid && isUnsustained ? PointKind.UNSUSTAINED : PointKind.of(value, isValid),
+                    note);
+        }
+    }
 
     /** Returns the charts of each scenario that was measured at two or more rates. */
     static List<Chart> of(final RunEvaluation evaluation, final Palette palette) {
@@ -48,8 +53,8 @@ final class LoadCharts {
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, pointsBySeries) -> {
             if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
-                charts.add(latencyChart(title + P50_TITLE, pointsBySeries, LoadPoint::p50Ns, palette));
-                charts.add(latencyChart(title + P99_TITLE, pointsBySeries, LoadPoint::p99Ns, palette));
+                charts.add(latencyChart(title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
+                charts.add(latencyChart(title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns, palette));
                 charts.add(latencyChart(title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
                 charts.add(throughputChart(title, pointsBySeries, palette));
             }
@@ -79,6 +84,7 @@ final class LoadCharts {
                 point.p99Ns(),
                 point.p999Ns(),
                 point.validity().isValid() && curve.setupValidity().isValid(),
+                !isSustained,
                 isSustained ? "" : "sustained in " + point.sustainedCount() + " of " + point.forkCount());
     }
 
@@ -99,6 +105,7 @@ final class LoadCharts {
                                     evaluation.value(member, Metrics.P99),
                                     evaluation.value(member, Metrics.P999),
                                     evaluation.validity(member).isValid(),
+                                    false,
                                     ""));
                 }
             }
@@ -154,8 +161,7 @@ final class LoadCharts {
                         palette.colour(line.getKey()),
                         SeriesKind.MEASURED,
                         line.getValue().stream()
-                                .map(load -> ChartPoint.of(
-                                        load.offeredPerSecond(), metric.apply(load), load.isValid(), load.note()))
+                                .map(load -> load.toChartPoint(metric.apply(load)))
                                 .toList()))
                 .toList();
     }

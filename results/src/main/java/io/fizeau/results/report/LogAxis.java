@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 
 /** A logarithmic axis of a static SVG, which fits its values closely enough to show a difference of 1%. Immutable. */
 final class LogAxis {
+    private static final int MIN_LINEAR_TICKS = 3;
     private static final int MAX_TICKS = 5;
     private static final double PADDING = 0.08;
     private static final double MIN_PADDING_FACTOR = 1.02;
@@ -36,18 +37,15 @@ final class LogAxis {
         return leftPx + widthPx * Math.log(Math.max(min, Math.min(max, value)) / min) / Math.log(max / min);
     }
 
-    /** Returns a few round values on the axis. A span of decades includes 1 if the axis does. */
+    /** Returns at least two round values on the axis. They include 1 if the axis does. */
     double[] ticks() {
         if (max / min < 5) {
-            final double power = Math.pow(DECADE, Math.floor(Math.log10((max - min) / MAX_TICKS)));
-            final double step = DoubleStream.of(1, 2, 5, DECADE)
-                    .map(factor -> factor * power)
-                    .filter(candidate -> (max - min) / candidate < MAX_TICKS - 1)
+            final double power = Math.pow(DECADE, Math.floor(Math.log10(max - min)));
+            return DoubleStream.of(2, 1, 0.5, 0.2)
+                    .mapToObj(factor -> multiplesOf(factor * power))
+                    .filter(ticks -> ticks.length >= MIN_LINEAR_TICKS)
                     .findFirst()
-                    .orElse(2 * DECADE * power);
-            return LongStream.rangeClosed((long) Math.ceil(min / step), (long) (max / step))
-                    .mapToDouble(multiple -> multiple * step)
-                    .toArray();
+                    .orElseThrow();
         }
         final int decadesPerTick = (int) Math.ceil(Math.log10(max / min) / MAX_TICKS);
         final double[] mantissas =
@@ -57,6 +55,12 @@ final class LogAxis {
                 .mapToDouble(exponent -> Math.pow(DECADE, exponent))
                 .flatMap(power -> DoubleStream.of(mantissas).map(mantissa -> mantissa * power))
                 .filter(tick -> tick >= min && tick <= max)
+                .toArray();
+    }
+
+    private double[] multiplesOf(final double step) {
+        return LongStream.rangeClosed((long) Math.ceil(min / step), (long) (max / step))
+                .mapToDouble(multiple -> multiple * step)
                 .toArray();
     }
 }

@@ -1,14 +1,11 @@
 package io.fizeau.results.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fizeau.results.document.Document;
-import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,23 +14,6 @@ final class ManifestSection {
     private static final Set<String> OMITTED_FIELDS = Set.of("forks", "schema", "suites");
 
     private ManifestSection() {}
-
-    /** Returns the machine, the JDK and the start of a run in one line, without what the manifest lacks. */
-    static String machineAndDate(final Manifest manifest) {
-        final String cpuCount = known(manifest.host(), "availableProcessors");
-        final String jdk = known(manifest.jvm(), "javaVersion");
-        return Document.joinNonEmpty(
-                ", ",
-                known(manifest.host(), "cpuModel"),
-                cpuCount.isEmpty() ? "" : cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
-                jdk.isEmpty() ? "" : "JDK " + jdk,
-                manifest.startedAt().replaceFirst("T(\\d\\d:\\d\\d).*Z", " $1 UTC"));
-    }
-
-    private static String known(final Map<String, String> metadata, final String name) {
-        final String value = metadata.getOrDefault(name, "").strip();
-        return value.startsWith("unavailable") ? "" : value;
-    }
 
     static void write(final PageBuilder page, final Run run) {
         if (!run.hasManifest()) {

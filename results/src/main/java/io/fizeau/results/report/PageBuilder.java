@@ -1,9 +1,11 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.LabeledText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +46,15 @@ final class PageBuilder {
         body.append("<p class=\"warning\">").append(HtmlText.escape(text)).append("</p>\n");
     }
 
+    /** Adds the outcome of a regression gate and its reasons, in the words of the terminal. */
+    void gate(final RegressionGate gate) {
+        final List<String> lines = gate.lines();
+        body.append("<div class=\"gate ").append(cssClass(gate.outcome())).append("\">");
+        paragraph(lines.get(0));
+        list(lines.subList(1, lines.size()));
+        body.append("</div>\n");
+    }
+
     void list(final List<String> items) {
         list("<ul>\n", items);
     }
@@ -82,8 +93,8 @@ final class PageBuilder {
         }
         notes(document.footnotes());
         definitions(document.footer().stream()
-                // The report is stored in the run folder, so its path is omitted.
-                .filter(line -> !line.label().equals("run") && !line.label().equals("more"))
+                // These lines have the run's path, which a reader of the report may lack.
+                .filter(line -> !line.label().equals("run") && !line.label().equals("details"))
                 .toList());
     }
 
@@ -91,17 +102,23 @@ final class PageBuilder {
     private void definitions(final List<LabeledText> lines) {
         if (!lines.isEmpty()) {
             body.append("<dl>\n");
-            lines.forEach(line ->
-                    body.append(HtmlText.element("dt", line.label())).append(HtmlText.element("dd", line.text())));
+            String previousLabel = "";
+            for (final LabeledText line : lines) {
+                body.append(HtmlText.element("dt", line.label().equals(previousLabel) ? "" : line.label()))
+                        .append(HtmlText.element("dd", line.text()));
+                previousLabel = line.label();
+            }
             body.append("</dl>\n");
         }
     }
 
-    /** Adds a table, with validity and verdicts highlighted by colour. */
+    /** Adds a table, with the colours that it has on a terminal. */
     void grid(final Grid grid) {
         final List<GridColumn> columns = grid.columns();
         openTable(columns);
-        for (final List<String> cells : grid.rows()) {
+        final List<List<String>> rows = grid.rows();
+        for (int row = 0; row < rows.size(); row++) {
+            final List<String> cells = rows.get(row);
             if (cells.size() == 1) {
                 body.append("<tr class=\"group\"><th scope=\"rowgroup\" colspan=\"")
                         .append(columns.size())
@@ -110,7 +127,8 @@ final class PageBuilder {
                         .append("</th></tr>\n");
                 continue;
             }
-            body.append(isInvalid(cells) ? "<tr class=\"invalid\">" : "<tr>");
+            final Highlight highlight = grid.highlight(row);
+            body.append(highlight == Highlight.NONE ? "<tr>" : "<tr class=\"" + cssClass(highlight) + "\">");
             for (int i = 0; i < cells.size(); i++) {
                 cell("td", "td", columns.get(i).isLeftAligned(), cells.get(i));
             }
@@ -119,17 +137,13 @@ final class PageBuilder {
         closeTable();
     }
 
-    private static boolean isInvalid(final List<String> cells) {
-        return cells.stream()
-                .anyMatch(cell ->
-                        cell.startsWith("NO [") || cell.toLowerCase(Locale.ROOT).startsWith("invalid"));
+    private static String cssClass(final Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
     }
 
     private void cell(
             final String openingTagContent, final String tagName, final boolean isLeftAligned, final String text) {
-        final String verdictClass = verdictCssClass(text);
-        final String cssClasses =
-                (isLeftAligned ? "l" : "") + (text.length() > MAX_UNWRAPPED_LENGTH ? " text" : "") + verdictClass;
+        final String cssClasses = (isLeftAligned ? "l" : "") + (text.length() > MAX_UNWRAPPED_LENGTH ? " text" : "");
         body.append('<').append(openingTagContent);
         if (!cssClasses.isEmpty()) {
             body.append(" class=\"").append(cssClasses.strip()).append('"');
@@ -139,14 +153,6 @@ final class PageBuilder {
                 .append("</")
                 .append(tagName)
                 .append('>');
-    }
-
-    private static String verdictCssClass(final String cell) {
-        return switch (cell) {
-            case "better", "faster" -> " good";
-            case "worse", "slower" -> " bad";
-            default -> "";
-        };
     }
 
     private void openTable(final List<GridColumn> columns) {
@@ -190,7 +196,7 @@ final class PageBuilder {
         }
         body.append("<figure data-chart=\"").append(charts.size()).append("\"><figcaption>");
         body.append(HtmlText.element("strong", chart.title()));
-        body.append(chart.description().isEmpty() ? "" : ' ' + HtmlText.escape(chart.description()));
+        body.append(chart.caption().isEmpty() ? "" : ' ' + HtmlText.escape(chart.caption()));
         body.append("</figcaption><div class=\"plot\" tabindex=\"0\" role=\"group\" aria-label=\"")
                 .append(HtmlText.escape(
                         "Chart: " + chart.title() + ". The arrow keys show the values; a table follows."))

@@ -89,7 +89,7 @@ final class PageTemplate {
     }
 
     /**
-     * Serializes charts for the page's script. A point is {@code [x, median, min, max, valid, note]} with an optional
+     * Serializes charts for the page's script. A point is {@code [x, median, min, max, kind, note]} with an optional
      * note, {@code [x, y]} for a single valid value, or {@code [x]} for a gap in the line. Characters that could end the script element are escaped.
      */
     private static String json(final List<Chart> charts) {
@@ -124,11 +124,13 @@ final class PageTemplate {
     }
 
     private static ObjectNode axis(final ChartAxis axis) {
-        return JsonNodeFactory.instance
+        final ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
                 .put("label", axis.label())
                 .put("unit", axis.unit().name().toLowerCase(Locale.ROOT))
                 .put("scale", axis.scale().name().toLowerCase(Locale.ROOT));
+        axis.covered().forEach(value -> node.withArray("covered").add(rounded(value)));
+        return node;
     }
 
     private static void addPoint(final ArrayNode pointsNode, final ChartPoint point) {
@@ -137,10 +139,14 @@ final class PageTemplate {
             return;
         }
         node.add(rounded(point.y()));
-        if (point.min() == point.max() && point.valid() && point.note().isEmpty()) {
+        if (point.min() == point.max()
+                && point.kind() == PointKind.VALID
+                && point.note().isEmpty()) {
             return;
         }
-        node.add(rounded(point.min())).add(rounded(point.max())).add(point.valid() ? 1 : 0);
+        node.add(rounded(point.min()))
+                .add(rounded(point.max()))
+                .add(point.kind().code());
         if (!point.note().isEmpty()) {
             node.add(point.note());
         }

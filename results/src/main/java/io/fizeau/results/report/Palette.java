@@ -6,6 +6,9 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Json;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.table.SweepCurve;
+import io.fizeau.results.table.SweepTable;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,9 +33,8 @@ final class Palette {
     private static final JsonNode FIXED_COLOURS = loadFixedColours();
 
     /** The palette of Okabe and Ito without yellow and black, followed by Paul Tol's muted scheme. */
-    private static final List<String> FREE_COLOURS = List.of(
-            "#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#882255", "#999933", "#332288",
-            "#44AA99", "#AA4499", "#117733", "#CC6677", "#DDCC77");
+    private static final List<String> FREE_COLOURS =
+            FIXED_COLOURS.path("*").valueStream().map(JsonNode::asText).toList();
 
     private final Map<String, String> colours = new HashMap<>();
 
@@ -55,6 +57,21 @@ final class Palette {
         Stream.concat(neighbours.keySet().stream().filter(FIXED_COLOURS::has), neighbours.keySet().stream())
                 .forEach(name -> fixedColour(name).ifPresent(colour -> colours.putIfAbsent(name, colour)));
         neighbours.keySet().forEach(this::colour);
+        evaluations.stream()
+                .map(RunEvaluation::run)
+                .filter(run -> run.manifest().sweep().isPresent())
+                .forEach(this::colourCurves);
+    }
+
+    /** Gives the first curve of each variant of a sweep the colour of the variant's rows. */
+    private void colourCurves(final Run sweep) {
+        final Set<String> variants = new HashSet<>();
+        for (final SweepCurve curve : SweepTable.of(sweep).curves()) {
+            final String variant = curve.key().variant();
+            if (!variant.isEmpty() && variants.add(variant)) {
+                colours.put(curve.name(), colour(variant));
+            }
+        }
     }
 
     /** Returns the colour of a row's name, as {@code #rrggbb}. */

@@ -10,18 +10,18 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.table.RunTable;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /**
  * Renders scenarios as an SVG forest plot. Each row has its value, a dot per fork, its ratio to the baseline with the
- * confidence interval, and the outcome. The best row is first. The plot needs no script, and inherits the text colour of the page. Not thread-safe.
+ * confidence interval, and the outcome. The order and the outcomes are those of the table.
+ * The plot needs no script, and inherits the text colour of the page. Not thread-safe.
  */
 final class RatioPlot {
     private static final int LINE_HEIGHT = 22;
@@ -86,9 +86,7 @@ final class RatioPlot {
 
     private void drawScenario(final Scenario scenario) {
         final Metric metric = evaluation.leadMetric(scenario);
-        final List<ScenarioMember> members = scenario.members().stream()
-                .sorted(Comparator.comparingDouble(member -> rank(member, metric)))
-                .toList();
+        final List<ScenarioMember> members = scenario.members();
         final double[] values = members.stream()
                 .flatMapToDouble(member -> forkValues(member, metric))
                 .toArray();
@@ -104,6 +102,7 @@ final class RatioPlot {
         final double[] ratios = members.stream()
                 .flatMap(member -> evaluation.comparison(member, metric).stream())
                 .flatMapToDouble(RatioPlot::ratioAndBounds)
+                .filter(RatioPlot::isPlausible)
                 .toArray();
         final LogAxis ratioAxis =
                 new LogAxis(DoubleStream.concat(DoubleStream.of(1), DoubleStream.of(ratios)), ratiosLeft, PANEL_WIDTH);
@@ -119,34 +118,17 @@ final class RatioPlot {
             drawGrid(ratioAxis, members.size(), NumberFormats::significant);
             drawRule(ratioAxis.x(1), members.size(), "0.8");
         }
-        for (final ScenarioMember member : members) {
+        for (final Map.Entry<ScenarioMember, String> outcome : table.outcomes(scenario)) {
+            final ScenarioMember member = outcome.getKey();
             y += LINE_HEIGHT;
             drawForks(member, metric, forkAxis);
-            final Optional<MetricComparison> comparison =
-                    evaluation.comparison(member, metric).filter(each -> isPlausible(each.reportedRatio()));
-            comparison.ifPresent(each -> drawRatio(each, palette.colour(member.name()), ratioAxis));
-            drawText(
-                    ratiosLeft + (ratios.length > 0 ? PANEL_WIDTH + 2 * MARGIN : 0),
-                    y,
-                    "",
-                    comparison.map(MetricComparison::outcomeText).orElseGet(() -> table.verdict(member))
-                            + baselineSuffix(scenario, member));
+            evaluation
+                    .comparison(member, metric)
+                    .filter(each -> isPlausible(each.reportedRatio()))
+                    .ifPresent(each -> drawRatio(each, palette.colour(member.name()), ratioAxis));
+            drawText(ratiosLeft + (ratios.length > 0 ? PANEL_WIDTH + 2 * MARGIN : 0), y, "", outcome.getValue());
         }
         y += LINE_HEIGHT + MARGIN;
-    }
-
-    /** Returns the sort key of a row: the best value is first, and NaN is last. */
-    private double rank(final ScenarioMember member, final Metric metric) {
-        final double value = evaluation.value(member, metric).value();
-        return metric.better() == MetricDirection.HIGHER ? -value : value;
-    }
-
-    /** Names a row's baseline if the scenario has several. */
-    private static String baselineSuffix(final Scenario scenario, final ScenarioMember member) {
-        return member.baseline()
-                .filter(key -> scenario.baselines().size() > 1)
-                .map(key -> ", vs. " + scenario.member(key).name())
-                .orElse("");
     }
 
     private static String direction(final Metric metric) {
@@ -177,7 +159,7 @@ final class RatioPlot {
                 isValid ? "stroke-width=\"8\" stroke-linecap=\"round\" opacity=\"0.8\"" : "stroke-width=\"1.5\""));
     }
 
-    /** Draws a ratio with its confidence interval. */
+    /** Draws a ratio with its confidence interval. An unbounded interval extends to the edge of the axis. */
     private void drawRatio(final MetricComparison comparison, final String colour, final LogAxis axis) {
         final DoubleSummaryStatistics interval = ratioAndBounds(comparison).summaryStatistics();
         body.append(String.format(
@@ -196,13 +178,12 @@ final class RatioPlot {
     }
 
     private static DoubleStream ratioAndBounds(final MetricComparison comparison) {
-        return (hasInterval(comparison)
-                        ? DoubleStream.of(
-                                comparison.reportedRatio(),
-                                comparison.ratio().low(),
-                                comparison.ratio().high())
-                        : DoubleStream.of(comparison.reportedRatio()))
-                .filter(RatioPlot::isPlausible);
+        return hasInterval(comparison)
+                ? DoubleStream.of(
+                        comparison.reportedRatio(),
+                        comparison.ratio().low(),
+                        comparison.ratio().high())
+                : DoubleStream.of(comparison.reportedRatio());
     }
 
     private static DoubleStream forkValues(final ScenarioMember member, final Metric metric) {

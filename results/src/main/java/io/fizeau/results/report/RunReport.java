@@ -2,7 +2,6 @@ package io.fizeau.results.report;
 
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -16,8 +15,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The HTML report of one run. It opens with the machine, the date and the result tables as charts. Sections without data are omitted.
- * Stateless.
+ * The HTML report of one run. It opens with what the terminal prints: the gate's outcome and the verdicts. Sections
+ * without data are omitted. Stateless.
  */
 public final class RunReport {
     private RunReport() {}
@@ -31,39 +30,31 @@ public final class RunReport {
         final Run run = evaluation.run();
         final PageBuilder page = new PageBuilder();
         final Palette palette = new Palette(List.of(evaluation));
-        final boolean isSweep = run.manifest().sweep().isPresent();
-        final CommandOutput result = isSweep ? SweepTable.of(run) : new RunTable(evaluation);
-        final Document document = result.document(true);
         final List<Chart> loadCharts = LoadCharts.of(evaluation, palette);
 
-        page.section(run.hasManifest() ? "summary" : "results", run.hasManifest() ? "Summary" : "Results");
-        page.paragraph(ManifestSection.machineAndDate(run.manifest()));
+        page.section("results", "Results");
         if (!run.manifest().complete()) {
             page.warning("INCOMPLETE: "
                     + (run.manifest().incompleteReason().isEmpty()
                             ? "the run was stopped"
                             : run.manifest().incompleteReason()));
         }
-        if (isSweep) {
+        if (evaluation.checks().failOnRegression()) {
+            page.gate(evaluation.gate());
+        }
+        if (run.manifest().sweep().isPresent()) {
+            final Document document = SweepTable.of(run).document(true);
             page.summary(document);
-            loadCharts.stream()
-                    .filter(chart -> chart.title().endsWith(LoadCharts.P50_TITLE)
-                            || chart.title().endsWith(LoadCharts.P99_TITLE))
-                    .forEach(page::chart);
-        } else if (run.hasManifest()) {
-            writeSummary(page, new RunTable(evaluation), palette);
-        }
-        if (run.hasManifest()) {
-            page.section("results", "Results");
-        }
-        page.document(document);
-        if (run.hasManifest() && !isSweep) {
-            page.details("All columns, and the warnings of each row", () -> page.document(result.document(false)));
+            section(page, "load", "Load", loadCharts);
+            page.section("rates", "Rates");
+            page.document(document);
+        } else {
+            writeResults(page, new RunTable(evaluation), palette);
+            section(page, "load", "Load", loadCharts);
         }
 
         final CurveCharts curves = new CurveCharts();
         final List<Row> plottedRows = plottedRows(run);
-        section(page, "load", "Load", loadCharts);
         section(page, "percentiles", "Percentiles", curves.charts(evaluation, plottedRows, palette));
         final List<String> problems = new ArrayList<>(TimelineSection.write(page, evaluation, plottedRows, palette));
         section(page, "goodput", "Goodput and loss", LinkCharts.goodputCharts(evaluation, palette));
@@ -79,18 +70,31 @@ public final class RunReport {
             page.section("unread", "Unreadable files");
             page.list(problems);
         }
-        return new HtmlReport(PageTemplate.page(document.title(), generator, page), problems);
+        return new HtmlReport(PageTemplate.page(ReportTitle.of(evaluation), generator, page), problems);
+    }
+
+    private static void writeResults(final PageBuilder page, final RunTable table, final Palette palette) {
+        final Run run = table.evaluation().run();
+        final Document document = table.document(true);
+        page.document(document);
+        page.paragraph(Document.joinNonEmpty(" ", document.title(), startTime(run)));
+        if (run.hasManifest()) {
+            page.details("All columns, and the warnings of each row", () -> page.document(table.document(false)));
+            page.section("ratios", "Forks and ratios");
+            writeRatios(page, table, palette);
+        }
+    }
+
+    private static String startTime(final Run run) {
+        return run.manifest().startedAt().replaceFirst("(.*)T(\\d\\d:\\d\\d).*Z", "Started $1 $2 UTC.");
     }
 
     /** Writes each suite's trends over its scenarios, and its table as a chart. */
-    private static void writeSummary(final PageBuilder page, final RunTable table, final Palette palette) {
+    private static void writeRatios(final PageBuilder page, final RunTable table, final Palette palette) {
         final RunEvaluation evaluation = table.evaluation();
         evaluation.scenarios().stream()
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .forEach((suite, scenarios) -> {
-                    if (!suite.title().isEmpty()) {
-                        page.subtitle(suite.title());
-                    }
                     TrendCharts.of(evaluation, scenarios, palette).forEach(page::chart);
                     final String plot = RatioPlot.svg(table, scenarios, palette, "");
                     if (!plot.isEmpty()) {

@@ -29,6 +29,9 @@ final class TimelineSection {
     /** Bounds the size of the report. */
     private static final int MAX_CHARTS = 24;
 
+    /** The charts of a suite that are not collapsed: enough for a baseline and a candidate. */
+    private static final int OPEN_CHARTS = 2;
+
     /** More bins than this are merged, for a fork with many iterations. */
     private static final int MAX_POINTS = 300;
 
@@ -62,9 +65,7 @@ final class TimelineSection {
         }
         page.section("timeline", "Latency over time");
         page.paragraph(
-                "Each chart shows the median fork of a row, by intended send time. A ring marks a GC pause or a host stall at"
-                        + " the height of its duration, so a ring on a spike explains that spike. The slices of a time-sliced fork are joined."
-                        + " In other forks, a gap is a time without a response.");
+                "Each chart shows the median fork of a row, by intended send time. The charts of a suite have the same latency axis.");
         final int chartsPerSuite = Math.max(1, MAX_CHARTS / membersBySuite.size());
         for (final List<ScenarioMember> members : membersBySuite) {
             final List<Chart> charts = new ArrayList<>();
@@ -83,12 +84,13 @@ final class TimelineSection {
                     problems.add("the timeline of fork " + fork.entry().index() + ": " + e.getMessage());
                 }
             }
-            charts.stream().limit(1).forEach(page::chart);
-            if (charts.size() > 1) {
+            final List<Chart> scaledCharts = Chart.onOneScale(charts);
+            scaledCharts.stream().limit(OPEN_CHARTS).forEach(page::chart);
+            if (charts.size() > OPEN_CHARTS) {
                 page.details(
-                        NumberFormats.pluralize(charts.size() - 1, "more row")
+                        NumberFormats.pluralize(charts.size() - OPEN_CHARTS, "more row")
                                 + (members.size() > chartsPerSuite ? "; histograms/*-timeline.csv has all rows" : ""),
-                        () -> charts.stream().skip(1).forEach(page::chart));
+                        () -> scaledCharts.stream().skip(OPEN_CHARTS).forEach(page::chart));
             }
         }
         return problems;
@@ -131,13 +133,12 @@ final class TimelineSection {
                 validity.firstReason()
                         .map(reason -> "INVALID: " + reason.label() + '.')
                         .orElse(""),
+                Slices.isSliced(fork) ? "The time slices are joined." : "A gap is a time without a response.",
                 hiddenCount > 0
                         ? "Not shown: " + NumberFormats.pluralize(hiddenCount, "message")
                                 + " without a response, or missing from the file."
                         : "",
-                Double.isNaN(StallMetrics.fraction(fork))
-                        ? "Host stalls were not detected: that needs Linux and spinning threads."
-                        : "");
+                Double.isNaN(StallMetrics.fraction(fork)) ? "Host stalls were not recorded." : "");
     }
 
     static Chart chart(
@@ -171,7 +172,12 @@ final class TimelineSection {
         }
         return new Chart(
                 title,
-                description,
+                Document.joinNonEmpty(
+                        " ",
+                        description,
+                        series.stream().anyMatch(line -> line.kind() == SeriesKind.EVENTS)
+                                ? "A ring marks a pause at the height of its duration, so a ring on a spike explains that spike."
+                                : ""),
                 new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR),
                 new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),

@@ -114,8 +114,7 @@ final class TrendCharts {
         }
         return new Chart(
                 title,
-                "Point: the value in the table; band: min to max over forks. Hollow points are invalid,"
-                        + " and uncertain percentiles are omitted.",
+                "Point: the value in the table; band: min to max over forks.",
                 new ChartAxis(axisLabel(parameter), AxisUnit.NUMBER, scale),
                 yAxis(metric),
                 scale == AxisScale.NAMES ? positions.stream().map(Csv::number).toList() : List.of(),

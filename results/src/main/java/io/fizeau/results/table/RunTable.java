@@ -40,9 +40,12 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         return new RunTable(RunEvaluation.of(run));
     }
 
-    /** Returns the verdict of a row as the table shows it. */
-    public String verdict(final ScenarioMember member) {
-        return SuiteTable.verdict(evaluation, member);
+    /** Returns the rows of a scenario with their outcomes, in the order and the words of the default table. */
+    public List<Map.Entry<ScenarioMember, String>> outcomes(final Scenario scenario) {
+        final OutcomeTable table = new OutcomeTable(evaluation, List.of(scenario));
+        return table.bestFirst(scenario).stream()
+                .map(member -> Map.entry(member, table.outcome(member)))
+                .toList();
     }
 
     /** Returns the transports that were not measured, with the reasons. */

@@ -4,9 +4,10 @@
 (() => {
   const DASHES = [[], [7, 4], [2, 3], [10, 3, 2, 3], [14, 5], [4, 2]];
   const LIGHT = {'--background': '#fff', '--panel': '#fff', '--text': '#000', '--muted': '#444', '--border': '#ccc'};
+  const [INVALID, VALID, UNCERTAIN, UNSUSTAINED] = [0, 1, 2, 3]; // PointKind
   const charts = JSON.parse(document.getElementById('data').textContent);
   // [x, y] abbreviates a single valid value.
-  charts.forEach(chart => chart.lines.forEach(line => line.marks.forEach(mark => mark.length === 2 && mark.push(mark[1], mark[1], 1))));
+  charts.forEach(chart => chart.lines.forEach(line => line.marks.forEach(mark => mark.length === 2 && mark.push(mark[1], mark[1], VALID))));
   const dashOf = line => ({measured: DASHES[line.style % DASHES.length], model: [3, 4]})[line.kind] || [];
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const plots = [];
@@ -120,6 +121,13 @@
     parent.append(container);
   };
 
+  // Returns a path builder for uPlot that draws a cross at each of the given points.
+  const crosses = indices => (u, series) => {
+    const r = 4 * devicePixelRatio;
+    const centres = indices.map(i => `${u.valToPos(u.data[0][i], 'x', true)} ${u.valToPos(u.data[series][i], 'y', true)}`);
+    return {stroke: new Path2D(centres.map(at => `M${at}m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`).join(''))};
+  };
+
   const draw = (figure, chart) => {
     const x = SCALES[chart.x.scale];
     const y = SCALES[chart.y.scale];
@@ -142,8 +150,8 @@
     const formatMark = mark => {
       if (!mark) return '';
       const text = FORMAT[chart.y.unit];
-      return text(mark[1]) + (mark[2] < mark[3] ? ` (${text(mark[2])} - ${text(mark[3])})` : '')
-        + (mark[5] ? ', ' + mark[5] : '') + (mark[4] ? '' : ', INVALID');
+      return (mark[4] === UNCERTAIN ? '~' : '') + text(mark[1]) + (mark[2] < mark[3] ? ` (${text(mark[2])} - ${text(mark[3])})` : '')
+        + (mark[5] ? ', ' + mark[5] : '') + (mark[4] === INVALID ? ', INVALID' : '');
     };
     figure.querySelector('details').addEventListener('toggle', event => {
       const rows = [[chart.x.label, ...chart.lines.map(line => line.name)],
@@ -158,7 +166,7 @@
     chart.lines.forEach((line, n) => {
       const first = series.length;
       const dash = dashOf(line);
-      const indices = valid => marksByLine[n].map((mark, i) => mark && mark[4] === valid ? i : -1).filter(i => i >= 0);
+      const indices = kind => marksByLine[n].map((mark, i) => mark && mark[4] === kind ? i : -1).filter(i => i >= 0);
       const stroke = () => contrastColour(line.colour);
       const isMeasured = line.kind === 'measured';
       const isDense = line.marks.length > 30;
@@ -170,16 +178,21 @@
         stroke, paths: () => null, points: {show: true, size: 5, fill: stroke},
       } : {
         stroke, dash, width: isMeasured && !isDense ? 2 : 1.5,
-        points: {show: hasPoints, size: isDense ? 3 : 6, fill: stroke, filter: () => hasPoints ? indices(1) : null},
+        points: {show: hasPoints, size: isDense ? 3 : 6, fill: stroke, filter: () => hasPoints ? indices(VALID) : null},
       });
       for (let i = 0; i < 2; i++) series.push({stroke: 'transparent', width: 0, points: {show: false}});
       if (isMeasured) bands.push({series: [first + 1, first + 2], fill: () => contrastColour(line.colour, 0.16)});
-      if (indices(0).length > 0) {
+      if (indices(UNCERTAIN).length > 0) {
         data.push(column(marksByLine[n], 1));
         series.push({
           stroke, paths: () => null,
-          points: {show: true, size: 8, width: 1.5, fill: () => cssVariable('--panel'), filter: () => indices(0)},
+          points: {show: true, size: 8, width: 1.5, fill: () => cssVariable('--panel'), filter: () => indices(UNCERTAIN)},
         });
+      }
+      const crossed = [...indices(INVALID), ...indices(UNSUSTAINED)];
+      if (crossed.length > 0) {
+        data.push(column(marksByLine[n], 1));
+        series.push({stroke, width: 1.5, paths: crosses(crossed), points: {show: false}});
       }
       seriesRanges.push([first, series.length]);
     });
@@ -220,13 +233,14 @@
       }
       u.ctx.restore();
     });
+    const covered = (chart.y.covered || []).map(y.to);
     const u = new uPlot({
       ...plotSize(),
       legend: {show: false},
       cursor: {drag: {x: false, y: false}, points: {show: false}},
       scales: {
         x: {time: false, range: (_, min, max) => chart.x.scale === 'percentile' ? [0, max + 0.1] : pad(min, max, 0.04)},
-        y: {range: (_, min, max) => min === null ? [0, 1] : pad(min, max, 0.05)},
+        y: {range: (_, min, max) => min === null ? [0, 1] : pad(Math.min(min, ...covered), Math.max(max, ...covered), 0.05)},
       },
       axes: [
         axis(chart.x, {

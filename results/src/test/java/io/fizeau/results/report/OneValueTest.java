@@ -95,4 +95,16 @@ class OneValueTest {
         }
         assertThat(overloadedCount).isPositive();
     }
+
+    @Test
+    void shouldMarkEveryRateThatWasNotSustained() {
+        RunEvaluation evaluation = RunEvaluation.of(RunReader.read(Path.of("reference/sweep.zip")));
+
+        assertThat(LoadCharts.of(evaluation, new Palette(List.of(evaluation))))
+                .flatMap(Chart::series)
+                .flatMap(ChartSeries::points)
+                .filteredOn(point -> point.note().startsWith("sustained in"))
+                .extracting(ChartPoint::kind)
+                .containsOnly(PointKind.UNSUSTAINED, PointKind.INVALID);
+    }
 }

@@ -14,6 +14,7 @@ import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,32 +30,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReferenceReportsTest {
     @ParameterizedTest
     @MethodSource("io.fizeau.results.StoredRuns#all")
-    void shouldOpenWithTheMachineTheDateAndAChartOfEachSuite(final Path file) {
+    void shouldOpenWithTheQuestionAndChartEachSuite(final Path file) {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(file));
         final String html = RunReport.of(evaluation, "test").html();
-        final String firstSection = html.substring(html.indexOf("<section"), html.indexOf("</section>"));
 
         final Manifest manifest = evaluation.run().manifest();
-        assertThat(firstSection)
-                .containsSubsequence(
-                        manifest.host().get("cpuModel"), manifest.startedAt().substring(0, 10));
+        assertThat(html)
+                .containsPattern("<h1>[^<]*\\?</h1>")
+                .contains(manifest.startedAt().substring(0, 10) + ' ');
         if (manifest.sweep().isPresent()) {
-            assertThat(firstSection).containsSubsequence("max rate", "<figure");
+            assertThat(html).containsSubsequence("max rate", "<figure");
             return;
         }
+        final int start = html.indexOf("<section id=\"ratios\"");
+        final String charts = html.substring(start, html.indexOf("</section>", start));
         final List<SuiteDescriptor> suites =
                 evaluation.scenarios().stream().map(Scenario::suite).distinct().toList();
-        final String[] parts = firstSection.split("<h3>", -1);
-        assertThat(parts).hasSize(suites.size() + 1);
-        for (int i = 0; i < suites.size(); i++) {
-            assertThat(parts[i + 1]).contains("<svg");
-        }
+        assertThat(charts.split("<svg", -1)).hasSize(suites.size() + 1);
         evaluation
                 .scenarios()
                 .forEach(scenario -> scenario.members().stream()
                         .flatMap(member -> evaluation.comparison(member, evaluation.leadMetric(scenario)).stream())
                         .filter(comparison -> comparison.verdict().isTested())
-                        .forEach(comparison -> assertThat(firstSection)
+                        .forEach(comparison -> assertThat(charts)
                                 .containsSubsequence(
                                         HtmlText.escape(comparison.value().text()),
                                         HtmlText.escape(comparison.outcomeText()))));
@@ -74,6 +72,24 @@ class ReferenceReportsTest {
 
         assertThat(points(page.charts())).isNotEmpty().allMatch(point -> Double.isFinite(point.y()));
         assertThat(points(curves).stream().mapToDouble(ChartPoint::x).max()).hasValue(99);
+    }
+
+    @Test
+    void shouldShowTheTimelinesOfBothVariantsOnOneScale() {
+        final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(Path.of("reference/variants.zip")));
+        final PageBuilder page = new PageBuilder();
+
+        TimelineSection.write(page, evaluation, evaluation.run().rows(), new Palette(List.of(evaluation)));
+
+        final List<Double> values = points(page.charts()).stream()
+                .map(ChartPoint::y)
+                .filter(Double::isFinite)
+                .toList();
+        assertThat(page.charts())
+                .hasSize(2)
+                .allSatisfy(chart -> assertThat(chart.y().covered())
+                        .containsExactly(Collections.min(values), Collections.max(values)));
+        assertThat(page.body()).doesNotContain("more row");
     }
 
     private static List<ChartPoint> points(final List<Chart> charts) {

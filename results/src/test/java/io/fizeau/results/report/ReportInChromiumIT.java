@@ -59,6 +59,7 @@ class ReportInChromiumIT {
                 ComparisonReport.of(
                                 RunComparisons.of(
                                         ComparisonSide.of(run), ComparisonSide.of(other), RunChecks.DEFAULT, false),
+                                RunChecks.DEFAULT,
                                 "test")
                         .html());
         browser = List.of(Chromium.start(Chromium.findExecutable().orElseThrow(), temp.resolve("profile")));
@@ -107,14 +108,14 @@ class ReportInChromiumIT {
     /** Also writes the top of each page to target/screenshots, for a look after a change of the report. */
     @ParameterizedTest
     @MethodSource("io.fizeau.results.StoredRuns#all")
-    void shouldShowAChartOnTheFirstScreenOfEveryReferenceRun(final Path run) throws Exception {
+    void shouldShowTheResultOnTheFirstScreenOfEveryReferenceRun(final Path run) throws Exception {
         final String name = run.getParent().getFileName() + "-"
                 + run.getFileName().toString().replace(".zip", "");
         chromium.open(Files.writeString(
                 temp.resolve(name + ".html"),
                 RunReport.of(RunEvaluation.of(RunReader.read(run)), "test").html()));
 
-        assertThat(chromium.eval("document.querySelector('canvas, .ratios svg').getBoundingClientRect().top")
+        assertThat(chromium.eval("document.querySelector('#results td, canvas').getBoundingClientRect().top")
                         .asDouble())
                 .isBetween(1.0, 800.0);
         assertThat(

@@ -31,7 +31,7 @@ class RunReportTest {
     private Path temp = Path.of("");
 
     @Test
-    void shouldKeepBandsMonotonicAndEndWhereTheTableIsUncertain() {
+    void shouldKeepBandsMonotonicAndMarkWhatTheTableCallsUncertain() {
         final Run run = RunReader.read(new RunFolderBuilder(temp.resolve("run"))
                 .transport("tcp-nio", "spinning", "reliable")
                 .closed(0, "tcp-nio", "32", "[[8000, 19000], [20000, 900], [50000, 100]]")
@@ -40,23 +40,26 @@ class RunReportTest {
 
         final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", 1, true);
 
-        assertThat(marks).extracting(ChartPoint::x).endsWith(90.0);
+        assertThat(marks)
+                .filteredOn(mark -> mark.kind() == PointKind.VALID)
+                .last()
+                .returns(90.0, ChartPoint::x)
+                .returns("15 beyond", ChartPoint::note);
 
         assertThat(marks).extracting(ChartPoint::min).isSorted();
         assertThat(marks).extracting(ChartPoint::max).isSorted().endsWith(9e7);
-        assertThat(marks.get(marks.size() - 1).note()).isEqualTo("15 beyond");
     }
 
     @Test
-    void shouldLeaveAGapForAnUncertainPercentile() {
+    void shouldMarkAnUncertainPercentileInsteadOfOmittingIt() {
         final Summary uncertain = new Summary(1, 5, 5, 5, 1, true);
 
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, false, false), true, "")
-                        .y())
-                .isNaN();
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, false, false), true, ""))
+                .returns(5.0, ChartPoint::y)
+                .returns(PointKind.UNCERTAIN, ChartPoint::kind);
         assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, true, false), true, "")
-                        .y())
-                .isEqualTo(5);
+                        .kind())
+                .isEqualTo(PointKind.VALID);
     }
 
     @Test
@@ -65,7 +68,13 @@ class RunReportTest {
 
         assertThat(titles(html))
                 .containsExactly(
-                        "Summary", "Results", "Load", "Percentiles", "Goodput and loss", "Round order", "Manifest");
+                        "Results",
+                        "Forks and ratios",
+                        "Load",
+                        "Percentiles",
+                        "Goodput and loss",
+                        "Round order",
+                        "Manifest");
         assertThat(html)
                 .contains("Round trip, 32 B: percentiles.")
                 .contains("model: mathis")
@@ -83,7 +92,7 @@ class RunReportTest {
                 .write();
 
         assertThat(titles(html(RunReader.read(folder))))
-                .containsExactly("Summary", "Results", "Round order", "Manifest");
+                .containsExactly("Results", "Forks and ratios", "Round order", "Manifest");
     }
 
     @Test
@@ -114,7 +123,7 @@ class RunReportTest {
         Files.writeString(manifest, Files.readString(manifest).replaceFirst("PASSED", "FAILED"));
         final String html = html(RunReader.read(temp.resolve("run")));
 
-        assertThat(html).contains("<tr class=\"invalid\"><td class=\"l\">tcp-nio</td>");
+        assertThat(html).contains("<tr class=\"bad\"><td class=\"l\">tcp-nio</td>");
         final JsonNode line = percentileChart(html).path("lines").get(0);
         assertThat(line.path("name").asText()).isEqualTo("tcp-nio (INVALID)");
         assertThat(line.path("marks").get(0).get(4).asInt()).isZero();
@@ -171,6 +180,7 @@ class RunReportTest {
         final String html = ComparisonReport.of(
                         RunComparisons.of(
                                 ComparisonSide.of(base), ComparisonSide.of(candidate), RunChecks.DEFAULT, false),
+                        RunChecks.DEFAULT,
                         "test")
                 .html();
 
