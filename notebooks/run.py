@@ -92,7 +92,8 @@ def execute(path, out):
         problem = False, f"a cell took longer than {CELL_TIMEOUT_SECONDS} s"
     # Omit the code, and external scripts so that the page works offline.
     exporter = nbconvert.HTMLExporter(mathjax_url="", require_js_url="", jquery_url="", exclude_input=True, exclude_output_prompt=True)
-    page, _ = exporter.from_notebook_node(notebook, {"metadata": {"name": path.stem}})
+    title = notebook.cells[0].source.partition("\n")[0].removeprefix("# ")
+    page, _ = exporter.from_notebook_node(notebook, {"metadata": {"name": title}})
     (out / f"{path.stem}.html").write_text(re.sub(r'<script src=""></script>\s*', "", page))
     return problem
 

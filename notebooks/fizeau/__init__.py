@@ -8,10 +8,11 @@ colon-separated list of runs), and then ``results/reference`` next to the launch
 """
 
 from .charts import (
-    colour, count_axis, count_text, legend, mark_invalid, percentile_axis, percentile_chart, percentile_position,
-    plot_lines, plot_percentiles, plot_ranges, plot_ratio, range_chart, ratio_axis, save, series_style, set_title,
-    sizes_axis, style, time_axis, time_text,
+    count_axis, count_text, legend, mark_invalid, percentile_axis, percentile_chart, percentile_position,
+    plot_lines, plot_percentiles, plot_ranges, plot_ratio, range_chart, ratio_axis, save, series_label, series_style,
+    set_title, sizes_axis, style, time_axis, time_text,
 )
 from .tables import (
-    WORK, Data, Missing, across, compare, export, fizeau, folders, left_aligned, load, outcome, read, scenarios, show,
+    WORK, Data, Missing, across, compare, export, fizeau, folders, left_aligned, load, outcome, read, scenarios,
+    shared_title, show,
 )

@@ -3,36 +3,31 @@
 import os
 import pathlib
 import textwrap
-import zlib
 
 import matplotlib.pyplot as plt
 import matplotlib.ticker as ticker
 import numpy as np
 import pandas as pd
 
-from .tables import COLOURS
-
 _DASHES = ["-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 2, 1, 2))]
 _MARKERS = ["o", "s", "^", "D", "v", "P", "X", "<", ">", "h", "*"]
 # From the palette of Okabe and Ito.
 _RUN_COLOURS = ["#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9"]
+_UNCERTAIN, _INVALID = "uncertain", "INVALID row"
 _saved = set()
 
 
-def colour(family):
-    """Returns the colour of a row's ``family``, which is the same in every chart."""
-    if family in COLOURS:
-        return COLOURS[family]
-    fallback = COLOURS.get("*", _RUN_COLOURS)
-    return fallback[zlib.crc32(family.encode()) % len(fallback)]
+def series_label(row, name=None):
+    """Returns the row's ``series`` or another name for it, and says if the row is invalid."""
+    return (name or row.series) + ("" if row.valid else " (INVALID)")
 
 
 def series_style(row, rows):
     """Returns the colour, dash pattern and marker of a row among others. Series remain distinct in greyscale."""
     names = list(rows.series.unique())
-    same_colour = rows.series[rows.family.map(colour) == colour(row.family)].unique()
+    same_colour = rows.series[rows.colour == row.colour].unique()
     return {
-        "color": colour(row.family),
+        "color": row.colour,
         "linestyle": _DASHES[sorted(same_colour, key=lambda s: (len(s), s)).index(row.series) % len(_DASHES)],
         "marker": _MARKERS[sorted(names).index(row.series) % len(_MARKERS)],
     }
@@ -107,6 +102,8 @@ def _set_log_ticks(axis):
         axis.set_major_locator(ticker.MaxNLocator(nbins=4))
     elif high / low < 30:
         axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0, 2.0, 5.0)))
+    elif high / low < 100:  # the axis may have only one power of ten
+        axis.set_major_locator(ticker.LogLocator(base=10, subs=(1.0, 3.0)))
 
 
 def _format_axis(axis, label, units, log):
@@ -137,7 +134,7 @@ def ratio_axis(axis, label):
     low, high = min(low, 0.9), max(high, 1.1)
     axis.axes.set_xlim(low, high)
     steps = [0.2, 0.25, 0.33, 0.5, 0.67, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 2, 3, 4, 5]
-    if high / low > 3:
+    if high / low > 5:
         steps = [m * 10.0**e for e in range(-6, 7) for m in ((1, 2, 5) if high / low < 300 else (1,))]
     axis.set_major_locator(ticker.FixedLocator([s for s in steps if low <= s <= high]))
     axis.set_major_formatter(ticker.FuncFormatter(lambda v, _: f"{v:g}"))
@@ -186,31 +183,49 @@ def _geometric_mean(values):
     return np.exp(np.log(values).mean()) if values.min() > 0 else values.median()
 
 
+def _curves(data, rows, latency):
+    """Returns each row's curve over its forks, from the median. All end at the same percentile, as in the report.
+
+    That is the highest one which every row reaches, and which is certain in one. If the row with fewer samples ended
+    earlier, the faster row would seem to have the worse tail.
+    """
+    points = data.percentiles.merge(rows[["run", "row"]]).query("latency == @latency and 50 <= percentile < 100")
+    curves = points.assign(reached=points.beyond > 0).groupby(["run", "row", "percentile"]).agg(
+        value=("value_ns", _geometric_mean), low=("value_ns", "min"), high=("value_ns", "max"),
+        uncertain=("uncertain", "mean"), reached=("reached", "mean"),
+    ).reset_index()
+    curves = curves.assign(uncertain=curves.uncertain > 0.5).query("reached >= 0.5 or percentile == 50")
+    reached_by_all = curves.groupby(["run", "row"]).percentile.max().min()
+    certain_in_one = max(curves.percentile[~curves.uncertain], default=50)
+    return curves[curves.percentile <= min(reached_by_all, certain_in_one)]
+
+
+def _plot_uncertain(ax, x, y, options):
+    """Plots hollow points, and adds them to the legend if there are any."""
+    if len(x):
+        ax.plot(x, y, **{**options, "linestyle": ""}, markerfacecolor="white", zorder=3)
+        ax.plot([], [], linestyle="", marker="o", color="black", markerfacecolor="white", label=_UNCERTAIN)
+
+
 def plot_percentiles(ax, data, rows, latency, label):
     """Plots the percentile curve of each row: the geometric mean over forks, with a band from min to max.
 
-    Every fork contributes at every percentile. A curve ends at the highest percentile that the run supports, as in the
-    report. Invalid rows are faded and end in a cross.
+    Every fork contributes at every percentile. Hollow points are uncertain. Invalid rows are faded and end in a cross.
     """
-    highest = 90.0
-    for _, row in rows.iterrows():
-        points = data.percentiles[(data.percentiles.run == row.run) & (data.percentiles.row == row.row)]
-        points = points[(points.latency == latency) & (points.percentile >= 50) & (points.percentile < 100)]
-        if points.empty:
+    curves = _curves(data, rows, latency)
+    for row in rows.itertuples():
+        curve = curves[(curves.run == row.run) & (curves.row == row.row)]
+        if curve.empty:
             continue
-        is_plotted = points.groupby("percentile").uncertain.mean() <= 0.5
-        stats = points.groupby("percentile").value_ns.agg(mean=_geometric_mean, min="min", max="max")[is_plotted]
-        x = percentile_position(stats.index)
+        x = percentile_position(curve.percentile)
         name, options = _series(row, rows)
-        options["markevery"] = [-1]
-        ax.fill_between(x, stats["min"], stats["max"], color=options["color"], alpha=0.18, linewidth=0)
-        ax.plot(x, stats["mean"], label=name if row.valid else f"{name} (INVALID)",
-                alpha=1 if row.valid else 0.55, **options)
+        ax.fill_between(x, curve.low, curve.high, color=options["color"], alpha=0.18, linewidth=0)
+        ax.plot(x, curve.value, label=series_label(row, name), alpha=1 if row.valid else 0.55, markevery=[-1], **options)
+        _plot_uncertain(ax, x[curve.uncertain], curve.value[curve.uncertain], options)
         if not row.valid:
-            ax.plot(x[-1:], stats["mean"].iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
-        highest = max(highest, float(stats.index.max()))
+            ax.plot(x[-1:], curve.value.iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
     time_axis(ax.yaxis, label)
-    percentile_axis(ax, highest)
+    percentile_axis(ax, max([90, *curves.percentile]))
 
 
 def plot_lines(ax, summary, x, y):
@@ -225,7 +240,7 @@ def plot_lines(ax, summary, x, y):
         ax.errorbar(group[x], group[y], yerr=spread, capsize=3, elinewidth=1, label=name, **options)
         if f"{y}_uncertain" in group:
             uncertain = group[group[f"{y}_uncertain"].astype(bool)]
-            ax.plot(uncertain[x], uncertain[y], **{**options, "linestyle": ""}, markerfacecolor="white", zorder=3)
+            _plot_uncertain(ax, uncertain[x], uncertain[y], options)
         invalid = group[~group.valid]
         ax.plot(invalid[x], invalid[y], linestyle="", marker="x", color="black", markersize=9, markeredgewidth=1.4)
     mark_invalid(ax, summary)
@@ -234,19 +249,20 @@ def plot_lines(ax, summary, x, y):
 def mark_invalid(ax, summary):
     """Adds the cross to the legend if any row is invalid."""
     if (~summary.valid).any():
-        ax.plot([], [], linestyle="", marker="x", color="black", markersize=8, label="INVALID row")
+        ax.plot([], [], linestyle="", marker="x", color="black", markersize=8, label=_INVALID)
 
 
 def plot_ranges(ax, summary, metric, text=time_text, higher_is_better=False):
-    """Plots one metric as a dot per row, with its range over forks. The best value is at the top."""
-    plotted = summary.dropna(subset=[metric]).sort_values(metric, ascending=higher_is_better).reset_index(drop=True)
+    """Plots one metric as a dot per row, with its range over forks. The best valid row is at the top."""
+    plotted = summary.dropna(subset=[metric]).sort_values(["valid", metric], ascending=[True, higher_is_better])
+    plotted = plotted.reset_index(drop=True)
     for y, row in plotted.iterrows():
         _, options = _series(row, summary)
         low, high = row[f"{metric}_low"], row[f"{metric}_high"]
         ax.plot([low, high], [y, y], color=options["color"], linewidth=5, alpha=0.3, solid_capstyle="butt")
         ax.plot([row[metric]], [y], color=options["color"], marker="o" if row.valid else "x", markersize=8)
         ax.annotate(text(row[metric]), (row[metric], y), (0, 7), textcoords="offset points", ha="center")
-    ax.set_yticks(range(len(plotted)), [_series(row, summary)[0] for _, row in plotted.iterrows()])
+    ax.set_yticks(range(len(plotted)), [series_label(row, _series(row, summary)[0]) for row in plotted.itertuples()])
     ax.set_ylim(-0.6, len(plotted) - 0.3)
     ax.margins(x=0.1)
     ax.grid(axis="y", visible=False)
@@ -263,8 +279,7 @@ def range_chart(summary, metric, title, label, is_rate=False):
 
 def percentile_chart(data, rows, latency, title, label):
     """Returns a figure with ``plot_percentiles``, or says in a line that the rows support only the median."""
-    tail = data.percentiles.merge(rows[["run", "row"]]).query("latency == @latency and 50 < percentile < 100")
-    if tail.uncertain.all():
+    if not (_curves(data, rows, latency).percentile > 50).any():
         print(f"{title}: no percentile above p50 is certain; measure for longer, or on an idle machine.")
         return None
     figure, ax = plt.subplots(figsize=(8.4, 4.2))
@@ -285,8 +300,8 @@ def legend(ax, title=None, axes=None):
     for each in axes if axes is not None else [ax]:
         for handle, label in zip(*each.get_legend_handles_labels()):
             handles.setdefault(label, handle)
-    # The marker for invalid rows comes last.
-    labels = sorted(handles, key=lambda label: label == "INVALID row")
+    # The special markers come last.
+    labels = sorted(handles, key=lambda label: label in (_UNCERTAIN, _INVALID))
     ax.legend(
         [handles[label] for label in labels], [textwrap.fill(label, 36) for label in labels], title=title,
         loc="upper left", bbox_to_anchor=(1.01, 1.0), borderaxespad=0,

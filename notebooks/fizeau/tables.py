@@ -28,9 +28,6 @@ REFERENCE = HOME / "results" / "reference"
 # The parent of runs and outputs. As in the launcher, a release never writes to its installation.
 WORK = pathlib.Path(os.environ.get("FIZEAU_WORK") or ".").resolve() if (HOME / "lib").is_dir() else HOME
 
-# The report's palette, which each export contains.
-COLOURS = {}
-
 
 class Missing(Exception):
     """Raised if the runs lack the data that a notebook needs. The message names the command that produces it."""
@@ -41,7 +38,7 @@ class Data:
     """The tables that ``./fizeau export`` writes for a set of runs.
 
     In ``rows``, the column ``rate`` (the offered rate) is renamed to ``offered``. ``series`` is the label of a
-    row in a chart, and ``family`` selects its colour.
+    row in a chart, and ``colour`` is its colour.
     """
 
     runs: pd.DataFrame
@@ -67,10 +64,6 @@ class Data:
             return prefer
         return self.runs[self.runs.run.isin(matching)].sort_values("started_at").run.iloc[-1]
 
-    def family(self, transport):
-        """Returns the ``family`` of the rows with this transport."""
-        return next(iter(self.rows.family[self.rows.transport == transport]), "")
-
     def describe(self, run):
         """Returns a one-line summary of the run's metadata."""
         r = self.runs[self.runs.run == run].iloc[0]
@@ -82,6 +75,11 @@ class Data:
             f"{run}: {str(r.started_at)[:16].replace('T', ' ')} UTC, {r.cpu}, {r.cpus:.0f} CPUs,"
             f" JDK {r.jdk}, {r.topology}{commit}{incomplete}"
         )
+
+    def verdicts(self, run, *options):
+        """Returns what ``./fizeau show`` prints, with the outcome of the regression gate first."""
+        process = _checked_call("show", self.folders[run], *options)
+        return f"{process.stderr}\n{process.stdout}".strip()
 
     def rows_of(self, run, suite):
         """Returns the rows of a suite in a run."""
@@ -134,7 +132,7 @@ class Data:
     def invalid(self, rows):
         """Returns a table of the invalid rows and their reasons."""
         invalid = rows[~rows.valid]
-        table = invalid[["suite", "scenario", "name", "reasons"]]
+        table = invalid[[*(["run"] if rows.run.nunique() > 1 else []), "suite", "scenario", "name", "reasons"]]
         table = table.replace("", np.nan).dropna(axis="columns", how="all").reset_index(drop=True)
         return left_aligned(table) if len(table) else "All plotted rows are valid."
 
@@ -144,10 +142,16 @@ def scenarios(rows, suite, metric, limit=4):
     rows = rows.dropna(subset=[metric]).sort_values(["message_bytes", "scenario"])
     groups = list(rows.groupby("scenario", sort=False))
     if not groups:
-        print(f"This chart needs the suite {suite}: ./fizeau run --suites {suite}")
+        print(f"This chart needs the suite {suite}, of which the run has no results.")
     elif len(groups) > limit:
         print(f"The first {limit} of {len(groups)} scenarios; ./fizeau show has all.")
     return groups[:limit]
+
+
+def shared_title(rows):
+    """Returns the settings that the headings of all rows have in common."""
+    headings = [scenario.split(", ") for scenario in rows.scenario.unique()]
+    return ", ".join(part for first in headings[:1] for part in first if all(part in each for each in headings))
 
 
 def across(rows, *parameters):
@@ -176,7 +180,7 @@ def left_aligned(table):
     """Returns the table styled with left-aligned text and no index."""
     return table.style.hide(axis="index").set_properties(**{"text-align": "left"}).set_table_styles(
         [{"selector": "th", "props": [("text-align", "left")]}]
-    ).format(lambda v: "" if pd.isna(v) else f"{v:g}" if isinstance(v, float) else v)
+    ).format(lambda v: "" if pd.isna(v) else f"{v:g}" if isinstance(v, float) else v, escape="html")
 
 
 def _call(*arguments):
@@ -190,12 +194,16 @@ def _stderr_tail(process):
     return "\n".join([line for line in process.stderr.splitlines() if line.strip()][-5:])
 
 
-def fizeau(*arguments):
-    """Runs ./fizeau and returns its standard output. Raises RuntimeError with its error message if it fails."""
+def _checked_call(*arguments):
     process = _call(*arguments)
     if process.returncode not in (0, 1, 3):
         raise RuntimeError(_stderr_tail(process) or f"./fizeau {arguments[0]} exited with {process.returncode}")
-    return process.stdout
+    return process
+
+
+def fizeau(*arguments):
+    """Runs ./fizeau and returns its standard output. Raises RuntimeError with its error message if it fails."""
+    return _checked_call(*arguments).stdout
 
 
 def _packed(path):
@@ -254,12 +262,30 @@ def export(paths):
     return out
 
 
+def _colours(rows, variants, palette):
+    """Returns a colour from the report's palette for each row. The series of a suite differ as long as there are enough.
+
+    Variants take the free colours in their order. A transport or a consensus protocol has its own, unless a series with a
+    shorter name has taken it.
+    """
+    colours = {}
+    for (run, _), suite in rows.groupby(["run", rows.suite.fillna("")]):
+        names = list(variants.variant[variants.run == run])
+        taken = {name: palette[name] for name in names if name in palette}
+        for row in sorted(suite.itertuples(), key=lambda row: (len(row.series), row.series)):
+            names.append(row.series)
+            own = palette.get(row.top_layer) or palette.get(row.transport_name)
+            if own and "variant" not in row.params and own not in taken.values():
+                taken.setdefault(row.series, own)
+        for name in names:
+            taken.setdefault(name, min(palette["*"], key=list(taken.values()).count))
+        colours.update(suite.series.map(taken).items())
+    return pd.Series(colours, dtype=object)
+
+
 def read(directory, paths=None):
     """Reads the tables of an existing export."""
     directory = pathlib.Path(directory)
-    colours_file = directory / "colours.json"
-    if colours_file.exists():
-        COLOURS.update(json.loads(colours_file.read_text()))
 
     def table(name, /, **dtypes):
         return pd.read_csv(directory / f"{name}.csv", dtype=dtypes, keep_default_na=False, na_values=[""])
@@ -272,8 +298,7 @@ def read(directory, paths=None):
     for column in ("params", "transport_options"):
         rows[column] = rows[column].fillna("{}").map(json.loads)
     rows["series"] = rows.name.where(rows.name != "", rows.benchmark)
-    # A consensus protocol is a layer with a colour of its own.
-    rows["family"] = rows.top_layer.where(rows.top_layer.isin(COLOURS), rows.transport_name)
+    rows["colour"] = _colours(rows, table("variants", **text), json.loads((directory / "colours.json").read_text()))
     forks = table("forks", metric="string", unit="string", **text)
     return Data(
         table("runs", run="string", label="string", incomplete_reason="string", commit="string", jdk="string"),

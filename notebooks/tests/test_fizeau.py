@@ -106,6 +106,41 @@ class TwoRunsTest(unittest.TestCase):
         self.assertEqual({tick.get_text() for tick in self.ax.get_yticklabels()}, {"overview: tcp-nio", "quick: tcp-nio"})
 
 
+class FairnessTest(unittest.TestCase):
+    """The variant ``new`` of this server is much slower than ``old``, so its closed loop has few samples."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.data = fizeau.load(pathlib.Path(__file__).parent / "runs" / "server")
+        cls.rows = cls.data.rows_of("server", "roundtrip").sort_values("series")
+
+    def setUp(self):
+        figure, self.ax = plt.subplots()
+        self.addCleanup(plt.close, figure)
+
+    def test_variants_end_at_one_percentile_and_have_the_colours_of_the_report(self):
+        fizeau.plot_percentiles(self.ax, self.data, self.rows, "service", "latency")
+
+        lines = {line.get_label(): line for line in self.ax.lines}
+        self.assertEqual(lines["new"].get_xdata()[-1], lines["old"].get_xdata()[-1])
+        self.assertIn("uncertain", lines)
+        self.assertEqual([lines["old"].get_color(), lines["new"].get_color()], ["#0072B2", "#D55E00"])
+
+    def test_an_invalid_row_is_at_the_bottom_even_with_the_best_value(self):
+        fizeau.plot_ranges(self.ax, self.data.summary(self.rows.assign(valid=[True, False]), "p50"), "p50")
+
+        self.assertEqual([tick.get_text() for tick in self.ax.get_yticklabels()], ["old (INVALID)", "new"])
+
+    def test_a_logarithmic_axis_has_at_least_two_ticks(self):
+        for format_axis in (fizeau.ratio_axis, fizeau.time_axis):
+            for factor in np.geomspace(1.001, 1000, 100):
+                self.ax.set_xlim(1 / factor, factor)
+                format_axis(self.ax.xaxis, "")
+
+                low, high = self.ax.get_xlim()
+                self.assertGreater(sum(low <= tick <= high for tick in self.ax.get_xticks()), 1, factor)
+
+
 class StyleTest(unittest.TestCase):
     def test_transports_of_one_chart_are_distinguishable(self):
         data = fizeau.load("consensus")

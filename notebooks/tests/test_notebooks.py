@@ -26,6 +26,7 @@ CHARTS = {
     "overview": "01 04 11", "sweep": "02", "sizes": "03", "recovery": "04", "competing": "04", "links": "04",
     "variants": "05", "consensus": "07", "compression": "08", "balancing": "09", "partitions": "10",
     "subscribers": "12", "slow-subscriber": "12", "lossy-subscriber": "12",
+    "server": "01 02 05 06",
     "plugin": "01 06", "jar": "05", "distribution": "01 02", "trace": "02", "impairments": "01 04",
 }
 
@@ -80,6 +81,27 @@ class NotebooksTest(unittest.TestCase):
 
         self.assertEqual(len(figures), 3)
 
+    def test_the_gate_and_the_verdicts_come_first(self):
+        for number in ("01", "05", "06"):
+            with self.subTest(number):
+                _, output = execute(number, subset(self.data, ["server"]))
+
+                self.assertRegex(output, r"(?s)\ARegression gate: REGRESSED.*process CPU.*slower")
+
+    def test_a_comparison_without_a_ratio_keeps_its_verdicts(self):
+        records = fizeau.show(self.data.folders["server"]).assign(ratio=float("nan"))
+        with unittest.mock.patch("fizeau.show", lambda run: records):
+            figures, output = execute("05", subset(self.data, ["server"]))
+
+        self.assertEqual(figures, [])
+        self.assertIn("Regression gate", output)
+
+    def test_charts_name_the_settings_of_the_user(self):
+        for number in ("02", "05"):
+            figures, _ = execute(number, subset(self.data, ["server"]))
+
+            self.assertIn("connections=4", " ".join(text.get_text() for text in figures[0].findobj(matplotlib.text.Text)))
+
     def test_first_look_names_the_suite_that_a_run_lacks(self):
         figures, output = execute("01", subset(self.data, ["distribution"]))
 
@@ -87,7 +109,7 @@ class NotebooksTest(unittest.TestCase):
         self.assertIn("needs the suite throughput", output)
 
     def test_only_a_plug_in_of_the_user_is_called_yours(self):
-        figures, _ = execute("06", subset(self.data, list(self.data.folders)))
+        figures, _ = execute("06", subset(self.data, [run for run in self.data.folders if run != "server"]))
 
         labels = {text.get_text() for figure in figures for text in figure.findobj(matplotlib.text.Text)}
         self.assertEqual({label.split()[0] for label in labels if "yours" in label}, {"my-wire"})
