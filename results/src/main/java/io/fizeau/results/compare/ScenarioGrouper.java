@@ -202,14 +202,14 @@ final class ScenarioGrouper {
         });
     }
 
-    private static String describe(final RowKey key, final String name) {
+    private String describe(final RowKey key, final String name) {
         final String value = key.param(name);
         return switch (name) {
             case SIZE_PARAM -> key.workloadLabel();
             case RATE_PARAM ->
                 (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value) + " msg/s";
             case IMPAIR_PARAM -> "link " + value;
-            case SuiteDescriptor.TRANSPORT -> value;
+            case SuiteDescriptor.TRANSPORT -> run.transportName(value);
             default -> JarRows.declaredName(name) + '=' + value;
         };
     }

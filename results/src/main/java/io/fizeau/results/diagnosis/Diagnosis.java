@@ -4,6 +4,7 @@ import io.fizeau.results.run.RemedyTrial;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,20 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                         "the diagnosis '" + diagnosis.bottleneck.label()
                                 + "' is withdrawn, because its remedy gained too little")
                 : diagnosis);
+    }
+
+    /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
+    public String nextStep(final Row row) {
+        if (!row.key().params().containsKey(WorkloadLabel.REQUEST)) {
+            return bottleneck.nextStep();
+        }
+        // An HTTP server has no flame graph, no other protocol and no message size.
+        return switch (bottleneck) {
+            case LOSS -> "see the packets with --pcap";
+            case HARNESS -> "lower the rate";
+            case UNKNOWN -> "read the notes and the costs in --full";
+            default -> bottleneck.nextStep();
+        };
     }
 
     static Diagnosis of(final Evidence evidence) {

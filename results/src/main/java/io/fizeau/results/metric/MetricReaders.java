@@ -2,6 +2,7 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
@@ -24,6 +25,12 @@ public final class MetricReaders {
         final String id = metric.id();
         if (Metrics.PERCENTILES.contains(id)) {
             return Percentile.of(row, id);
+        }
+        // The subject of a fixed request is the server. Its client spins, so it costs as much as it waits.
+        if (row.key().params().containsKey(WorkloadLabel.REQUEST)
+                && List.of(Metrics.CLIENT_CPU.id(), Metrics.CLIENT_ALLOCATION.id())
+                        .contains(id)) {
+            return fork -> Double.NaN;
         }
         if (JarMetrics.isSecondary(id)) {
             return JarMetrics.reader(metric);

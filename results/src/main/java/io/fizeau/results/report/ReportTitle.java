@@ -5,8 +5,10 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ final class ReportTitle {
     /** Returns a title such as {@code Round trip, 32 B: How does new compare with old?}. */
     static String of(final RunEvaluation evaluation) {
         final List<Scenario> scenarios = evaluation.scenarios();
-        final List<String> names = names(scenarios, Scenario::members);
+        final List<String> names = names(evaluation, Scenario::members);
         if (names.isEmpty()) {
             return evaluation.run().name();
         }
@@ -35,7 +37,7 @@ final class ReportTitle {
                     + (limits.isEmpty() ? "" : " within " + limits) + '?';
         }
         return Document.joinNonEmpty(
-                ": ", subject(scenarios), question(names, names(scenarios, Scenario::baselines), evaluation.checks()));
+                ": ", subject(scenarios), question(names, names(evaluation, Scenario::baselines), evaluation.checks()));
     }
 
     static String of(final RunComparison comparison, final RunChecks checks) {
@@ -75,17 +77,19 @@ final class ReportTitle {
     }
 
     private static List<String> names(
-            final List<Scenario> scenarios, final Function<Scenario, List<ScenarioMember>> members) {
-        return scenarios.stream()
-                .flatMap(scenario -> members.apply(scenario).stream().map(member -> name(scenario, member)))
+            final RunEvaluation evaluation, final Function<Scenario, List<ScenarioMember>> members) {
+        final Run run = evaluation.run();
+        return evaluation.scenarios().stream()
+                .flatMap(scenario -> members.apply(scenario).stream().map(member -> name(run, scenario, member)))
                 .distinct()
                 .toList();
     }
 
     /** Omits qualifiers such as the congestion control, which only some suites add to a name. */
-    private static String name(final Scenario scenario, final ScenarioMember member) {
+    private static String name(final Run run, final Scenario scenario, final ScenarioMember member) {
         if (scenario.comparedParameter().equals(SuiteDescriptor.TRANSPORT)) {
-            return member.key().transport();
+            final String spec = member.key().transport();
+            return TransportParameter.serverOptions(spec).getOrDefault("url", run.transportName(spec));
         }
         return member.key().variant().isEmpty() ? member.name() : member.key().variant();
     }

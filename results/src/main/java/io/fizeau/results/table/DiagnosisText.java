@@ -117,7 +117,7 @@ final class DiagnosisText {
             final List<RemedyTrial> trials = run.trials(row.key());
             trials.forEach(trial -> lines.add(new LabeledText("  with", trial.remedy() + ": " + trial.result())));
             if (hasNextStep && trials.stream().noneMatch(trial -> trial.outcome() == TrialOutcome.GAIN)) {
-                lines.add(new LabeledText("  next", diagnosis.bottleneck().nextStep()));
+                lines.add(new LabeledText("  next", diagnosis.nextStep(row)));
             }
         });
         return lines;

@@ -194,7 +194,7 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "WARM_UP_UNSETTLED",
             FindingCategory.NOISE,
             "warm-up not settled",
-            "warm-up had not settled; 'fizeau run' warms up longer with --preset standard or '-- -wi 10 -w 3s'");
+            "warm-up had not settled; 'fizeau run' warms up longer with '-- -wi 10 -w 3s'");
 
     /** The forks of a JMH jar were measured outside a steady state. */
     public static final FindingKind NO_STEADY_STATE = new FindingKind(

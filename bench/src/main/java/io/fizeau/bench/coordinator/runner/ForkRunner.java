@@ -35,7 +35,6 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
-import io.fizeau.results.run.WorkloadLabel;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -320,9 +319,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         options.addProfiler(PauseProfiler.class);
         // JMH's GC profiler is omitted for sliced forks, because its rates would include the time spent waiting for the
         // next slice.
-        // With a fixed request, the fork is only the load generator.
+
         if (sliceSettings.isEmpty()
-                && !row.params().containsKey(WorkloadLabel.REQUEST)
                 && jmhByRow.apply(row).options().getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);

@@ -44,7 +44,7 @@ class HttpRunIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             assertThat(fizeau.out())
                     .contains("Throughput, GET /spin/1", "0 reconnects")
-                    .doesNotContain("32 B", "conformance", "CPU/msg");
+                    .doesNotContain("32 B", "conformance", "CPU/msg", "truncated");
         }
         try (Stream<Path> walk = Files.walk(home)) {
             List<Path> files = walk.filter(Files::isRegularFile).toList();
